@@ -40,16 +40,16 @@ record AccessControl(RuntimeConfig config, AgentTokens tokens, RecoveryToken rec
     /** Resolves tokens on this agent. All but the recovery token are resolved by the core, as soon as it has started. */
     LocalPermissions permissions(DeferredComponent<Core> core) {
         LocalPermissions permissions = token -> {
-            Permissions own = recovery.permissionsOf(token);
-            return own != null
-                    ? Reply.of(own)
+            Permissions recoveryPermissions = recovery.permissionsOf(token);
+            return recoveryPermissions != null
+                    ? Reply.of(recoveryPermissions)
                     : core.get().then(started -> started.permissions().of(token));
         };
         return config.acl().enabled() ? permissions : LocalPermissions.OFF;
     }
 
     /** Wraps the token resolver of this agent's server. */
-    TokenResolver around(TokenResolver server) {
+    TokenResolver wrapResolver(TokenResolver server) {
         return new InProcessPermissions(recovery, server, observer);
     }
 }

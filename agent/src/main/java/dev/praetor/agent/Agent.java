@@ -103,7 +103,7 @@ public final class Agent implements AutoCloseable {
     private final DeferredComponent<Core> core = new DeferredComponent<>();
     private final OwnedTimers timers;
     private final ExecutorService blocking;
-    private final Future<?> serving;
+    private final Future<?> coreStartup;
     private final Metrics metrics;
     private final AccessControl access;
     private final DefinitionStore store;
@@ -117,32 +117,32 @@ public final class Agent implements AutoCloseable {
     private final DnsPort dns;
     private final LiveSettings settings;
     private final AgentTls tls;
-    private final CertificateExpiryMonitor terms;
+    private final CertificateExpiryMonitor certificateExpiry;
     private final HttpListeners listeners;
     private final GrpcPorts grpc;
     private final AgentWatches watches;
     private final SelfDescription description;
-    private final GracefulLeave leaving;
+    private final GracefulLeave gracefulLeave;
 
-    private Agent(RuntimeConfig config, String nodeId, AgentTls tls, DnsSettings dnsSettings, HostContext controls) {
+    private Agent(RuntimeConfig config, String nodeId, AgentTls tls, DnsSettings dnsSettings, HostContext host) {
         this.config = config;
         this.current = config;
         this.tls = tls;
         this.nodeId = nodeId;
-        timers = controls.time().timers();
-        blocking = controls.blocking();
-        Clock clock = controls.time().clock();
+        timers = host.time().timers();
+        blocking = host.blocking();
+        Clock clock = host.time().clock();
         LocalState localState = new LocalState();
         events = new UserEvents(config.node().name(), localState, timers, blocking);
-        metrics = MetricsFactory.from(config, controls.time());
+        metrics = MetricsFactory.from(config, host.time());
         access = AccessControl.of(config, metrics);
         AgentTokens tokens = access.tokens();
         // Start the core first, so that it reads the Raft log while the rest is being built.
-        serving = blocking.submit(() -> startCore(controls));
+        coreStartup = blocking.submit(() -> startCore(host));
         NodeIdentity node =
                 NodeIdentityFactory.from(config, nodeId, config.node().meta());
         Path dataDirectory = config.node().dataDirectory();
-        Router measured =
+        Router meteredRouter =
                 new MeteredRouter(new DeferredCore(core), metrics, config.node().name());
         store = dataDirectory == null ? DefinitionStore.NONE : new FileStore(dataDirectory);
         SecureRandom random = new SecureRandom();
@@ -156,7 +156,7 @@ public final class Agent implements AutoCloseable {
                         config.checkRules().updateInterval()),
                 SidecarSettingsFactory.from(config.settings()),
                 store,
-                measured,
+                meteredRouter,
                 tokens,
                 access.observer(),
                 timers,
@@ -165,31 +165,37 @@ public final class Agent implements AutoCloseable {
                 random,
                 () -> pools().lan().members().size());
         tokens.onChange(local::tokensChanged);
-        coordinates =
-                new CoordinateSender(node, () -> pools().lan().coordinate(), measured, tokens::ofAgent, timers, random);
+        coordinates = new CoordinateSender(
+                node, () -> pools().lan().coordinate(), meteredRouter, tokens::ofAgent, timers, random);
         settings = new LiveSettings(HttpSettingsFactory.from(config));
-        CacheTelemetry caching = new CacheTelemetry(metrics);
+        CacheTelemetry cacheTelemetry = new CacheTelemetry(metrics);
         Router cacheRouter = config.node().server() && config.settings().flag("use_streaming_backend", true)
-                ? new MarkedReads(measured)
-                : measured;
+                ? new MarkedReads(meteredRouter)
+                : meteredRouter;
         cache = new AgentCache(
-                cacheRouter, access.permissions(core), clock, timers, random, AgentCache.Limits.DEFAULT, caching);
-        caching.entries(cache::size);
-        Api api = new Api(measured, cache, settings, node.datacenter(), node.name(), tokens::ofRequests);
+                cacheRouter,
+                access.permissions(core),
+                clock,
+                timers,
+                random,
+                AgentCache.Limits.DEFAULT,
+                cacheTelemetry);
+        cacheTelemetry.entries(cache::size);
+        Api api = new Api(meteredRouter, cache, settings, node.datacenter(), node.name(), tokens::ofRequests);
         CommonParameters parameters = api.parameters();
         AclGuard guard = access.guard(parameters, core);
-        terms = new CertificateExpiryMonitor(tls::terms, clock, timers, metrics);
+        certificateExpiry = new CertificateExpiryMonitor(tls::expiries, clock, timers, metrics);
         description = new SelfDescription(
                 config,
                 node,
                 () -> current,
                 local.stats(),
-                terms::stats,
+                certificateExpiry::stats,
                 this::consensus,
                 this::pools,
                 () -> gossip.created().servers().alive().size(),
                 blocking);
-        leaving = new GracefulLeave(
+        gracefulLeave = new GracefulLeave(
                 config.node().role(),
                 this::pools,
                 this::consensus,
@@ -199,16 +205,16 @@ public final class Agent implements AutoCloseable {
         ServerEndpoints.register(routes, api, guard);
         AclRoutes.register(routes, api, guard);
         meshCertificates = new MeshCertificates(
-                measured,
+                meteredRouter,
                 access.permissions(core),
                 node.datacenter(),
                 config.http().queryTimes(),
-                controls.time(),
+                host.time(),
                 blocking,
                 metrics);
         AgentConnectEndpoints.register(routes, api, guard, meshCertificates, IntentionDefault.of(config));
         AgentMesh mesh = new AgentMesh(
-                config, localState, measured, access.permissions(core), meshCertificates, controls.time(), metrics);
+                config, localState, meteredRouter, access.permissions(core), meshCertificates, host.time(), metrics);
         mesh.register(routes, guard);
         new ExplainConnection(
                         api, mesh::statuses, clock, IntentionDefault.of(config).allow())
@@ -217,7 +223,7 @@ public final class Agent implements AutoCloseable {
         Supplier<UiConfig> ui = () -> config.ui().reloadedTo(current.ui());
         UiEndpoints.register(routes, api, ui, blocking, guard);
         WebUi.register(routes, config, ui, settings, blocking);
-        if (withCoordinates()) {
+        if (coordinatesEnabled()) {
             CoordinateEndpoints.register(routes, api);
         } else {
             CoordinateEndpoints.registerDisabled(routes);
@@ -232,7 +238,7 @@ public final class Agent implements AutoCloseable {
                 gossip::get,
                 tokens,
                 metrics,
-                controls.logs(),
+                host.logs(),
                 blocking,
                 new Leave.Action() {
                     @Override
@@ -242,17 +248,18 @@ public final class Agent implements AutoCloseable {
 
                     @Override
                     public void left() {
-                        controls.left().run();
+                        host.left().run();
                     }
                 },
-                controls.reload());
+                host.reload());
         ProfileRoutes.register(routes, () -> current.http().enableDebug(), guard, blocking, timers, clock);
         http = new HttpServer(routes, settings, new HttpTelemetry(metrics), clock);
         listeners = new HttpListeners(http, config, tls::https);
-        DnsServer names = new DnsServer(dnsSettings, measured, tokens::ofDns, cache, metrics, node.name(), clock);
-        dns = new DnsPort(names);
+        DnsServer dnsServer =
+                new DnsServer(dnsSettings, meteredRouter, tokens::ofDns, cache, metrics, node.name(), clock);
+        dns = new DnsPort(dnsServer);
         grpc = new GrpcPorts(
-                http.loops(), config, tls::grpc, () -> core.created().publicMethods(new DnsQuery(names), mesh));
+                http.loops(), config, tls::grpc, () -> core.created().publicMethods(new DnsQuery(dnsServer), mesh));
         watches = new AgentWatches(new InternalCalls(routes), tokens::ofRequests, timers);
         new RuntimeTelemetry(metrics, Version.RELEASE);
     }
@@ -266,7 +273,7 @@ public final class Agent implements AutoCloseable {
         return gossip.created().pools();
     }
 
-    private boolean withCoordinates() {
+    private boolean coordinatesEnabled() {
         return !config.settings().flag("disable_coordinates", false);
     }
 
@@ -280,9 +287,9 @@ public final class Agent implements AutoCloseable {
      *
      * @throws StartException if a port is in use, a definition is invalid or the Raft log on disk is unusable
      */
-    public static Agent start(RuntimeConfig config, String nodeId, HostContext controls) throws StartException {
+    public static Agent start(RuntimeConfig config, String nodeId, HostContext host) throws StartException {
         try {
-            return start(config, nodeId, AgentTls.load(config), controls);
+            return start(config, nodeId, AgentTls.load(config), host);
         } catch (TlsException e) {
             throw new StartException(String.valueOf(e.getMessage()));
         }
@@ -293,11 +300,11 @@ public final class Agent implements AutoCloseable {
      *
      * @throws StartException if a port is in use, a definition is invalid or the Raft log on disk is unusable
      */
-    public static Agent start(RuntimeConfig config, String nodeId, AgentTls tls, HostContext controls)
+    public static Agent start(RuntimeConfig config, String nodeId, AgentTls tls, HostContext host)
             throws StartException {
-        Agent agent = new Agent(config, nodeId, tls, dnsSettings(config, config), controls);
+        Agent agent = new Agent(config, nodeId, tls, dnsSettings(config, config), host);
         try {
-            agent.run(controls.ready());
+            agent.run(host.ready());
             return agent;
         } catch (StartException e) {
             agent.stop();
@@ -306,7 +313,7 @@ public final class Agent implements AutoCloseable {
     }
 
     private void run(Runnable ready) throws StartException {
-        terms.begin();
+        certificateExpiry.begin();
         List<ConfiguredWatch> configured = ConfiguredWatchesFactory.from(config);
         dns.open(config.network());
         listeners.open(config.network());
@@ -316,7 +323,7 @@ public final class Agent implements AutoCloseable {
             throw new StartException(String.valueOf(e.getMessage()));
         }
         try {
-            serving.get();
+            coreStartup.get();
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
             throw new StartException("Failed to start Consul " + config.node().role() + ": "
@@ -329,7 +336,7 @@ public final class Agent implements AutoCloseable {
         pools().lanEvents().add(new ServerArrivals(local::serverFound));
         pools().lanEvents().add(new RemovalListener(config.node().name(), local::onRemovalGossip));
         local.start();
-        if (withCoordinates()) {
+        if (coordinatesEnabled()) {
             coordinates.start();
         }
         watches.replace(configured);
@@ -380,8 +387,8 @@ public final class Agent implements AutoCloseable {
         local.node(node);
         local.discardOutput(changed.checkRules().discardOutput());
         watches.replace(configured);
-        tls.become(certificates);
-        terms.warn();
+        tls.replaceWith(certificates);
+        certificateExpiry.warn();
         settings.replace(HttpSettingsFactory.from(config, changed));
         dns.configure(dnsSettings);
         metrics.filter(changed.telemetry().prefixFilter(), changed.telemetry().filterDefault());
@@ -413,8 +420,8 @@ public final class Agent implements AutoCloseable {
      * Deregisters everything registered through the API, except the given services and their checks. Definitions from
      * the configuration remain.
      */
-    public void removeRegistrations(Set<String> kept) {
-        local.removeRegistrations(kept);
+    public void removeRegistrations(Set<String> retainedIds) {
+        local.removeRegistrations(retainedIds);
     }
 
     /** Resynchronizes local services after the catalog was replaced and the clock advanced without their knowledge. */
@@ -429,27 +436,27 @@ public final class Agent implements AutoCloseable {
     public Reply<Done> leave() {
         return gossip.get().then(joined -> {
             local.leave();
-            return leaving.begin();
+            return gracefulLeave.begin();
         });
     }
 
-    private GossipPools openPools(HostContext controls) {
+    private GossipPools openPools(HostContext host) {
         try {
-            GossipPools opened = controls.environment()
-                    .open(config, nodeId, tls.hasInternalCertificate(), metrics, timers, controls.fatal());
+            GossipPools opened = host.environment()
+                    .open(config, nodeId, tls.hasInternalCertificate(), metrics, timers, host.fatal());
             opened.pools().lanEvents().add(new PoolEvents(events));
-            gossip.become(opened);
+            gossip.complete(opened);
             return opened;
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
     }
 
-    private void startCore(HostContext controls) {
-        GossipPools joined = openPools(controls);
-        core.become(
+    private void startCore(HostContext host) {
+        GossipPools joined = openPools(host);
+        core.complete(
                 config.node().server()
-                        ? ServerCore.start(config, () -> current, nodeId, joined, tls, metrics, access, controls)
+                        ? ServerCore.start(config, () -> current, nodeId, joined, tls, metrics, access, host)
                         : ClientCore.start(
                                 config,
                                 () -> current,
@@ -457,7 +464,7 @@ public final class Agent implements AutoCloseable {
                                 tls.internal(),
                                 metrics,
                                 access.observer(),
-                                controls.time(),
+                                host.time(),
                                 blocking));
     }
 
@@ -468,12 +475,12 @@ public final class Agent implements AutoCloseable {
 
     /** Returns the HTTP listener addresses, excluding Unix sockets. */
     public List<InetSocketAddress> httpAddresses() {
-        return listeners.plain();
+        return listeners.httpAddresses();
     }
 
     /** Returns the HTTPS listener addresses, excluding Unix sockets. */
     public List<InetSocketAddress> httpsAddresses() {
-        return listeners.secure();
+        return listeners.httpsAddresses();
     }
 
     /**
@@ -483,7 +490,7 @@ public final class Agent implements AutoCloseable {
      */
     private static DnsSettings dnsSettings(RuntimeConfig changed, RuntimeConfig startup) throws StartException {
         try {
-            return DnsSettingsFactory.config(
+            return DnsSettingsFactory.from(
                     changed.dns(),
                     startup.dns(),
                     startup.node().datacenter(),
@@ -510,7 +517,7 @@ public final class Agent implements AutoCloseable {
         meshCertificates.close();
         cache.close();
         ParallelTasks.run(this::closeCore, dns::close, grpc::close);
-        listeners.notifyStopping();
+        listeners.logStopping();
         ParallelTasks.run(this::closePools, http::close, this::closeStore);
         metrics.close();
         timers.close();

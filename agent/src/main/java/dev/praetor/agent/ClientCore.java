@@ -47,12 +47,12 @@ import org.slf4j.LoggerFactory;
 final class ClientCore implements Core {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
-    private static final Logger client = LoggerFactory.getLogger("agent.client");
+    private static final Logger clientLog = LoggerFactory.getLogger("agent.client");
 
     private final Loops loops;
-    private final ConnectionPool calls;
+    private final ConnectionPool connectionPool;
     private final LeaderHold hold;
-    private final ServerRebalancer rebalancing;
+    private final ServerRebalancer rebalancer;
     private final Router router;
     private final @Nullable StreamedHealth streamed;
     private final SnapshotService snapshots;
@@ -60,17 +60,17 @@ final class ClientCore implements Core {
 
     private ClientCore(
             Loops loops,
-            ConnectionPool calls,
+            ConnectionPool connectionPool,
             LeaderHold hold,
-            ServerRebalancer rebalancing,
+            ServerRebalancer rebalancer,
             Router router,
             @Nullable StreamedHealth streamed,
             SnapshotService snapshots,
             LocalPermissions permissions) {
         this.loops = loops;
-        this.calls = calls;
+        this.connectionPool = connectionPool;
         this.hold = hold;
-        this.rebalancing = rebalancing;
+        this.rebalancer = rebalancer;
         this.router = router;
         this.streamed = streamed;
         this.snapshots = snapshots;
@@ -97,22 +97,22 @@ final class ClientCore implements Core {
         Loops loops = Loops.create(Runtime.getRuntime().availableProcessors());
         Dialer dialer =
                 new Dialer(loops, security, GoAddress.of(config.network().bind()));
-        ConnectionPool calls = new ConnectionPool(dialer, PoolSettings.CLIENT);
+        ConnectionPool connectionPool = new ConnectionPool(dialer, PoolSettings.CLIENT);
         Random random = new Random();
         Timers timers = time.timers();
         Sample failures = metrics.counter("client.rpc.failed");
         ServerSelector servers =
-                new ServerSelector(gossip.servers(), server -> !security.outgoing(server), random, failures::increment);
+                new ServerSelector(gossip.servers(), server -> !security.usesTls(server), random, failures::increment);
         CallTimes times = new CallTimes(
                 () -> current.get().consensus().rpcClientTimeout(),
                 config.consensus().rpcHoldTimeout(),
                 config.http().queryTimes());
         LeaderHold hold = LeaderHold.ofClient(times.hold(), timers, threads, random);
-        ServerRebalancer rebalancing =
-                new ServerRebalancer(() -> List.of(servers), new PeerClient(calls), timers, random);
-        rebalancing.start();
+        ServerRebalancer rebalancer =
+                new ServerRebalancer(() -> List.of(servers), new PeerClient(connectionPool), timers, random);
+        rebalancer.start();
         String datacenter = config.node().datacenter();
-        ServerClient direct = new ServerClient(calls, servers);
+        ServerClient direct = new ServerClient(connectionPool, servers);
         Router router = new ClientRouter(direct, hold, times);
         StreamedHealth streamed = config.settings().flag("use_streaming_backend", true)
                 ? new StreamedHealth(
@@ -126,16 +126,16 @@ final class ClientCore implements Core {
                 : null;
         return new ClientCore(
                 loops,
-                calls,
+                connectionPool,
                 hold,
-                rebalancing,
+                rebalancer,
                 streamed == null ? router : streamed,
                 streamed,
                 new SnapshotClient(servers, new SnapshotDialer(dialer)::open, threads),
                 new RemoteTokenResolver(
                         config.acl().remote(),
                         new AclCalls(new FailFastRouter(direct, times), datacenter, datacenter, threads),
-                        () -> AclLookup.NOTHING,
+                        () -> AclLookup.EMPTY,
                         observer,
                         time.clock())::of);
     }
@@ -167,14 +167,14 @@ final class ClientCore implements Core {
 
     @Override
     public void close() {
-        client.info("shutting down client");
+        clientLog.info("shutting down client");
         log.info("consul client down");
         if (streamed != null) {
             streamed.close();
         }
-        rebalancing.close();
+        rebalancer.close();
         hold.close();
-        calls.close();
+        connectionPool.close();
         loops.close();
         log.info("shutdown complete");
     }

@@ -14,19 +14,19 @@ import org.jspecify.annotations.Nullable;
 final class DeferredComponent<T> {
 
     private volatile @Nullable T created;
-    private List<PendingReply<T>> waiting = new ArrayList<>();
+    private List<PendingReply<T>> waiters = new ArrayList<>();
 
     /** Returns a reply that completes when the component is available. */
     Reply<T> get() {
         T present = created;
-        return present != null ? Reply.of(present) : later();
+        return present != null ? Reply.of(present) : addWaiter();
     }
 
-    private Reply<T> later() {
+    private Reply<T> addWaiter() {
         PendingReply<T> reply = new PendingReply<>();
         synchronized (this) {
             if (created == null) {
-                waiting.add(reply);
+                waiters.add(reply);
                 return reply;
             }
         }
@@ -45,13 +45,13 @@ final class DeferredComponent<T> {
     }
 
     /** Publishes the component and completes all waiters on this thread. Call only once. */
-    void become(T part) {
+    void complete(T component) {
         List<PendingReply<T>> all;
         synchronized (this) {
-            created = part;
-            all = waiting;
-            waiting = List.of();
+            created = component;
+            all = waiters;
+            waiters = List.of();
         }
-        all.forEach(reply -> reply.succeed(part));
+        all.forEach(reply -> reply.succeed(component));
     }
 }

@@ -30,7 +30,7 @@ record DeferredCore(DeferredComponent<Core> core) implements Router, SnapshotSer
     }
 
     @Override
-    public Reply<Restored> restore(SnapshotRequest request, InputStream archive) {
-        return core.get().then(created -> created.snapshots().restore(request, archive));
+    public Reply<Restored> restore(SnapshotRequest request, InputStream snapshot) {
+        return core.get().then(created -> created.snapshots().restore(request, snapshot));
     }
 }

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 final class DnsPort implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
-    private static final Logger closing = LoggerFactory.getLogger("agent.dns");
+    private static final Logger dnsLog = LoggerFactory.getLogger("agent.dns");
 
     private final DnsServer server;
     private final List<InetSocketAddress> bound = new ArrayList<>();
@@ -39,10 +39,10 @@ final class DnsPort implements AutoCloseable {
         if (errors.isEmpty()) {
             return;
         }
-        StringBuilder text = new StringBuilder();
-        text.append(errors.size()).append(errors.size() == 1 ? " error occurred:" : " errors occurred:");
-        errors.forEach(error -> text.append("\n\t* ").append(error));
-        throw new StartException(text.append("\n\n").toString());
+        StringBuilder message = new StringBuilder();
+        message.append(errors.size()).append(errors.size() == 1 ? " error occurred:" : " errors occurred:");
+        errors.forEach(error -> message.append("\n\t* ").append(error));
+        throw new StartException(message.append("\n\n").toString());
     }
 
     @FunctionalInterface
@@ -51,18 +51,18 @@ final class DnsPort implements AutoCloseable {
     }
 
     private void open(String network, InetSocketAddress address, Binding binding, List<String> errors) {
-        String shown = GoHostPort.join(address.getHostString(), address.getPort());
+        String hostPort = GoHostPort.join(address.getHostString(), address.getPort());
         try {
-            InetSocketAddress at = binding.bind(address);
+            InetSocketAddress boundAddress = binding.bind(address);
             if (network.equals("udp")) {
-                bound.add(at);
+                bound.add(boundAddress);
             }
             log.atInfo()
-                    .addKeyValue("address", shown)
+                    .addKeyValue("address", hostPort)
                     .addKeyValue("network", network)
                     .log("Started DNS server");
         } catch (IOException e) {
-            errors.add("listen " + network + " " + shown + ": bind: " + BindErrors.reason(e));
+            errors.add("listen " + network + " " + hostPort + ": bind: " + BindErrors.reason(e));
         }
     }
 
@@ -75,7 +75,7 @@ final class DnsPort implements AutoCloseable {
     public void close() {
         for (InetSocketAddress address : bound) {
             for (String network : List.of("udp", "tcp")) {
-                closing.atInfo()
+                dnsLog.atInfo()
                         .addKeyValue("protocol", "DNS")
                         .addKeyValue("address", GoHostPort.join(address.getHostString(), address.getPort()))
                         .addKeyValue("network", network)

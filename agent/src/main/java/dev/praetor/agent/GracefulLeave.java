@@ -44,8 +44,8 @@ final class GracefulLeave {
     private final Duration drain;
     private final Timers timers;
     private final List<PendingReply<Done>> waiting = new ArrayList<>();
-    private boolean begun;
-    private boolean over;
+    private boolean started;
+    private boolean done;
 
     /**
      * @param role {@code server} or {@code client}, for log messages
@@ -73,12 +73,12 @@ final class GracefulLeave {
         PendingReply<Done> reply = new PendingReply<>();
         boolean first;
         synchronized (this) {
-            if (over) {
+            if (done) {
                 return Reply.of(Done.DONE);
             }
             waiting.add(reply);
-            first = !begun;
-            begun = true;
+            first = !started;
+            started = true;
         }
         if (first) {
             log.info("{} starting leave", role);
@@ -149,18 +149,18 @@ final class GracefulLeave {
         timers.schedule(drain, () -> awaitRemoval(REMOVAL));
     }
 
-    private void awaitRemoval(Duration left) {
+    private void awaitRemoval(Duration remaining) {
         Consensus member = consensus.get();
         if (member == null || !awaitsRemoval(member)) {
             finish();
             return;
         }
-        if (!left.isPositive()) {
+        if (!remaining.isPositive()) {
             log.warn("failed to leave raft configuration gracefully, timeout");
             finish();
             return;
         }
-        timers.schedule(POLL_INTERVAL, () -> awaitRemoval(left.minus(POLL_INTERVAL)));
+        timers.schedule(POLL_INTERVAL, () -> awaitRemoval(remaining.minus(POLL_INTERVAL)));
     }
 
     /** Returns whether this server is still a Raft peer and another server can remove it. */
@@ -175,7 +175,7 @@ final class GracefulLeave {
     private void finish() {
         List<PendingReply<Done>> replies;
         synchronized (this) {
-            over = true;
+            done = true;
             replies = List.copyOf(waiting);
             waiting.clear();
         }

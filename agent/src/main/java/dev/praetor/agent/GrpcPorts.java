@@ -71,10 +71,10 @@ final class GrpcPorts implements AutoCloseable {
                         new GrpcServer(loops, this::service, () -> config.http().httpsHandshakeTimeout());
             }
             boolean unix = address.startsWith(UNIX);
-            String shown = unix ? address.substring(UNIX.length()) : GoHostPort.join(address, port);
+            String displayAddress = unix ? address.substring(UNIX.length()) : GoHostPort.join(address, port);
             try {
                 if (unix) {
-                    server.bind(Path.of(shown), owner(), security);
+                    server.bind(Path.of(displayAddress), owner(), security);
                 } else {
                     server.bind(new InetSocketAddress(GoAddress.of(address), port), security);
                 }
@@ -82,11 +82,11 @@ final class GrpcPorts implements AutoCloseable {
                 throw new StartException(
                         unix
                                 ? String.valueOf(e.getMessage())
-                                : "listen tcp " + shown + ": bind: " + BindErrors.reason(e));
+                                : "listen tcp " + displayAddress + ": bind: " + BindErrors.reason(e));
             }
             log.atInfo()
                     .addKeyValue("port_name", name)
-                    .addKeyValue("address", shown)
+                    .addKeyValue("address", displayAddress)
                     .addKeyValue("network", unix ? "unix" : "tcp")
                     .log("Started gRPC listeners");
         }
@@ -109,18 +109,18 @@ final class GrpcPorts implements AutoCloseable {
     }
 
     private GrpcLimits limits() {
-        GrpcLimits usual = GrpcLimits.DEFAULT;
+        GrpcLimits defaults = GrpcLimits.DEFAULT;
         int httpConnections = config.http().maxConnectionsPerClient();
         Duration handshake = config.http().httpsHandshakeTimeout();
-        return usual.withTimeouts(
-                        usual.stallTimeout(),
+        return defaults.withTimeouts(
+                        defaults.stallTimeout(),
                         config.settings().duration("performance.grpc_keepalive_interval", Duration.ofSeconds(30)),
                         config.settings().duration("performance.grpc_keepalive_timeout", Duration.ofSeconds(20)))
                 // The preface follows the TLS handshake.
-                .withPreface(handshake.compareTo(usual.preface()) > 0 ? handshake : usual.preface())
+                .withPreface(handshake.compareTo(defaults.preface()) > 0 ? handshake : defaults.preface())
                 .withConnectionsPerClient(httpConnections <= 0 ? 0 : Math.max(CONNECTIONS_PER_CLIENT, httpConnections))
                 // A separate budget keeps these ports from crowding out the client agents on the server port.
-                .withMemory(usual.memory() / 2);
+                .withMemory(defaults.memory() / 2);
     }
 
     @Override

@@ -26,14 +26,14 @@ final class HttpListeners {
     private static final String UNIX = "unix://";
 
     /** A listener's log fields. */
-    private record Opened(String address, String network, String protocol) {}
+    private record Listener(String address, String network, String protocol) {}
 
     private final HttpServer server;
     private final UnixSocketFile owner;
     private final Supplier<ServerTls> tls;
-    private final List<InetSocketAddress> plain = new ArrayList<>();
-    private final List<InetSocketAddress> secure = new ArrayList<>();
-    private final List<Opened> opened = new ArrayList<>();
+    private final List<InetSocketAddress> httpAddresses = new ArrayList<>();
+    private final List<InetSocketAddress> httpsAddresses = new ArrayList<>();
+    private final List<Listener> opened = new ArrayList<>();
 
     HttpListeners(HttpServer server, RuntimeConfig config, Supplier<ServerTls> tls) {
         this.server = server;
@@ -46,10 +46,10 @@ final class HttpListeners {
 
     void open(NetworkConfig network) throws StartException {
         for (String address : network.http()) {
-            open(address, network.ports().http(), "http", null, plain);
+            open(address, network.ports().http(), "http", null, httpAddresses);
         }
         for (String address : network.https()) {
-            open(address, network.ports().https(), "https", tls, secure);
+            open(address, network.ports().https(), "https", tls, httpsAddresses);
         }
     }
 
@@ -67,7 +67,7 @@ final class HttpListeners {
             } catch (IOException e) {
                 throw new StartException(String.valueOf(e.getMessage()));
             }
-            started(new Opened(path, "unix", protocol));
+            started(new Listener(path, "unix", protocol));
             return;
         }
         try {
@@ -76,15 +76,15 @@ final class HttpListeners {
             throw new StartException(
                     "listen tcp " + GoHostPort.join(address, port) + ": bind: " + BindErrors.reason(e));
         }
-        started(new Opened(GoHostPort.join(address, port), "tcp", protocol));
+        started(new Listener(GoHostPort.join(address, port), "tcp", protocol));
     }
 
-    private void started(Opened listener) {
+    private void started(Listener listener) {
         opened.add(listener);
         logListener(listener, "Starting server");
     }
 
-    private static void logListener(Opened listener, String message) {
+    private static void logListener(Listener listener, String message) {
         log.atInfo()
                 .addKeyValue("address", listener.address())
                 .addKeyValue("network", listener.network())
@@ -93,7 +93,7 @@ final class HttpListeners {
     }
 
     /** Logs that the listeners are stopping. The HTTP server closes them. */
-    void notifyStopping() {
+    void logStopping() {
         opened.forEach(each -> logListener(each, "Stopping server"));
         if (!opened.isEmpty()) {
             log.info("Waiting for endpoints to shut down");
@@ -105,12 +105,12 @@ final class HttpListeners {
     }
 
     /** Returns the bound HTTP addresses. */
-    List<InetSocketAddress> plain() {
-        return List.copyOf(plain);
+    List<InetSocketAddress> httpAddresses() {
+        return List.copyOf(httpAddresses);
     }
 
     /** Returns the bound HTTPS addresses. */
-    List<InetSocketAddress> secure() {
-        return List.copyOf(secure);
+    List<InetSocketAddress> httpsAddresses() {
+        return List.copyOf(httpsAddresses);
     }
 }

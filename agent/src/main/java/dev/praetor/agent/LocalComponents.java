@@ -177,15 +177,16 @@ public final class LocalComponents implements AutoCloseable {
      * Deregisters everything registered through the API, except the given services and their checks. Definitions from
      * the configuration remain.
      */
-    public void removeRegistrations(Set<String> kept) {
+    public void removeRegistrations(Set<String> retainedIds) {
         LocalSnapshot all = state.snapshot();
         for (LocalService service : all.services().values()) {
-            if (service.origin() != Origin.CONFIG && !kept.contains(service.id())) {
+            if (service.origin() != Origin.CONFIG && !retainedIds.contains(service.id())) {
                 ignore(registrar.deregisterService(service.id()));
             }
         }
         for (LocalCheck check : all.checks().values()) {
-            if (check.origin() != Origin.CONFIG && !kept.contains(check.check().serviceId())) {
+            if (check.origin() != Origin.CONFIG
+                    && !retainedIds.contains(check.check().serviceId())) {
                 ignore(registrar.deregisterCheck(check.id()));
             }
         }

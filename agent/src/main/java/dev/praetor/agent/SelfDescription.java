@@ -31,7 +31,7 @@ final class SelfDescription implements AgentDescription {
     private final RuntimeConfig config;
     private volatile NodeIdentity node;
     private final Supplier<RuntimeConfig> current;
-    private volatile @Nullable EncodedConfig shown;
+    private volatile @Nullable EncodedConfig cachedConfig;
     private final LocalStats local;
     private final Supplier<SortedMap<String, String>> certificates;
     private final Supplier<@Nullable Consensus> consensus;
@@ -95,13 +95,13 @@ final class SelfDescription implements AgentDescription {
     @Override
     public Reply<byte[]> debugConfig() {
         RuntimeConfig now = current.get();
-        EncodedConfig last = shown;
+        EncodedConfig last = cachedConfig;
         if (last != null && last.config().equals(now)) {
             return Reply.of(last.json());
         }
         return Reply.by(blocking, () -> {
             EncodedConfig created = new EncodedConfig(now, DebugConfig.of(now, node.id()));
-            shown = created;
+            cachedConfig = created;
             return created.json();
         });
     }
@@ -115,9 +115,9 @@ final class SelfDescription implements AgentDescription {
         if (wan != null) {
             sections.put("serf_wan", new TreeMap<>(wan.stats()));
         }
-        SortedMap<String, String> terms = certificates.get();
-        if (!terms.isEmpty()) {
-            sections.put("tls", terms);
+        SortedMap<String, String> certificateStats = certificates.get();
+        if (!certificateStats.isEmpty()) {
+            sections.put("tls", certificateStats);
         }
         SortedMap<String, String> consul = new TreeMap<>();
         consul.put("acl", config.acl().enabled() ? "enabled" : "disabled");

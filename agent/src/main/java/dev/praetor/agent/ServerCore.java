@@ -69,12 +69,12 @@ record ServerCore(ServerNode node, @Nullable ServerNetwork network, Router route
             AgentTls tls,
             Metrics metrics,
             AccessControl access,
-            HostContext controls) {
-        boolean enrolls = ServerEnrollment.isEnabled(config);
-        Enrollment enrollment = enrolls
-                ? new ServerEnrollment(config, tls, gossip.pools().lan(), controls.time(), controls.blocking())
+            HostContext host) {
+        boolean enrollmentEnabled = ServerEnrollment.isEnabled(config);
+        Enrollment enrollment = enrollmentEnabled
+                ? new ServerEnrollment(config, tls, gossip.pools().lan(), host.time(), host.blocking())
                 : Enrollment.NONE;
-        ServerNetwork network = controls.environment().hasServerPorts()
+        ServerNetwork network = host.environment().hasServerPorts()
                 ? new ServerNetwork(
                         config,
                         gossip.servers(),
@@ -85,28 +85,28 @@ record ServerCore(ServerNode node, @Nullable ServerNetwork network, Router route
                 : null;
         ServerNode node;
         try {
-            node = controls.environment()
+            node = host.environment()
                     .start(
                             ServerSettingsFactory.from(
                                     config,
                                     nodeId,
                                     current,
-                                    access::around,
+                                    access::wrapResolver,
                                     access.tokens()::ofReplication,
                                     enrollment),
-                            controls.time(),
+                            host.time(),
                             gossip.pools(),
                             new LogTelemetry(metrics),
                             new LeaderTelemetry(metrics),
                             network == null ? null : network.links(),
-                            controls.fatal());
+                            host.fatal());
         } catch (RuntimeException failure) {
             if (network != null) {
                 network.close();
             }
             throw failure;
         }
-        if (enrolls) {
+        if (enrollmentEnabled) {
             tls.trustMesh(() ->
                     new ListCaRoots().run(node.consensus().snapshot()).value().all());
         }
@@ -114,7 +114,7 @@ record ServerCore(ServerNode node, @Nullable ServerNetwork network, Router route
                 () -> current.get().requestLimits(),
                 () -> node.consensus().leadership().leading(),
                 metrics,
-                controls.time().clock());
+                host.time().clock());
         Router limited = new LimitedRouter(routerOf(config, node), limiter);
         ServerCore core = new ServerCore(node, network, new MeteredServer(limited, metrics), limiter);
         node.consensus().onLeadership(new LeadershipTelemetry(metrics));
@@ -146,9 +146,9 @@ record ServerCore(ServerNode node, @Nullable ServerNetwork network, Router route
                     new LimitedCalls(node.calls(), limiter),
                     node.snapshotHandler(),
                     new GrpcPort(methods, GrpcLimits.DEFAULT));
-        } catch (IOException taken) {
+        } catch (IOException e) {
             close();
-            throw new UncheckedIOException("Failed to start RPC layer: " + taken.getMessage(), taken);
+            throw new UncheckedIOException("Failed to start RPC layer: " + e.getMessage(), e);
         }
     }
 

@@ -26,14 +26,14 @@ final class ServerSettingsFactory {
 
     /**
      * @param current the current configuration, replaced on reload
-     * @param around adds this agent's own tokens to the server's token resolver
+     * @param resolverWrapper adds this agent's own tokens to the server's token resolver
      * @param replicationToken supplies the token for replication from the primary datacenter; called for each request
      */
     static ServerSettings from(
             RuntimeConfig config,
             String nodeId,
             Supplier<RuntimeConfig> current,
-            UnaryOperator<TokenResolver> around,
+            UnaryOperator<TokenResolver> resolverWrapper,
             Supplier<String> replicationToken,
             Enrollment enrollment) {
         NetworkConfig network = config.network();
@@ -44,7 +44,7 @@ final class ServerSettingsFactory {
                         config.node().primaryDatacenter(),
                         config.acl().tokenReplication(),
                         replicationToken,
-                        config.acl().remote().times()),
+                        config.acl().remote().ttls()),
                 config.node().name(),
                 nodeId,
                 network.advertise(),
@@ -60,7 +60,7 @@ final class ServerSettingsFactory {
                         config.consensus().snapshotThreshold(),
                         config.consensus().snapshotInterval()),
                 config.consensus().autopilot(),
-                acl(config, around),
+                acl(config, resolverWrapper),
                 new ServerTimings(
                         config.consensus().rpcHoldTimeout(),
                         () -> current.get().consensus().rpcClientTimeout(),
@@ -76,12 +76,12 @@ final class ServerSettingsFactory {
                         WatchSettings.DEFAULT.idleSweep()),
                 // Secondary datacenters replicate config entries from the primary.
                 config.node().primaryDatacenter().equals(config.node().datacenter())
-                        ? config.consensus().firstEntries()
+                        ? config.consensus().bootstrapEntries()
                         : List.of(),
                 ConnectConfig.of(config.settings()).withEnrollment(enrollment));
     }
 
-    private static AclSettings acl(RuntimeConfig config, UnaryOperator<TokenResolver> around) {
+    private static AclSettings acl(RuntimeConfig config, UnaryOperator<TokenResolver> resolverWrapper) {
         AclConfig acl = config.acl();
         return new AclSettings(
                 acl.enabled(),
@@ -89,7 +89,7 @@ final class ServerSettingsFactory {
                 acl.downPolicy(),
                 acl.keyList(),
                 acl.tokens().initialManagement(),
-                around,
+                resolverWrapper,
                 AclSettings.OFF.minTokenTtl());
     }
 }

@@ -103,7 +103,7 @@ class AgentEndpointsTest {
                 timers,
                 (message, cause) -> {});
         cache = new AgentCache(new MarkedReads(server.router()), Clock.SYSTEM, timers, random, 100);
-        local = parts(DefinitionStore.NONE);
+        local = newComponents(DefinitionStore.NONE);
         local.start();
         Api api = new Api(server.router(), cache, settings, "dc1", "n", () -> "");
         Routes routes = new Routes();
@@ -122,7 +122,7 @@ class AgentEndpointsTest {
                 + http.bind(new InetSocketAddress("127.0.0.1", 0)).getPort() + "/v1/";
     }
 
-    private LocalComponents parts(DefinitionStore store) {
+    private LocalComponents newComponents(DefinitionStore store) {
         return new LocalComponents(
                 node,
                 new LocalState(),
@@ -231,24 +231,24 @@ class AgentEndpointsTest {
     /** The agent's default wait applies instead of the server's, because the agent must know the timeout. */
     @Test
     void blockingQueryUsesTheConfiguredDefaultWait() {
-        HttpSettings plain = HttpSettings.defaults();
+        HttpSettings defaults = HttpSettings.defaults();
         settings.replace(new HttpSettings(
-                plain.responseHeaders(),
-                plain.blockEndpoints(),
-                plain.allowWriteFrom(),
-                plain.maxHeaderBytes(),
-                plain.useCache(),
-                plain.discoveryMaxStale(),
-                plain.kvMaxValueSize(),
-                plain.txnMaxRequestLength(),
-                plain.maxConnectionsPerClient(),
-                plain.handshakeTimeout(),
-                plain.alwaysPretty(),
-                plain.unprintableFilter(),
-                plain.defaultAclPolicy(),
-                plain.translateWanAddresses(),
+                defaults.responseHeaders(),
+                defaults.blockEndpoints(),
+                defaults.allowWriteFrom(),
+                defaults.maxHeaderBytes(),
+                defaults.useCache(),
+                defaults.discoveryMaxStale(),
+                defaults.kvMaxValueSize(),
+                defaults.txnMaxRequestLength(),
+                defaults.maxConnectionsPerClient(),
+                defaults.handshakeTimeout(),
+                defaults.alwaysPretty(),
+                defaults.unprintableFilter(),
+                defaults.defaultAclPolicy(),
+                defaults.translateWanAddresses(),
                 new QueryTimes(Duration.ofMillis(50), Duration.ofMillis(100)),
-                plain.hosts()));
+                defaults.hosts()));
         assertThat(get("health/service/none?index=1").body()).isEqualTo("[]");
         assertThat(get("health/service/none?index=1&wait=1h").body()).isEqualTo("[]");
         put("agent/service/register", "{\"Name\":\"web\"}");
@@ -259,14 +259,14 @@ class AgentEndpointsTest {
     void blocksUntilTheServiceHashChanges() throws Exception {
         put("agent/service/register", "{\"Name\":\"web\"}");
         put("agent/service/register", "{\"Name\":\"other\"}");
-        String known = hash("web");
-        CompletableFuture<HttpResponse<String>> waiting = wait("agent/service/web?hash=" + known);
+        String initialHash = hash("web");
+        CompletableFuture<HttpResponse<String>> waiting = wait("agent/service/web?hash=" + initialHash);
         put("agent/service/register", "{\"Name\":\"other\",\"Port\":1}");
         put("agent/service/register", "{\"Name\":\"web\",\"Tags\":[\"new\"]}");
         HttpResponse<String> woken = waiting.get();
         assertThat(woken.body()).contains("\"Tags\":[\"new\"]");
         assertThat(woken.headers().firstValue("X-Consul-ContentHash").orElseThrow())
-                .isNotEqualTo(known);
+                .isNotEqualTo(initialHash);
 
         CompletableFuture<HttpResponse<String>> last = wait("agent/service/web?hash=" + hash("web"));
         put("agent/service/deregister/web", "");
@@ -278,9 +278,9 @@ class AgentEndpointsTest {
     void blocksOnlyWhenTheHashMatches() {
         put("agent/service/register", "{\"Name\":\"web\"}");
         assertThat(get("agent/service/web?hash=zzz").statusCode()).isEqualTo(200);
-        String known = hash("web");
-        HttpResponse<String> same = get("agent/service/web?wait=50ms&hash=" + known);
-        assertThat(same.headers().firstValue("X-Consul-ContentHash")).hasValue(known);
+        String initialHash = hash("web");
+        HttpResponse<String> same = get("agent/service/web?wait=50ms&hash=" + initialHash);
+        assertThat(same.headers().firstValue("X-Consul-ContentHash")).hasValue(initialHash);
         assertThat(get("agent/service/web?wait=bad").body()).isEqualTo("Invalid wait time");
     }
 
@@ -314,7 +314,7 @@ class AgentEndpointsTest {
     @Test
     void apiRegistrationsSurviveARestart() {
         FileStore store = new FileStore(directory);
-        LocalComponents first = parts(store);
+        LocalComponents first = newComponents(store);
         first.start();
         Api api = new Api(server.router(), cache, new LiveSettings(HttpSettings.defaults()), "dc1", "n", () -> "");
         var registrar = first.api(api.parameters(), guard).registrar();
@@ -324,8 +324,8 @@ class AgentEndpointsTest {
         first.close();
         store.close();
 
-        try (FileStore again = new FileStore(directory)) {
-            LocalComponents second = parts(again);
+        try (FileStore reopened = new FileStore(directory)) {
+            LocalComponents second = newComponents(reopened);
             second.start();
             assertThat(second.api(api.parameters(), guard).state().snapshot().checks())
                     .containsOnlyKeys("_node_maintenance");

@@ -28,8 +28,8 @@ class AgentShutdownTest {
     private static final List<String> SHARED = List.of("ForkJoinPool-", "VirtualThread-", "globalEventExecutor-");
 
     private static Agent start(RuntimeConfig config) throws Exception {
-        HostContext controls = HostContext.ofMachine(() -> {}, () -> {}, () -> {}, (_, _) -> {}, LogSystem.current());
-        return Agent.start(config, ID, controls);
+        HostContext host = HostContext.ofMachine(() -> {}, () -> {}, () -> {}, (_, _) -> {}, LogSystem.current());
+        return Agent.start(config, ID, host);
     }
 
     private static Set<Thread> threads() {
@@ -51,7 +51,7 @@ class AgentShutdownTest {
     }
 
     @Test
-    void noThreadIsLeft() throws Exception {
+    void leaksNoThreads() throws Exception {
         int port = Ports.free();
         RuntimeConfig config = AgentTest.config(port, "");
         Set<Thread> before = threads();
@@ -59,9 +59,9 @@ class AgentShutdownTest {
             assertThat(write(port)).isEqualTo(200);
             assertThat(threads()).hasSizeGreaterThan(before.size());
         }
-        Set<Thread> left = threads();
-        left.removeAll(before);
-        for (Thread thread : left) {
+        Set<Thread> remaining = threads();
+        remaining.removeAll(before);
+        for (Thread thread : remaining) {
             assertThat(thread.join(Duration.ofSeconds(10))).as(thread.getName()).isTrue();
         }
     }
@@ -76,7 +76,7 @@ class AgentShutdownTest {
         Thread.setDefaultUncaughtExceptionHandler((_, failure) -> uncaught.add(failure));
         LogSystem.Attachment tap = LogSystem.current().attach(Level.WARN, LogFormat.TEXT, log::writeBytes);
         try {
-            for (int times = 0; times < 30; times++) {
+            for (int round = 0; round < 30; round++) {
                 Agent agent = start(config);
                 agent.close();
                 agent.close();

@@ -71,7 +71,7 @@ class AgentTest {
     private final HttpClient client = HttpClient.newHttpClient();
     private final AtomicBoolean left = new AtomicBoolean();
 
-    private HostContext controls() {
+    private HostContext hostContext() {
         return HostContext.ofMachine(
                 () -> {}, () -> left.set(true), () -> {}, (message, cause) -> {}, LogSystem.current());
     }
@@ -118,7 +118,7 @@ class AgentTest {
     @Test
     void servesRpcsOnTheServerPort() throws Exception {
         int port = Ports.free();
-        try (Agent agent = Agent.start(config(Ports.free(), -1, port, "{}"), ID, controls());
+        try (Agent agent = Agent.start(config(Ports.free(), -1, port, "{}"), ID, hostContext());
                 Loops loops = Loops.create(1);
                 CallClient calls =
                         new ConnectionPool(new Dialer(loops, TransportSecurity.PLAIN), PoolSettings.CLIENT)) {
@@ -174,7 +174,7 @@ class AgentTest {
         int port = Ports.free();
         RuntimeConfig config = config(
                 port, "{\"node_name\":\"n1\",\"service\":{\"name\":\"web\",\"port\":80,\"check\":{\"ttl\":\"10s\"}}}");
-        try (Agent agent = Agent.start(config, ID, controls())) {
+        try (Agent agent = Agent.start(config, ID, hostContext())) {
             assertThat(agent.httpAddresses())
                     .extracting(InetSocketAddress::getPort)
                     .containsExactly(port);
@@ -195,7 +195,7 @@ class AgentTest {
     void leavesOnRequest() throws Exception {
         int port = Ports.free();
         String drain = "{\"performance\":{\"leave_drain_time\":\"50ms\"}}";
-        try (Agent agent = Agent.start(config(port, drain), ID, controls())) {
+        try (Agent agent = Agent.start(config(port, drain), ID, hostContext())) {
             send(port, "PUT", "/v1/agent/leave", "");
             await().untilTrue(left);
             assertThat(agent.httpAddresses()).hasSize(1);
@@ -205,7 +205,7 @@ class AgentTest {
     @Test
     void appliesReloadableSettings() throws Exception {
         int port = Ports.free();
-        try (Agent agent = Agent.start(config(port, "{\"service\":{\"name\":\"old\"}}"), ID, controls())) {
+        try (Agent agent = Agent.start(config(port, "{\"service\":{\"name\":\"old\"}}"), ID, hostContext())) {
             send(port, "PUT", "/v1/agent/service/register", "{\"Name\":\"client\"}");
             agent.reload(config(
                     port,
@@ -232,30 +232,31 @@ class AgentTest {
         int dnsPort = Ports.free();
         String service =
                 "{\"node_name\":\"n1\",\"service\":{\"name\":\"web\",\"check\":{\"ttl\":\"1h\",\"status\":\"warning\"}}";
-        try (Agent agent = Agent.start(config(port, dnsPort, service + "}"), ID, controls())) {
+        try (Agent agent = Agent.start(config(port, dnsPort, service + "}"), ID, hostContext())) {
             await().untilAsserted(() ->
                     assertThat(send(port, "GET", "/v1/catalog/service/web", "")).contains("\"web\""));
-            assertThat(ask(dnsPort, "n1.node.consul.", Type.A).getSection(Section.ANSWER))
+            assertThat(dnsQuery(dnsPort, "n1.node.consul.", Type.A).getSection(Section.ANSWER))
                     .extracting(org.xbill.DNS.Record::getTTL)
                     .containsExactly(0L);
-            assertThat(ask(dnsPort, "web.service.consul.", Type.A).getSection(Section.ANSWER))
+            assertThat(dnsQuery(dnsPort, "web.service.consul.", Type.A).getSection(Section.ANSWER))
                     .hasSize(1);
-            assertThat(ask(dnsPort, "example.com.", Type.A).getRcode()).isEqualTo(Rcode.REFUSED);
+            assertThat(dnsQuery(dnsPort, "example.com.", Type.A).getRcode()).isEqualTo(Rcode.REFUSED);
             agent.reload(config(
                     port,
                     dnsPort,
                     service
                             + ",\"domain\":\"later.\",\"recursors\":[\"127.0.0.1:1\"],\"dns_config\":{\"node_ttl\":\"7s\","
                             + "\"only_passing\":true}}"));
-            assertThat(ask(dnsPort, "n1.node.consul.", Type.A).getSection(Section.ANSWER))
+            assertThat(dnsQuery(dnsPort, "n1.node.consul.", Type.A).getSection(Section.ANSWER))
                     .extracting(org.xbill.DNS.Record::getTTL)
                     .containsExactly(7L);
-            assertThat(ask(dnsPort, "web.service.consul.", Type.A).getRcode()).isEqualTo(Rcode.NXDOMAIN);
-            assertThat(ask(dnsPort, "example.com.", Type.A).getRcode()).isEqualTo(Rcode.SERVFAIL);
+            assertThat(dnsQuery(dnsPort, "web.service.consul.", Type.A).getRcode())
+                    .isEqualTo(Rcode.NXDOMAIN);
+            assertThat(dnsQuery(dnsPort, "example.com.", Type.A).getRcode()).isEqualTo(Rcode.SERVFAIL);
         }
     }
 
-    private static Message ask(int port, String name, int type) throws IOException {
+    private static Message dnsQuery(int port, String name, int type) throws IOException {
         SimpleResolver resolver = new SimpleResolver("127.0.0.1");
         resolver.setPort(port);
         return resolver.send(Message.newQuery(org.xbill.DNS.Record.newRecord(Name.fromString(name), type, DClass.IN)));
@@ -266,7 +267,7 @@ class AgentTest {
         int port = Ports.free();
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         LogSystem.Attachment tap = LogSystem.current().attach(Level.ERROR, LogFormat.TEXT, log::writeBytes);
-        try (Agent _ = Agent.start(config(port, ""), ID, controls())) {
+        try (Agent _ = Agent.start(config(port, ""), ID, hostContext())) {
             send(port, "PUT", "/v1/agent/check/pass/zz?token=secret", "");
             send(port, "GET", "/v1/kv/absent", "");
             await().untilAsserted(() -> assertThat(log.toString(StandardCharsets.UTF_8))
@@ -282,7 +283,7 @@ class AgentTest {
     @Test
     void servesDebugEndpointsOnlyWhileEnabled() throws Exception {
         int port = Ports.free();
-        try (Agent agent = Agent.start(config(port, ""), ID, controls())) {
+        try (Agent agent = Agent.start(config(port, ""), ID, hostContext())) {
             assertThat(send(port, "GET", "/debug/pprof/symbol", "")).isEqualTo("num_symbols: 1\n");
             agent.reload(config(port, "{\"enable_debug\":false}"));
             assertThat(send(port, "GET", "/debug/pprof/symbol", "")).isEmpty();
@@ -292,18 +293,19 @@ class AgentTest {
     @Test
     void invalidConfigurationChangesNothing() throws Exception {
         int port = Ports.free();
-        try (Agent agent = Agent.start(config(port, "{\"service\":{\"name\":\"old\"}}"), ID, controls())) {
-            RuntimeConfig faulty = config(port, "{\"service\":{\"name\":\"new\"},\"watches\":[{\"type\":\"zz\"}]}");
-            assertThatThrownBy(() -> agent.reload(faulty))
+        try (Agent agent = Agent.start(config(port, "{\"service\":{\"name\":\"old\"}}"), ID, hostContext())) {
+            RuntimeConfig badWatch = config(port, "{\"service\":{\"name\":\"new\"},\"watches\":[{\"type\":\"zz\"}]}");
+            assertThatThrownBy(() -> agent.reload(badWatch))
                     .hasMessage("Failed reloading watches: Failed to parse watch (map[string]interface {}{}):"
                             + " Unsupported watch type: zz");
-            RuntimeConfig untrusted =
+            RuntimeConfig badTls =
                     config(port, "{\"service\":{\"name\":\"new\"},\"tls\":{\"https\":{\"ca_file\":\"/nope\"}}}");
-            assertThatThrownBy(() -> agent.reload(untrusted))
+            assertThatThrownBy(() -> agent.reload(badTls))
                     .hasMessage("Failed reloading tls configuration: Error loading from /nope: open /nope: no such file"
                             + " or directory");
-            RuntimeConfig lost = config(port, "{\"service\":{\"name\":\"new\"},\"recursors\":[\"127.0.0.1:99999\"]}");
-            assertThatThrownBy(() -> agent.reload(lost))
+            RuntimeConfig badRecursor =
+                    config(port, "{\"service\":{\"name\":\"new\"},\"recursors\":[\"127.0.0.1:99999\"]}");
+            assertThatThrownBy(() -> agent.reload(badRecursor))
                     .hasMessage("Failed reloading dns config : Invalid recursor address: address 99999: invalid port");
             assertThat(send(port, "GET", "/v1/agent/services", ""))
                     .contains("\"old\"")
@@ -313,9 +315,9 @@ class AgentTest {
 
     @Test
     void reportsThePortInUse() throws Exception {
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            int port = taken.getLocalPort();
-            assertThatThrownBy(() -> Agent.start(config(port, ""), ID, controls()))
+        try (ServerSocket occupied = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            int port = occupied.getLocalPort();
+            assertThatThrownBy(() -> Agent.start(config(port, ""), ID, hostContext()))
                     .isInstanceOf(StartException.class)
                     .hasMessage("listen tcp 127.0.0.1:" + port + ": bind: address already in use");
         }
@@ -324,7 +326,7 @@ class AgentTest {
     @Test
     void rejectsAnInvalidService() throws Exception {
         int port = Ports.free();
-        assertThatThrownBy(() -> Agent.start(config(port, "{\"service\":{\"port\":80}}"), ID, controls()))
+        assertThatThrownBy(() -> Agent.start(config(port, "{\"service\":{\"port\":80}}"), ID, hostContext()))
                 .isInstanceOf(StartException.class)
                 .hasMessageContaining("Service name missing");
     }

@@ -46,7 +46,7 @@ final class GrpcPortsTest {
 
     private static final String ID = "11111111-2222-3333-4444-555555555555";
 
-    private static HostContext controls() {
+    private static HostContext hostContext() {
         return HostContext.ofMachine(() -> {}, () -> {}, () -> {}, (message, cause) -> {}, LogSystem.current());
     }
 
@@ -59,7 +59,7 @@ final class GrpcPortsTest {
     void servesDnsQueries() throws Exception {
         int port = Ports.free();
         try (Agent _ = Agent.start(
-                        AgentTest.config(Ports.free(), "{\"ports\": {\"grpc\": " + port + "}}"), ID, controls());
+                        AgentTest.config(Ports.free(), "{\"ports\": {\"grpc\": " + port + "}}"), ID, hostContext());
                 Loops loops = Loops.create(1)) {
             Channel channel = new Bootstrap()
                     .group(loops.group())
@@ -112,18 +112,15 @@ final class GrpcPortsTest {
 
     @Test
     void servesTlsToClientsWithACertificate(@TempDir Path directory) throws Exception {
-        EphemeralCa authority = new EphemeralCa("authority");
-        Identity identity = authority.issue("server", "127.0.0.1");
+        EphemeralCa ca = new EphemeralCa("authority");
+        Identity identity = ca.issue("server", "127.0.0.1");
         int port = Ports.free();
         String fragment = """
             {"ports": {"grpc_tls": %d},
              "tls": {"grpc": {"ca_file": "%s", "cert_file": "%s", "key_file": "%s", "verify_incoming": true}}}
             """.formatted(
                 port,
-                pem(
-                        directory.resolve("ca"),
-                        "CERTIFICATE",
-                        authority.certificate().getEncoded()),
+                pem(directory.resolve("ca"), "CERTIFICATE", ca.certificate().getEncoded()),
                 pem(
                         directory.resolve("cert"),
                         "CERTIFICATE",
@@ -134,20 +131,20 @@ final class GrpcPortsTest {
                 .header("content-type", "application/grpc")
                 .POST(HttpRequest.BodyPublishers.ofByteArray(new byte[5]))
                 .build();
-        try (Agent _ = Agent.start(AgentTest.config(Ports.free(), fragment), ID, controls());
-                HttpClient known = client(authority, identity);
-                HttpClient unknown = client(authority, null)) {
-            HttpResponse<byte[]> response = known.send(request, HttpResponse.BodyHandlers.ofByteArray());
+        try (Agent _ = Agent.start(AgentTest.config(Ports.free(), fragment), ID, hostContext());
+                HttpClient authenticated = client(ca, identity);
+                HttpClient anonymous = client(ca, null)) {
+            HttpResponse<byte[]> response = authenticated.send(request, HttpResponse.BodyHandlers.ofByteArray());
             assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_2);
             assertThat(response.body()).containsExactly(0, 0, 0, 0, 2, 8, 1);
-            assertThatThrownBy(() -> unknown.send(request, HttpResponse.BodyHandlers.ofByteArray()))
+            assertThatThrownBy(() -> anonymous.send(request, HttpResponse.BodyHandlers.ofByteArray()))
                     .isInstanceOf(java.io.IOException.class);
         }
     }
 
-    private static HttpClient client(EphemeralCa authority, Identity shown) throws Exception {
+    private static HttpClient client(EphemeralCa ca, Identity clientIdentity) throws Exception {
         return HttpClient.newBuilder()
-                .sslContext(TlsContexts.of(shown, List.of(authority.certificate())))
+                .sslContext(TlsContexts.of(clientIdentity, List.of(ca.certificate())))
                 .build();
     }
 
@@ -157,7 +154,7 @@ final class GrpcPortsTest {
         // The handshake timeout extends the deadline for the preface, which these clients never send.
         String fragment = "{\"ports\": {\"grpc\": " + port + "}, \"limits\": {\"https_handshake_timeout\": \"5m\"}}";
         List<Socket> clients = new ArrayList<>();
-        try (Agent _ = Agent.start(AgentTest.config(Ports.free(), fragment), ID, controls())) {
+        try (Agent _ = Agent.start(AgentTest.config(Ports.free(), fragment), ID, hostContext())) {
             for (int count = 0; count <= 512; count++) {
                 Socket client = new Socket(InetAddress.getLoopbackAddress(), port);
                 clients.add(client);
@@ -175,11 +172,11 @@ final class GrpcPortsTest {
 
     @Test
     void startupFailsIfThePortIsInUse() throws Exception {
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            String fragment = "{\"ports\": {\"grpc\": " + taken.getLocalPort() + "}}";
-            assertThatThrownBy(() -> Agent.start(AgentTest.config(Ports.free(), fragment), ID, controls()))
+        try (ServerSocket occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String fragment = "{\"ports\": {\"grpc\": " + occupied.getLocalPort() + "}}";
+            assertThatThrownBy(() -> Agent.start(AgentTest.config(Ports.free(), fragment), ID, hostContext()))
                     .isInstanceOf(StartException.class)
-                    .hasMessage("listen tcp 127.0.0.1:" + taken.getLocalPort() + ": bind: address already in use");
+                    .hasMessage("listen tcp 127.0.0.1:" + occupied.getLocalPort() + ": bind: address already in use");
         }
     }
 }

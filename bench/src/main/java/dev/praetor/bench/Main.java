@@ -39,9 +39,9 @@ public final class Main {
         }
         // Alternate between the subjects for each scenario, so that drift in machine speed affects both equally.
         for (Scenario scenario : scenarios(options)) {
-            if (options.wants(scenario.name())) {
+            if (options.isSelected(scenario.name())) {
                 for (Options.Subject subject : options.subjects()) {
-                    if (subject.remote() && (scenario.access() != Https.Access.NONE || scenario.guarded())) {
+                    if (subject.remote() && (scenario.access() != Https.Access.NONE || scenario.aclsEnabled())) {
                         continue;
                     }
                     System.err.println(scenario.name() + " on " + subject.name());
@@ -55,21 +55,21 @@ public final class Main {
 
     /** Runs the scenarios that need an executable and cannot use a running agent. */
     private static void measureBinaries(Options options, Table table) throws IOException, InterruptedException {
-        List<Options.Subject> programs =
+        List<Options.Subject> executables =
                 options.subjects().stream().filter(subject -> !subject.remote()).toList();
-        for (Options.Subject program : programs) {
-            if (options.wants("start")) {
-                table.add(program.name(), Start.measure(program.place(), options.durable()));
+        for (Options.Subject executable : executables) {
+            if (options.isSelected("start")) {
+                table.add(executable.name(), Start.measure(executable.location(), options.durable()));
             }
-            if (options.wants("client-memory")) {
-                table.add(program.name(), ClientMemory.measure(program.place()));
+            if (options.isSelected("client-memory")) {
+                table.add(executable.name(), ClientMemory.measure(executable.location()));
             }
         }
-        if (options.wants("commands")) {
+        if (options.isSelected("commands")) {
             List<List<Measurement>> results = Commands.measure(
-                    programs.stream().map(Options.Subject::place).toList());
-            for (int each = 0; each < programs.size(); each++) {
-                table.add(programs.get(each).name(), results.get(each));
+                    executables.stream().map(Options.Subject::location).toList());
+            for (int each = 0; each < executables.size(); each++) {
+                table.add(executables.get(each).name(), results.get(each));
             }
         }
     }
@@ -87,11 +87,11 @@ public final class Main {
             return new Target.Remote(subject.address());
         }
         if (scenario.usesMesh()) {
-            return AgentProcess.startWithMesh(subject.place(), options.durable());
+            return AgentProcess.startWithMesh(subject.location(), options.durable());
         }
         return options.servers() == 0
-                ? AgentProcess.start(subject.place(), options.durable(), scenario.access(), scenario.guarded())
-                : Servers.start(subject.place(), options.servers());
+                ? AgentProcess.start(subject.location(), options.durable(), scenario.access(), scenario.aclsEnabled())
+                : Servers.start(subject.location(), options.servers());
     }
 
     /** Runs a scenario on a fresh process, so that memory left over from one scenario does not affect the next. */
@@ -104,9 +104,9 @@ public final class Main {
                 results.add(new Measurement(scenario.name() + ": resident memory after", "MB", megabytes));
             }
             return results;
-        } catch (RequestRejectedException refused) {
-            System.err.println(scenario.name() + " on " + subject.name() + ": " + refused.getMessage());
-            return List.of(new Measurement(scenario.name(), "", Double.NaN).rejected(refused.status()));
+        } catch (RequestRejectedException rejected) {
+            System.err.println(scenario.name() + " on " + subject.name() + ": " + rejected.getMessage());
+            return List.of(new Measurement(scenario.name(), "", Double.NaN).rejected(rejected.status()));
         }
     }
 }

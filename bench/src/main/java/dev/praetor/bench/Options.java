@@ -63,16 +63,16 @@ record Options(
         """;
 
     /** A system under test. {@code location} is an address if {@code remote} is set, and an executable otherwise. */
-    record Subject(String name, String place, boolean remote) {
+    record Subject(String name, String location, boolean remote) {
 
         InetSocketAddress address() {
-            int colon = place.lastIndexOf(':');
-            return new InetSocketAddress(place.substring(0, colon), Integer.parseInt(place.substring(colon + 1)));
+            int colon = location.lastIndexOf(':');
+            return new InetSocketAddress(location.substring(0, colon), Integer.parseInt(location.substring(colon + 1)));
         }
     }
 
     /** Returns whether a scenario is selected, either by name or by group (the part of its name before the slash). */
-    boolean wants(String scenario) {
+    boolean isSelected(String scenario) {
         // Consul needs about 6 GB for mesh-3000, so it runs only by name.
         return (scenarios.isEmpty() && !scenario.equals("mesh-3000"))
                 || scenarios.contains(scenario)
@@ -123,12 +123,12 @@ record Options(
         if (subjects.isEmpty() || subjects.size() > 2) {
             throw new IllegalArgumentException("expected one or two subjects, got " + subjects.size());
         }
-        Duration before = warmUp < 0 ? time.multipliedBy(3) : Duration.ofSeconds(warmUp);
+        Duration warmUpTime = warmUp < 0 ? time.multipliedBy(3) : Duration.ofSeconds(warmUp);
         return new Options(
                 withUniqueNames(subjects),
                 scenarios,
                 time,
-                before,
+                warmUpTime,
                 watchers,
                 warmUpRounds,
                 durable,
@@ -148,8 +148,8 @@ record Options(
             return List.copyOf(subjects);
         }
         return List.of(
-                new Subject(first.name() + " (1)", first.place(), first.remote()),
-                new Subject(last.name() + " (2)", last.place(), last.remote()));
+                new Subject(first.name() + " (1)", first.location(), first.remote()),
+                new Subject(last.name() + " (2)", last.location(), last.remote()));
     }
 
     private static Subject subject(String argument) {

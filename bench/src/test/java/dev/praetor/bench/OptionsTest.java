@@ -14,13 +14,13 @@ class OptionsTest {
     @Test
     void selectsScenariosByGroupOrName() {
         Options group = Options.parse(List.of("-scenarios=costly,kv-get", "./praetor"));
-        assertThat(group.wants("costly/filter")).isTrue();
-        assertThat(group.wants("kv-get")).isTrue();
-        assertThat(group.wants("kv-put")).isFalse();
+        assertThat(group.isSelected("costly/filter")).isTrue();
+        assertThat(group.isSelected("kv-get")).isTrue();
+        assertThat(group.isSelected("kv-put")).isFalse();
 
         Options one = Options.parse(List.of("-scenarios=costly/filter", "./praetor"));
-        assertThat(one.wants("costly/filter")).isTrue();
-        assertThat(one.wants("costly/key-path")).isFalse();
+        assertThat(one.isSelected("costly/filter")).isTrue();
+        assertThat(one.isSelected("costly/key-path")).isFalse();
     }
 
     @Test

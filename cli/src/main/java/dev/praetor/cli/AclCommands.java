@@ -4,7 +4,7 @@ import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.GroupCommand;
 import dev.praetor.cli.command.acl.AclBootstrapCommand;
 import dev.praetor.cli.command.acl.AclListCommand;
-import dev.praetor.cli.command.acl.AclListCommand.Listed;
+import dev.praetor.cli.command.acl.AclListCommand.ListKind;
 import dev.praetor.cli.command.acl.AclSetAgentTokenCommand;
 import dev.praetor.cli.command.acl.PolicyView;
 import dev.praetor.cli.command.acl.RoleView;
@@ -54,7 +54,7 @@ final class AclCommands {
                       $ praetor acl token create -policy-name=app-read
 
                   Run a subcommand with -h for details.
-                """, Commands.listOf("acl"));
+                """, Commands.subcommandHelp("acl"));
             case "acl auth-method" -> new GroupCommand("""
                 Usage: praetor acl auth-method <subcommand> [options] [args]
 
@@ -65,10 +65,10 @@ final class AclCommands {
                       $ praetor acl auth-method list
 
                   Run a subcommand with -h for details.
-                """, Commands.listOf("acl auth-method"));
+                """, Commands.subcommandHelp("acl auth-method"));
             case "acl auth-method create" -> new AuthMethodCreateCommand();
             case "acl auth-method delete" -> new AuthMethodDeleteCommand();
-            case "acl auth-method list" -> new AclListCommand(Listed.AUTH_METHOD, new AuthMethodView());
+            case "acl auth-method list" -> new AclListCommand(ListKind.AUTH_METHOD, new AuthMethodView());
             case "acl auth-method read" -> new AuthMethodReadCommand();
             case "acl auth-method update" -> new AuthMethodUpdateCommand();
             case "acl binding-rule" -> new GroupCommand("""
@@ -82,7 +82,7 @@ final class AclCommands {
                       $ praetor acl binding-rule list
 
                   Run a subcommand with -h for details.
-                """, Commands.listOf("acl binding-rule"));
+                """, Commands.subcommandHelp("acl binding-rule"));
             case "acl binding-rule create" -> new BindingRuleCreateCommand();
             case "acl binding-rule delete" -> new BindingRuleDeleteCommand();
             case "acl binding-rule list" -> new BindingRuleListCommand();
@@ -99,10 +99,10 @@ final class AclCommands {
                       $ praetor acl policy read -name=app-read
 
                   Run a subcommand with -h for details.
-                """, Commands.listOf("acl policy"));
+                """, Commands.subcommandHelp("acl policy"));
             case "acl policy create" -> new PolicyCreateCommand();
             case "acl policy delete" -> new PolicyDeleteCommand();
-            case "acl policy list" -> new AclListCommand(Listed.POLICY, new PolicyView());
+            case "acl policy list" -> new AclListCommand(ListKind.POLICY, new PolicyView());
             case "acl policy read" -> new PolicyReadCommand();
             case "acl policy update" -> new PolicyUpdateCommand();
             case "acl role" -> new GroupCommand("""
@@ -115,10 +115,10 @@ final class AclCommands {
                       $ praetor acl role list
 
                   Run a subcommand with -h for details.
-                """, Commands.listOf("acl role"));
+                """, Commands.subcommandHelp("acl role"));
             case "acl role create" -> new RoleCreateCommand();
             case "acl role delete" -> new RoleDeleteCommand();
-            case "acl role list" -> new AclListCommand(Listed.ROLE, new RoleView());
+            case "acl role list" -> new AclListCommand(ListKind.ROLE, new RoleView());
             case "acl role read" -> new RoleReadCommand();
             case "acl role update" -> new RoleUpdateCommand();
             case "acl set-agent-token" -> new AclSetAgentTokenCommand();
@@ -132,7 +132,7 @@ final class AclCommands {
                       $ praetor acl templated-policy preview -name=builtin/service -var=name:web
 
                   Run a subcommand with -h for details.
-                """, Commands.listOf("acl templated-policy"));
+                """, Commands.subcommandHelp("acl templated-policy"));
             case "acl templated-policy list" -> new TemplatedPolicyListCommand();
             case "acl templated-policy preview" -> new TemplatedPolicyPreviewCommand();
             case "acl templated-policy read" -> new TemplatedPolicyReadCommand();
@@ -146,11 +146,11 @@ final class AclCommands {
                       $ praetor acl token read -accessor-id=4be56c77
 
                   Run a subcommand with -h for details.
-                """, Commands.listOf("acl token"));
+                """, Commands.subcommandHelp("acl token"));
             case "acl token clone" -> new TokenCloneCommand();
             case "acl token create" -> new TokenCreateCommand();
             case "acl token delete" -> new TokenDeleteCommand();
-            case "acl token list" -> new AclListCommand(Listed.TOKEN, new TokenView());
+            case "acl token list" -> new AclListCommand(ListKind.TOKEN, new TokenView());
             case "acl token read" -> new TokenReadCommand();
             case "acl token update" -> new TokenUpdateCommand();
             default -> throw new IllegalArgumentException("no such command: " + name);

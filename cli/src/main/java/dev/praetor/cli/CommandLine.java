@@ -17,17 +17,17 @@ public final class CommandLine {
 
     /** Runs a command line (without the program name) and returns the exit code. */
     public static int run(List<String> arguments, Terminal terminal) {
-        String completed = terminal.environment().getOrDefault("COMP_LINE", "");
-        if (!completed.isEmpty()) {
-            Completion.of(completed).forEach(terminal.out()::println);
+        String completionLine = terminal.environment().getOrDefault("COMP_LINE", "");
+        if (!completionLine.isEmpty()) {
+            Completion.of(completionLine).forEach(terminal.out()::println);
             return 0;
         }
         int first = 0;
         while (first < arguments.size() && arguments.get(first).startsWith("-")) {
             first++;
         }
-        List<String> before = arguments.subList(0, first);
-        if (before.contains("-v") || before.contains("-version") || before.contains("--version")) {
+        List<String> leadingFlags = arguments.subList(0, first);
+        if (leadingFlags.contains("-v") || leadingFlags.contains("-version") || leadingFlags.contains("--version")) {
             return runNamed("version", List.of(), terminal);
         }
         boolean help = isHelpRequest(arguments);
@@ -39,13 +39,13 @@ public final class CommandLine {
             terminal.error().println(Commands.list());
             return UNKNOWN_COMMAND;
         }
-        String name = Commands.longest(arguments.subList(first, arguments.size()));
+        String name = Commands.longestMatch(arguments.subList(first, arguments.size()));
         String missing = UnimplementedCommands.find(arguments.subList(first, arguments.size()));
         if (!missing.isEmpty()) {
             terminal.error().println("Praetor does not implement the Consul command \"" + missing + "\" yet.");
             return name.isEmpty() ? UNKNOWN_COMMAND : 1;
         }
-        if (name.isEmpty() || before.contains("--")) {
+        if (name.isEmpty() || leadingFlags.contains("--")) {
             terminal.error().println(Commands.list());
             return UNKNOWN_COMMAND;
         }

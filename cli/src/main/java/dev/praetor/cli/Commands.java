@@ -208,7 +208,7 @@ final class Commands {
                       $ praetor catalog services -tags
 
                   Run a subcommand with -h for details.
-                """, listOf("catalog"));
+                """, subcommandHelp("catalog"));
             case "catalog datacenters" -> new CatalogDatacentersCommand();
             case "catalog nodes" -> new CatalogNodesCommand();
             case "catalog services" -> new CatalogServicesCommand();
@@ -224,7 +224,7 @@ final class Commands {
                       $ praetor config delete -kind service-defaults -name web
 
                   Run a subcommand with -h for details.
-                """, listOf("config"));
+                """, subcommandHelp("config"));
             case "config delete" -> new ConfigDeleteCommand();
             case "config list" -> new ConfigListCommand();
             case "config read" -> new ConfigReadCommand();
@@ -236,7 +236,7 @@ final class Commands {
                   authorizes their connections with intentions.
 
                   Run a subcommand with -h for details.
-                """, listOf("connect"));
+                """, subcommandHelp("connect"));
             case "connect ca" -> new GroupCommand("""
                 Usage: praetor connect ca <subcommand> [options]
 
@@ -246,7 +246,7 @@ final class Commands {
                       $ praetor connect ca set-config -config-file ca.json
 
                   Run a subcommand with -h for details.
-                """, listOf("connect ca"));
+                """, subcommandHelp("connect ca"));
             case "connect ca get-config" -> new CaGetConfigCommand();
             case "connect ca set-config" -> new CaSetConfigCommand();
             case "connect proxy" -> new ProxyCommand();
@@ -272,7 +272,7 @@ final class Commands {
                       $ praetor intention match db
 
                   Run a subcommand with -h for details.
-                """, listOf("intention"));
+                """, subcommandHelp("intention"));
             case "intention check" -> new IntentionCheckCommand();
             case "intention create" -> new IntentionCreateCommand();
             case "intention delete" -> new IntentionDeleteCommand();
@@ -292,7 +292,7 @@ final class Commands {
                       $ praetor kv delete redis/config/connections
 
                   Run a subcommand with -h for details.
-                """, listOf("kv"));
+                """, subcommandHelp("kv"));
             case "kv delete" -> new KvDeleteCommand();
             case "kv export" -> new KvExportCommand();
             case "kv get" -> new KvGetCommand();
@@ -315,7 +315,7 @@ final class Commands {
                       $ praetor operator autopilot state
 
                   Run a subcommand with -h for details.
-                """, listOf("operator"));
+                """, subcommandHelp("operator"));
             case "operator autopilot" -> new GroupCommand("""
                 Usage: praetor operator autopilot <subcommand> [options]
 
@@ -323,7 +323,7 @@ final class Commands {
                   removes dead servers and promotes new servers to voters once they are stable.
 
                   Run a subcommand with -h for details.
-                """, listOf("operator autopilot"));
+                """, subcommandHelp("operator autopilot"));
             case "operator autopilot get-config" -> new AutopilotGetConfigCommand();
             case "operator autopilot set-config" -> new AutopilotSetConfigCommand();
             case "operator autopilot state" -> new AutopilotStateCommand();
@@ -333,7 +333,7 @@ final class Commands {
                   Lists and removes Raft peers, and transfers leadership.
 
                   Run a subcommand with -h for details.
-                """, listOf("operator raft"));
+                """, subcommandHelp("operator raft"));
             case "operator raft list-peers" -> new RaftListPeersCommand();
             case "operator raft remove-peer" -> new RaftRemovePeerCommand();
             case "operator raft transfer-leader" -> new RaftTransferLeaderCommand();
@@ -345,7 +345,7 @@ final class Commands {
                       $ praetor operator usage instances
 
                   Run a subcommand with -h for details.
-                """, listOf("operator usage"));
+                """, subcommandHelp("operator usage"));
             case "operator usage instances" -> new UsageInstancesCommand();
             case "reload" -> new ReloadCommand();
             case "rtt" -> new RttCommand();
@@ -360,7 +360,7 @@ final class Commands {
                       $ praetor services deregister -id=web
 
                   Run a subcommand with -h for details.
-                """, listOf("services"));
+                """, subcommandHelp("services"));
             case "services deregister" -> new ServicesDeregisterCommand();
             case "services register" -> new ServicesRegisterCommand();
             case "snapshot" -> new GroupCommand("""
@@ -375,7 +375,7 @@ final class Commands {
                       $ praetor snapshot restore backup.snap
 
                   Run a subcommand with -h for details.
-                """, listOf("snapshot"));
+                """, subcommandHelp("snapshot"));
             case "snapshot decode" -> new SnapshotDecodeCommand();
             case "snapshot inspect" -> new SnapshotInspectCommand();
             case "snapshot restore" -> new SnapshotRestoreCommand();
@@ -391,7 +391,7 @@ final class Commands {
                       $ praetor tls cert create -client
 
                   Run a subcommand with -h for details.
-                """, listOf("tls"));
+                """, subcommandHelp("tls"));
             case "tls ca" -> new GroupCommand("""
                 Usage: praetor tls ca <subcommand> [options]
 
@@ -400,7 +400,7 @@ final class Commands {
                       $ praetor tls ca create
 
                   Run a subcommand with -h for details.
-                """, listOf("tls ca"));
+                """, subcommandHelp("tls ca"));
             case "tls ca create" -> new TlsCaCreateCommand();
             case "tls cert" -> new GroupCommand("""
                 Usage: praetor tls cert <subcommand> [options]
@@ -411,7 +411,7 @@ final class Commands {
                       $ praetor tls cert create -server -ca my-ca.pem -key my-ca-key.pem
 
                   Run a subcommand with -h for details.
-                """, listOf("tls cert"));
+                """, subcommandHelp("tls cert"));
             case "tls cert create" -> new TlsCertCreateCommand();
             case "validate" -> new ValidateCommand();
             case "version" -> new VersionCommand();
@@ -421,7 +421,7 @@ final class Commands {
     }
 
     /** Returns the longest command name that is a prefix of {@code words}, or an empty string if there is none. */
-    static String longest(List<String> words) {
+    static String longestMatch(List<String> words) {
         String found = "";
         StringBuilder name = new StringBuilder();
         for (String word : words) {
@@ -452,7 +452,7 @@ final class Commands {
         String prefix = command.isEmpty() ? "" : command + " ";
         List<String> names = new ArrayList<>();
         for (String[] each : NAMES) {
-            if (isDirectly(each[0], prefix)) {
+            if (isDirectChild(each[0], prefix)) {
                 names.add(each[0].substring(prefix.length()));
             }
         }
@@ -460,20 +460,20 @@ final class Commands {
     }
 
     /** Returns the "Subcommands" section of a group's help text. */
-    static String listOf(String group) {
+    static String subcommandHelp(String group) {
         return "Subcommands:\n" + lines(group + " ").stripTrailing();
     }
 
     private static String lines(String prefix) {
         int width = 0;
         for (String[] command : NAMES) {
-            if (isDirectly(command[0], prefix)) {
+            if (isDirectChild(command[0], prefix)) {
                 width = Math.max(width, command[0].length() - prefix.length());
             }
         }
         StringBuilder out = new StringBuilder();
         for (String[] command : NAMES) {
-            if (isDirectly(command[0], prefix)) {
+            if (isDirectChild(command[0], prefix)) {
                 String name = command[0].substring(prefix.length());
                 out.append("    ")
                         .append(name)
@@ -485,7 +485,7 @@ final class Commands {
         return out.toString();
     }
 
-    private static boolean isDirectly(String name, String prefix) {
+    private static boolean isDirectChild(String name, String prefix) {
         return name.startsWith(prefix) && name.indexOf(' ', prefix.length()) < 0;
     }
 }

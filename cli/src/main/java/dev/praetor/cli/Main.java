@@ -19,8 +19,8 @@ public final class Main {
     public static void main(String[] arguments) {
         Terminal terminal = new Terminal(
                 System.in,
-                stream(FileDescriptor.out, 8192, Tty.showsOutput()),
-                stream(FileDescriptor.err, 1024, Tty.showsErrors()),
+                stream(FileDescriptor.out, 8192, Tty.isStdoutTty()),
+                stream(FileDescriptor.err, 1024, Tty.isStderrTty()),
                 System.getenv());
         int code = CommandLine.run(List.of(arguments), terminal);
         terminal.out().flush();
@@ -33,8 +33,8 @@ public final class Main {
         Runtime.getRuntime().halt(code);
     }
 
-    private static PrintStream stream(FileDescriptor descriptor, int buffer, boolean screen) {
+    private static PrintStream stream(FileDescriptor descriptor, int buffer, boolean isTty) {
         OutputStream out = new BufferedOutputStream(new FileOutputStream(descriptor), buffer);
-        return screen ? new EscapingStream(out) : new PrintStream(out, false, StandardCharsets.UTF_8);
+        return isTty ? new EscapingStream(out) : new PrintStream(out, false, StandardCharsets.UTF_8);
     }
 }

@@ -201,7 +201,7 @@ class CommandFuzzTest {
             exchange.getRequestBody().readAllBytes();
             Random random = responses;
             StringBuilder text = new StringBuilder();
-            json(random, text, 0);
+            appendRandomJson(random, text, 0);
             if (random.nextInt(5) == 0) {
                 text.setLength(random.nextInt(text.length() + 1));
             }
@@ -220,7 +220,7 @@ class CommandFuzzTest {
         server.stop(0);
     }
 
-    private static void json(Random random, StringBuilder out, int depth) {
+    private static void appendRandomJson(Random random, StringBuilder out, int depth) {
         switch (random.nextInt(depth > 4 ? 5 : 9)) {
             case 0 -> out.append("null");
             case 1 -> out.append(random.nextBoolean());
@@ -233,7 +233,7 @@ class CommandFuzzTest {
             case 5, 6 -> {
                 out.append('[');
                 for (int i = random.nextInt(3); i >= 0; i--) {
-                    json(random, out, depth + 1);
+                    appendRandomJson(random, out, depth + 1);
                     out.append(i == 0 ? "]" : ",");
                 }
             }
@@ -271,7 +271,7 @@ class CommandFuzzTest {
                                             "Hash",
                                             "CreateTime")))
                             .append("\":");
-                    json(random, out, depth + 1);
+                    appendRandomJson(random, out, depth + 1);
                     out.append(i == 0 ? "}" : ",");
                 }
             }
@@ -296,7 +296,8 @@ class CommandFuzzTest {
                 arguments.add(pick(random, FLAGS));
             }
             for (int i = random.nextInt(3); i > 0; i--) {
-                arguments.add(random.nextBoolean() ? pick(random, List.of("a", "", "@none", "[]", "/")) : file(random));
+                arguments.add(
+                        random.nextBoolean() ? pick(random, List.of("a", "", "@none", "[]", "/")) : randomFile(random));
             }
             ByteArrayOutputStream ignored = new ByteArrayOutputStream();
             Terminal terminal = new Terminal(
@@ -311,7 +312,7 @@ class CommandFuzzTest {
         }
     }
 
-    private static String file(Random random) throws IOException {
+    private static String randomFile(Random random) throws IOException {
         StringBuilder content = new StringBuilder();
         for (int i = random.nextInt(20); i > 0; i--) {
             content.append(pick(random, SNIPPETS));

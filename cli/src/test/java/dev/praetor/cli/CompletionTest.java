@@ -28,9 +28,9 @@ class CompletionTest {
 
     @Test
     void printsCompletionsInsteadOfRunningTheCommand() {
-        try (FakeAgent agent = new FakeAgent().variable("COMP_LINE", "consul services ")) {
+        try (FakeAgent agent = new FakeAgent().withEnv("COMP_LINE", "consul services ")) {
             assertThat(agent.run("consul", "services", ""))
-                    .isEqualTo(new FakeAgent.Ended(0, "deregister\nregister\n", ""));
+                    .isEqualTo(new FakeAgent.CommandResult(0, "deregister\nregister\n", ""));
         }
     }
 }

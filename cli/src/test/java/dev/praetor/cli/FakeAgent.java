@@ -21,7 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class FakeAgent implements AutoCloseable {
 
     /** A command's exit code and output. */
-    public record Ended(int code, String out, String error) {}
+    public record CommandResult(int code, String out, String error) {}
 
     private record Response(int status, String body) {}
 
@@ -69,7 +69,7 @@ public final class FakeAgent implements AutoCloseable {
         return "127.0.0.1:" + server.getAddress().getPort();
     }
 
-    public FakeAgent variable(String name, String value) {
+    public FakeAgent withEnv(String name, String value) {
         environment.put(name, value);
         return this;
     }
@@ -89,7 +89,7 @@ public final class FakeAgent implements AutoCloseable {
     }
 
     /** Runs a command against this agent. */
-    public Ended run(String... arguments) {
+    public CommandResult run(String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream error = new ByteArrayOutputStream();
         Terminal terminal = new Terminal(
@@ -98,7 +98,7 @@ public final class FakeAgent implements AutoCloseable {
                 new PrintStream(error, true, StandardCharsets.UTF_8),
                 environment);
         int code = CommandLine.run(List.of(arguments), terminal);
-        return new Ended(code, out.toString(StandardCharsets.UTF_8), error.toString(StandardCharsets.UTF_8));
+        return new CommandResult(code, out.toString(StandardCharsets.UTF_8), error.toString(StandardCharsets.UTF_8));
     }
 
     @Override

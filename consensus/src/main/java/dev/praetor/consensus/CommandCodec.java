@@ -34,7 +34,7 @@ public final class CommandCodec {
     }
 
     /** Returns a no-op entry that every server skips. */
-    public static byte[] nothing() {
+    public static byte[] noOp() {
         return new byte[] {(byte) (IGNORABLE | NO_OP)};
     }
 

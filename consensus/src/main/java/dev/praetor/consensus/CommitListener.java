@@ -15,9 +15,9 @@ public interface CommitListener {
      *
      * @param waitedNanos the time from proposal to commit; negative if it was proposed by another member or before a
      *     restart
-     * @param tookNanos the time taken to apply it
+     * @param durationNanos the time taken to apply it
      */
-    default void applied(Command command, long waitedNanos, long tookNanos) {}
+    default void applied(Command command, long waitedNanos, long durationNanos) {}
 
     /** Called after a batch of commands is applied. {@link ChangeSet#commands} has the changes and index of each one. */
     void committed(StateSnapshot snapshot, ChangeSet changes);

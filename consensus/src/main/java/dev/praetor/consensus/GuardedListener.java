@@ -17,8 +17,8 @@ public final class GuardedListener implements CommitListener {
     }
 
     @Override
-    public void applied(Command command, long waitedNanos, long tookNanos) {
-        Tasks.run(TASK, () -> listener.applied(command, waitedNanos, tookNanos));
+    public void applied(Command command, long waitedNanos, long durationNanos) {
+        Tasks.run(TASK, () -> listener.applied(command, waitedNanos, durationNanos));
     }
 
     @Override

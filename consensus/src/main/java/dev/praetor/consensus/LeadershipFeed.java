@@ -26,27 +26,27 @@ public final class LeadershipFeed {
     /** The last value delivered to listeners. Confined to the loop. */
     private Leadership notified = new Leadership(0, "", false);
 
-    private volatile Leadership newest = notified;
+    private volatile Leadership latest = notified;
 
     public LeadershipFeed(Executor executor) {
         loop = new SerialLoop(executor, this::deliver);
     }
 
-    public Leadership newest() {
-        return newest;
+    public Leadership latest() {
+        return latest;
     }
 
     /** Publishes a change, ignoring duplicates. Calls must be made in order and not concurrently. */
     public void publish(Leadership leadership) {
-        if (leadership.equals(newest)) {
+        if (leadership.equals(latest)) {
             return;
         }
-        if (leadership.leading() != newest.leading()) {
+        if (leadership.leading() != latest.leading()) {
             LOG.atInfo()
                     .addKeyValue("term", leadership.term())
                     .log(leadership.leading() ? "entering leader state" : "entering follower state");
         }
-        newest = leadership;
+        latest = leadership;
         events.add(() -> notifyListeners(leadership));
         loop.wake();
     }

@@ -12,7 +12,7 @@ public interface RaftObserver {
      * @param leading whether this member is the leader, and so wrote the entries itself
      * @param bytes the total size of the commands
      */
-    default void appended(boolean leading, int entries, long bytes, long tookNanos) {}
+    default void appended(boolean leading, int entries, long bytes, long durationNanos) {}
 
     /**
      * Called when the log is truncated.
@@ -22,16 +22,16 @@ public interface RaftObserver {
     default void truncated(boolean front) {}
 
     /** Called when a requested snapshot is complete. */
-    default void snapshotTaken(long tookNanos) {}
+    default void snapshotTaken(long durationNanos) {}
 
     /** Called after the state is written to a snapshot, which is one step of taking it. */
-    default void snapshotWritten(long tookNanos) {}
+    default void snapshotWritten(long durationNanos) {}
 
     /** Called after the state is loaded from a local snapshot or one sent by the leader. */
-    default void snapshotRead(long tookNanos) {}
+    default void snapshotRead(long durationNanos) {}
 
     /** Called after a quorum confirms leadership for a read. */
-    default void readConfirmed(long tookNanos) {}
+    default void readConfirmed(long durationNanos) {}
 
     /** Called when this follower's election timeout expires without contact from the leader. */
     default void leaderContactLost() {}

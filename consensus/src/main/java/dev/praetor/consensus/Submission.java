@@ -33,7 +33,7 @@ public sealed interface Submission {
             case Outcome.Success<Submission>(Submission submission) ->
                 switch (submission) {
                     case Applied applied -> applied.result() instanceof ApplyError(String message) ? message : "";
-                    case NotAccepted refused -> refused.reason();
+                    case NotAccepted notAccepted -> notAccepted.reason();
                     case Unknown unknown -> unknown.reason();
                 };
         };

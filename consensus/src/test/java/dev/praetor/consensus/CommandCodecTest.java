@@ -33,17 +33,17 @@ class CommandCodecTest {
     void omitsOnlyTheCallersToken() {
         List<Command> without = Commands.oneOfEachType("");
         List<Command> with = Commands.oneOfEachType("the-token");
-        for (int place = 0; place < with.size(); place++) {
-            byte[] encoded = CommandCodec.encode(with.get(place));
+        for (int i = 0; i < with.size(); i++) {
+            byte[] encoded = CommandCodec.encode(with.get(i));
             assertThat(new String(encoded, StandardCharsets.ISO_8859_1)).doesNotContain("the-token");
-            assertThat(encoded).isEqualTo(CommandCodec.encode(without.get(place)));
+            assertThat(encoded).isEqualTo(CommandCodec.encode(without.get(i)));
         }
     }
 
     @Test
     void skipsIgnorableUnknownTypesAndRejectsOthers() {
         assertThat(CommandCodec.decode(new byte[] {(byte) 0xfd, (byte) 0x80})).isNull();
-        assertThat(CommandCodec.decode(CommandCodec.nothing())).isNull();
+        assertThat(CommandCodec.decode(CommandCodec.noOp())).isNull();
         assertThatThrownBy(() -> CommandCodec.decode(new byte[] {100, (byte) 0x80}))
                 .isInstanceOf(UnknownCommandException.class)
                 .hasMessage("the Raft log contains a command of unknown type 100, written by a newer version");

@@ -89,10 +89,11 @@ public final class Commands {
 
     /** Returns one command of each type, with the token set where the type has one. */
     public static List<Command> oneOfEachType(String token) {
-        return Stream.concat(ofData(token).stream(), ofAccessControl().stream()).toList();
+        return Stream.concat(dataCommands(token).stream(), aclCommands().stream())
+                .toList();
     }
 
-    private static List<Command> ofData(String token) {
+    private static List<Command> dataCommands(String token) {
         WriteRequest write = new WriteRequest(token);
         return List.of(
                 set("key", "value", token),
@@ -174,7 +175,7 @@ public final class Commands {
                 new Command(MessageType.RESTORE, new RestoreRequest("b0a1", RestoreRequest.PART, 7, Bytes.of("data"))));
     }
 
-    private static List<Command> ofAccessControl() {
+    private static List<Command> aclCommands() {
         ACLToken token =
                 new ACLTokenBuilder().accessorId("a1").description("one").build();
         ACLPolicy policy = new ACLPolicyBuilder().id("b1").name("reader").build();
@@ -224,7 +225,7 @@ public final class Commands {
     }
 
     /** Waits for a command to be applied and returns its index. */
-    static long applied(Reply<Submission> reply) {
+    static long awaitApplied(Reply<Submission> reply) {
         return switch (await(reply)) {
             case Submission.Applied applied -> applied.index();
             case Submission other -> throw new AssertionError("not applied: " + other);

@@ -1,7 +1,7 @@
 package dev.praetor.consensus;
 
-import static dev.praetor.consensus.Commands.applied;
 import static dev.praetor.consensus.Commands.await;
+import static dev.praetor.consensus.Commands.awaitApplied;
 import static dev.praetor.consensus.Commands.set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -39,18 +39,18 @@ abstract class ConsensusContract {
         return cluster;
     }
 
-    private TestNode alone() {
+    private TestNode startSingleNode() {
         TestNode node = open("a").start("a");
-        leads(node);
+        awaitLeading(node);
         return node;
     }
 
-    static void leads(TestNode node) {
+    static void awaitLeading(TestNode node) {
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> node.consensus().leadership().leading());
     }
 
-    static TestNode leaderOf(List<TestNode> nodes) {
+    static TestNode awaitLeader(List<TestNode> nodes) {
         AtomicReference<TestNode> leader = new AtomicReference<>();
         await().atMost(Duration.ofSeconds(30)).until(() -> {
             nodes.stream()
@@ -68,9 +68,9 @@ abstract class ConsensusContract {
         return nodes;
     }
 
-    static List<TestNode> without(List<TestNode> nodes, TestNode one) {
+    static List<TestNode> without(List<TestNode> nodes, TestNode excluded) {
         List<TestNode> rest = new ArrayList<>(nodes);
-        rest.remove(one);
+        rest.remove(excluded);
         return rest;
     }
 
@@ -82,25 +82,27 @@ abstract class ConsensusContract {
     @Test
     void reportsCommitLatencyOnlyOnTheProposer() {
         List<TestNode> nodes = startAll(open("a", "b", "c"));
-        TestNode leader = leaderOf(nodes);
+        TestNode leader = awaitLeader(nodes);
         for (int number = 0; number < 100; number++) {
-            applied(leader.consensus().apply(set("k" + number, "v"), Consensus.ANY_TERM));
+            awaitApplied(leader.consensus().apply(set("k" + number, "v"), Consensus.ANY_TERM));
         }
-        assertThat(leader.recorder().waited).filteredOn(waited -> waited >= 0).hasSize(100);
+        assertThat(leader.recorder().commitLatencies)
+                .filteredOn(waited -> waited >= 0)
+                .hasSize(100);
         for (TestNode follower : without(nodes, leader)) {
-            await().until(() -> follower.recorder().waited.size() >= 100);
-            assertThat(follower.recorder().waited).containsOnly(-1L);
+            await().until(() -> follower.recorder().commitLatencies.size() >= 100);
+            assertThat(follower.recorder().commitLatencies).containsOnly(-1L);
         }
     }
 
     @Test
     void appliesCommandsInProposalOrder() {
-        TestNode node = alone();
+        TestNode node = startSingleNode();
         List<Reply<Submission>> replies = new ArrayList<>();
         for (int number = 0; number < 2_000; number++) {
             replies.add(node.consensus().apply(set("key/" + number, "v"), Consensus.ANY_TERM));
         }
-        List<Long> indexes = replies.stream().map(Commands::applied).toList();
+        List<Long> indexes = replies.stream().map(Commands::awaitApplied).toList();
         assertThat(indexes).isSorted().doesNotHaveDuplicates();
         assertThat(indexes.getLast() - indexes.getFirst()).isEqualTo(1_999);
         assertThat(node.consensus().snapshot().index()).isEqualTo(indexes.getLast());
@@ -108,7 +110,7 @@ abstract class ConsensusContract {
 
     @Test
     void repliesAfterPublishingAndNotifyingTheListener() throws InterruptedException {
-        TestNode node = alone();
+        TestNode node = startSingleNode();
         List<String> errors = new CopyOnWriteArrayList<>();
         CountDownLatch done = new CountDownLatch(500);
         for (int number = 0; number < 500; number++) {
@@ -131,7 +133,7 @@ abstract class ConsensusContract {
 
     @Test
     void rejectsCommandFromAnotherTerm() {
-        TestNode node = alone();
+        TestNode node = startSingleNode();
         long term = node.consensus().leadership().term();
         assertThat(term).isPositive();
         assertThat(await(node.consensus().apply(set("a", "1"), term))).isInstanceOf(Submission.Applied.class);
@@ -140,7 +142,7 @@ abstract class ConsensusContract {
 
     @Test
     void newListenerReceivesCurrentLeadershipFirst() {
-        TestNode node = alone();
+        TestNode node = startSingleNode();
         List<Leadership> notified = new CopyOnWriteArrayList<>();
         node.consensus().onLeadership(notified::add);
         await().until(() -> !notified.isEmpty());
@@ -150,16 +152,16 @@ abstract class ConsensusContract {
 
     @Test
     void confirmsAReadOnTheLeader() {
-        TestNode node = alone();
-        long index = applied(node.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
+        TestNode node = startSingleNode();
+        long index = awaitApplied(node.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
         await(node.consensus().readIndex());
         assertThat(node.consensus().snapshot().index()).isGreaterThanOrEqualTo(index);
     }
 
     @Test
     void reportsMembersAndStats() {
-        TestNode node = alone();
-        long index = applied(node.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
+        TestNode node = startSingleNode();
+        long index = awaitApplied(node.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
         assertThat(node.consensus().members()).containsExactly(new Member("a", "127.0.0.1:8300", true));
         RaftStats stats = node.consensus().stats();
         assertThat(stats.state()).isEqualTo("Leader");
@@ -171,14 +173,14 @@ abstract class ConsensusContract {
 
     @Test
     void completesAllPendingCommandsOnClose() throws InterruptedException {
-        TestNode node = alone();
+        TestNode node = startSingleNode();
         int count = 5_000;
-        CountDownLatch answered = new CountDownLatch(count);
+        CountDownLatch completed = new CountDownLatch(count);
         for (int number = 0; number < count; number++) {
-            node.consensus().apply(set("k" + number, "v"), Consensus.ANY_TERM).whenDone(_ -> answered.countDown());
+            node.consensus().apply(set("k" + number, "v"), Consensus.ANY_TERM).whenDone(_ -> completed.countDown());
         }
         node.consensus().close();
-        assertThat(answered.await(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(completed.await(30, TimeUnit.SECONDS)).isTrue();
         node.consensus().close();
         assertThat(await(node.consensus().apply(set("late", "v"), Consensus.ANY_TERM)))
                 .isInstanceOf(Submission.NotAccepted.class);
@@ -188,21 +190,21 @@ abstract class ConsensusContract {
 
     @Test
     void shedsLoadAndCompletesEveryCommand() throws InterruptedException {
-        TestNode node = alone();
+        TestNode node = startSingleNode();
         int count = 60_000;
-        CountDownLatch answered = new CountDownLatch(count);
-        List<Submission> refused = new CopyOnWriteArrayList<>();
+        CountDownLatch completed = new CountDownLatch(count);
+        List<Submission> rejected = new CopyOnWriteArrayList<>();
         for (int number = 0; number < count; number++) {
             node.consensus().apply(set("k", "v"), Consensus.ANY_TERM).whenDone(outcome -> {
                 Submission submission = ((dev.praetor.base.reply.Outcome.Success<Submission>) outcome).value();
-                if (!(submission instanceof Submission.Applied) && refused.size() < 10) {
-                    refused.add(submission);
+                if (!(submission instanceof Submission.Applied) && rejected.size() < 10) {
+                    rejected.add(submission);
                 }
-                answered.countDown();
+                completed.countDown();
             });
         }
-        assertThat(answered.await(60, TimeUnit.SECONDS)).isTrue();
-        assertThat(refused)
+        assertThat(completed.await(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(rejected)
                 .allSatisfy(submission -> assertThat(submission)
                         .isInstanceOfSatisfying(
                                 Submission.NotAccepted.class,
@@ -211,11 +213,11 @@ abstract class ConsensusContract {
 
     @Test
     void acceptsWritesAfterASnapshot() {
-        TestNode node = alone();
-        long index = applied(node.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
+        TestNode node = startSingleNode();
+        long index = awaitApplied(node.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
         await(node.consensus().takeSnapshot());
         assertThat(node.consensus().stats().lastSnapshotIndex()).isGreaterThanOrEqualTo(index);
-        assertThat(applied(node.consensus().apply(set("b", "1"), Consensus.ANY_TERM)))
+        assertThat(awaitApplied(node.consensus().apply(set("b", "1"), Consensus.ANY_TERM)))
                 .isGreaterThan(index);
     }
 
@@ -223,20 +225,21 @@ abstract class ConsensusContract {
     @Test
     void notifiesListenersOfARestore() {
         List<TestNode> nodes = startAll(open("a", "b", "c"));
-        TestNode leader = leaderOf(nodes);
-        long before = applied(leader.consensus().apply(set("old", "v"), Consensus.ANY_TERM));
+        TestNode leader = awaitLeader(nodes);
+        long before = awaitApplied(leader.consensus().apply(set("old", "v"), Consensus.ANY_TERM));
         List<Reply<Submission>> replies = new ArrayList<>();
         for (Command command : List.of(
                 set("lost", "v"),
-                step(RestoreRequest.BEGIN, 0, new byte[] {(byte) 0x80}),
-                step(RestoreRequest.RECORDS, 1, new byte[] {2, (byte) 0x81, (byte) 0xa3, 'K', 'e', 'y', (byte) 0xa1, 'r'
+                restoreCommand(RestoreRequest.BEGIN, 0, new byte[] {(byte) 0x80}),
+                restoreCommand(RestoreRequest.RECORDS, 1, new byte[] {
+                    2, (byte) 0x81, (byte) 0xa3, 'K', 'e', 'y', (byte) 0xa1, 'r'
                 }),
                 set("lost too", "v"),
-                step(RestoreRequest.COMMIT, 2, null),
+                restoreCommand(RestoreRequest.COMMIT, 2, null),
                 set("kept", "v"))) {
             replies.add(leader.consensus().apply(command, Consensus.ANY_TERM));
         }
-        long last = replies.stream().map(Commands::applied).toList().getLast();
+        long last = replies.stream().map(Commands::awaitApplied).toList().getLast();
         assertThat(last).isGreaterThan(before);
         for (TestNode node : nodes) {
             await().until(() -> node.consensus().snapshot().index() == last);
@@ -249,7 +252,7 @@ abstract class ConsensusContract {
         }
     }
 
-    static Command step(String operation, long sequence, byte @Nullable [] data) {
+    static Command restoreCommand(String operation, long sequence, byte @Nullable [] data) {
         return new Command(
                 MessageType.RESTORE,
                 new RestoreRequest("restore", operation, sequence, data == null ? null : Bytes.wrap(data)));
@@ -259,10 +262,10 @@ abstract class ConsensusContract {
     void replicatesToEveryMember() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
-        TestNode leader = leaderOf(nodes);
+        TestNode leader = awaitLeader(nodes);
         long last = 0;
         for (int number = 0; number < 200; number++) {
-            last = applied(leader.consensus().apply(set("k" + number, "v"), Consensus.ANY_TERM));
+            last = awaitApplied(leader.consensus().apply(set("k" + number, "v"), Consensus.ANY_TERM));
         }
         long expected = last;
         for (TestNode node : nodes) {
@@ -277,7 +280,7 @@ abstract class ConsensusContract {
     void doesNotAcceptCommandsOrReadsOnAFollower() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
-        TestNode leader = leaderOf(nodes);
+        TestNode leader = awaitLeader(nodes);
         TestNode follower = without(nodes, leader).getFirst();
         assertThat(await(follower.consensus().apply(set("a", "1"), Consensus.ANY_TERM)))
                 .isInstanceOf(Submission.NotAccepted.class);
@@ -290,14 +293,14 @@ abstract class ConsensusContract {
     void failoverKeepsAcknowledgedWrites() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
-        TestNode leader = leaderOf(nodes);
-        long index = applied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
+        TestNode leader = awaitLeader(nodes);
+        long index = awaitApplied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
         long term = leader.consensus().leadership().term();
         leader.consensus().close();
-        TestNode next = leaderOf(without(nodes, leader));
+        TestNode next = awaitLeader(without(nodes, leader));
         assertThat(next.consensus().leadership().term()).isGreaterThan(term);
         assertThat(next.consensus().snapshot().index()).isGreaterThanOrEqualTo(index);
-        assertThat(applied(next.consensus().apply(set("b", "1"), Consensus.ANY_TERM)))
+        assertThat(awaitApplied(next.consensus().apply(set("b", "1"), Consensus.ANY_TERM)))
                 .isGreaterThan(index);
         await(next.consensus().readIndex());
     }
@@ -306,14 +309,14 @@ abstract class ConsensusContract {
     void outcomeIsUnknownWhenTheLeaderIsPartitioned() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
-        TestNode old = leaderOf(nodes);
+        TestNode old = awaitLeader(nodes);
         long term = old.consensus().leadership().term();
         cluster.isolate(old.id());
         Reply<Submission> stranded = old.consensus().apply(set("a", "stranded"), Consensus.ANY_TERM);
         assertThat(await(stranded)).isInstanceOf(Submission.Unknown.class);
-        TestNode next = leaderOf(without(nodes, old));
+        TestNode next = awaitLeader(without(nodes, old));
         assertThatThrownBy(() -> await(old.consensus().readIndex())).isInstanceOf(NotLeaderException.class);
-        long index = applied(next.consensus().apply(set("a", "kept"), Consensus.ANY_TERM));
+        long index = awaitApplied(next.consensus().apply(set("a", "kept"), Consensus.ANY_TERM));
         cluster.heal();
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> old.consensus().snapshot().index() >= index);
@@ -322,7 +325,7 @@ abstract class ConsensusContract {
                                 .filter(node -> node.consensus().leadership().leading())
                                 .count()
                         == 1);
-        TestNode settled = leaderOf(nodes);
+        TestNode settled = awaitLeader(nodes);
         assertThat(await(settled.consensus().apply(set("a", "late duty"), term)))
                 .isInstanceOf(Submission.NotAccepted.class);
     }
@@ -331,26 +334,26 @@ abstract class ConsensusContract {
     void transfersLeadership() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
-        TestNode leader = leaderOf(nodes);
-        applied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
+        TestNode leader = awaitLeader(nodes);
+        awaitApplied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
         TestNode target = without(nodes, leader).getLast();
         await(leader.consensus().transferLeadership(target.id()));
-        leads(target);
+        awaitLeading(target);
         await().until(() -> !leader.consensus().leadership().leading());
     }
 
     @Test
     void transfersLeadershipAfterAPendingConfigurationChange() {
         List<TestNode> nodes = startAll(open("a", "b", "c"));
-        TestNode leader = leaderOf(nodes);
+        TestNode leader = awaitLeader(nodes);
         TestNode target = without(nodes, leader).getFirst();
         TestNode demoted = without(nodes, leader).getLast();
-        applied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
+        awaitApplied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
         Reply<Void> change = leader.consensus().demoteMember(demoted.id());
         Reply<Void> transfer = leader.consensus().transferLeadership(target.id());
         await(change);
         await(transfer);
-        leads(target);
+        awaitLeading(target);
         assertThat(target.consensus().members())
                 .filteredOn(member -> !member.voter())
                 .extracting(Member::id)
@@ -361,12 +364,12 @@ abstract class ConsensusContract {
     void newMemberCatchesUpFromASnapshot() {
         TestCluster cluster = open("a");
         TestNode leader = cluster.start("a");
-        leads(leader);
+        awaitLeading(leader);
         for (int number = 0; number < 300; number++) {
-            applied(leader.consensus().apply(set("k" + number, "v"), Consensus.ANY_TERM));
+            awaitApplied(leader.consensus().apply(set("k" + number, "v"), Consensus.ANY_TERM));
         }
         await(leader.consensus().takeSnapshot());
-        long index = applied(leader.consensus().apply(set("more", "v"), Consensus.ANY_TERM));
+        long index = awaitApplied(leader.consensus().apply(set("more", "v"), Consensus.ANY_TERM));
         await(leader.consensus().takeSnapshot());
         TestNode late = cluster.start("b");
         await(leader.consensus().addMember(new Member("b", "127.0.0.2:8300", true)));
@@ -391,10 +394,10 @@ abstract class ConsensusContract {
     void nonVoterDoesNotCountTowardQuorumUntilPromoted() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
-        TestNode leader = leaderOf(nodes);
+        TestNode leader = awaitLeader(nodes);
         TestNode learner = cluster.start("d");
         await(leader.consensus().addMember(new Member("d", "127.0.0.1:8300", false)));
-        long index = applied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
+        long index = awaitApplied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> learner.consensus().snapshot().index() >= index);
         List<TestNode> followers = without(nodes, leader);
@@ -402,7 +405,7 @@ abstract class ConsensusContract {
         assertThat(await(leader.consensus().apply(set("a", "2"), Consensus.ANY_TERM)))
                 .isInstanceOf(Submission.Unknown.class);
         cluster.heal();
-        TestNode next = leaderOf(nodes);
+        TestNode next = awaitLeader(nodes);
         await(next.consensus().addMember(new Member("d", "127.0.0.1:8300", true)));
         assertThat(next.consensus().members()).filteredOn(Member::voter).hasSize(4);
     }
@@ -411,14 +414,14 @@ abstract class ConsensusContract {
     void electsANewLeaderWhenTheLeaderRemovesItself() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
-        TestNode leader = leaderOf(nodes);
-        long index = applied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
+        TestNode leader = awaitLeader(nodes);
+        long index = awaitApplied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
         await(leader.consensus().removeMember(leader.id()));
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> !leader.consensus().leadership().leading());
-        TestNode next = leaderOf(without(nodes, leader));
+        TestNode next = awaitLeader(without(nodes, leader));
         assertThat(next.consensus().members()).hasSize(2).extracting(Member::id).doesNotContain(leader.id());
-        assertThat(applied(next.consensus().apply(set("b", "1"), Consensus.ANY_TERM)))
+        assertThat(awaitApplied(next.consensus().apply(set("b", "1"), Consensus.ANY_TERM)))
                 .isGreaterThan(index);
     }
 
@@ -426,17 +429,17 @@ abstract class ConsensusContract {
     void electsANewLeaderWhenTheLeaderDemotesItself() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
-        TestNode leader = leaderOf(nodes);
-        applied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
+        TestNode leader = awaitLeader(nodes);
+        awaitApplied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
         await(leader.consensus().demoteMember(leader.id()));
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> !leader.consensus().leadership().leading());
-        TestNode next = leaderOf(without(nodes, leader));
+        TestNode next = awaitLeader(without(nodes, leader));
         assertThat(next.consensus().members())
                 .filteredOn(member -> !member.voter())
                 .extracting(Member::id)
                 .containsExactly(leader.id());
-        long index = applied(next.consensus().apply(set("b", "1"), Consensus.ANY_TERM));
+        long index = awaitApplied(next.consensus().apply(set("b", "1"), Consensus.ANY_TERM));
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> leader.consensus().snapshot().index() >= index);
         await(next.consensus().addMember(new Member(leader.id(), "127.0.0.1:8300", true)));
@@ -447,11 +450,11 @@ abstract class ConsensusContract {
     void toleratesTwoFailuresOfFiveButNotThree() {
         TestCluster cluster = open("a", "b", "c", "d", "e");
         List<TestNode> nodes = startAll(cluster);
-        TestNode leader = leaderOf(nodes);
+        TestNode leader = awaitLeader(nodes);
         List<TestNode> others = without(nodes, leader);
         cluster.isolate(others.get(0).id());
         cluster.isolate(others.get(1).id());
-        long index = applied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
+        long index = awaitApplied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
         await(leader.consensus().readIndex());
         cluster.isolate(others.get(2).id());
         assertThat(await(leader.consensus().apply(set("a", "2"), Consensus.ANY_TERM)))
@@ -462,16 +465,16 @@ abstract class ConsensusContract {
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> node.consensus().snapshot().index() >= index);
         }
-        leaderOf(nodes);
+        awaitLeader(nodes);
     }
 
     @Test
     void reportsLastContactWithTheLeader() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
-        TestNode leader = leaderOf(nodes);
+        TestNode leader = awaitLeader(nodes);
         TestNode follower = without(nodes, leader).getFirst();
-        applied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
+        awaitApplied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
         assertThat(leader.consensus().lastContactMillis()).isZero();
         await().atMost(Duration.ofSeconds(30)).until(() -> follower.consensus().lastContactMillis() >= 0);
         cluster.isolate(follower.id());
@@ -483,23 +486,23 @@ abstract class ConsensusContract {
     void memberCatchesUpAfterLosingItsData() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
-        TestNode leader = leaderOf(nodes);
+        TestNode leader = awaitLeader(nodes);
         TestNode follower = without(nodes, leader).getFirst();
         for (int number = 0; number < 200; number++) {
-            applied(leader.consensus().apply(set("k" + number, "v"), Consensus.ANY_TERM));
+            awaitApplied(leader.consensus().apply(set("k" + number, "v"), Consensus.ANY_TERM));
         }
         await(leader.consensus().takeSnapshot());
-        applied(leader.consensus().apply(set("x", "v"), Consensus.ANY_TERM));
+        awaitApplied(leader.consensus().apply(set("x", "v"), Consensus.ANY_TERM));
         await(leader.consensus().takeSnapshot());
         follower.consensus().close();
-        long index = applied(leader.consensus().apply(set("after", "v"), Consensus.ANY_TERM));
-        TestNode back = cluster.startWithNothing(follower.id());
+        long index = awaitApplied(leader.consensus().apply(set("after", "v"), Consensus.ANY_TERM));
+        TestNode restarted = cluster.startEmpty(follower.id());
         await().atMost(Duration.ofSeconds(30))
-                .until(() -> back.consensus().snapshot().index() >= index);
+                .until(() -> restarted.consensus().snapshot().index() >= index);
         assertThat(new ListEntries(Bytes.of("k"))
-                        .run(back.consensus().snapshot())
+                        .run(restarted.consensus().snapshot())
                         .value())
                 .hasSize(200);
-        assertThat(back.recorder().replaced).hasPositiveValue();
+        assertThat(restarted.recorder().replaced).hasPositiveValue();
     }
 }

@@ -1,7 +1,7 @@
 package dev.praetor.consensus;
 
-import static dev.praetor.consensus.Commands.applied;
 import static dev.praetor.consensus.Commands.await;
+import static dev.praetor.consensus.Commands.awaitApplied;
 import static dev.praetor.consensus.Commands.set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -49,8 +49,8 @@ abstract class DurableContract extends ConsensusContract {
         // The others may already have received the voter list.
         nodes.get(1).consensus().bootstrap(List.of(member("b"), member("c"), member("a")));
         nodes.get(2).consensus().bootstrap(List.of(member("c"), member("b"), member("a")));
-        TestNode leader = leaderOf(nodes);
-        applied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
+        TestNode leader = awaitLeader(nodes);
+        awaitApplied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
         assertThat(leader.consensus().members()).containsExactlyInAnyOrder(member("a"), member("b"), member("c"));
         assertThat(leader.consensus().bootstrap(List.of(member("a"), member("b"), member("c"))))
                 .isFalse();
@@ -62,8 +62,8 @@ abstract class DurableContract extends ConsensusContract {
         List<TestNode> nodes = Stream.of("a", "b", "c").map(cluster::start).toList();
         assertThat(nodes.get(1).consensus().bootstrap(List.of(member("a"), member("b"), member("c"))))
                 .isTrue();
-        TestNode leader = leaderOf(nodes);
-        long index = applied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
+        TestNode leader = awaitLeader(nodes);
+        long index = awaitApplied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
         for (TestNode node : nodes) {
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> node.consensus().snapshot().index() >= index);
@@ -77,10 +77,10 @@ abstract class DurableContract extends ConsensusContract {
         TestNode b = cluster.start("b");
         assertThat(a.consensus().bootstrap(List.of(member("a")))).isTrue();
         assertThat(b.consensus().bootstrap(List.of(member("b")))).isTrue();
-        leads(a);
-        leads(b);
+        awaitLeading(a);
+        awaitLeading(b);
         a.consensus().addMember(member("b")).whenDone(_ -> {});
-        long index = applied(b.consensus().apply(set("b", "1"), Consensus.ANY_TERM));
+        long index = awaitApplied(b.consensus().apply(set("b", "1"), Consensus.ANY_TERM));
         await().during(Duration.ofSeconds(1))
                 .atMost(Duration.ofSeconds(10))
                 .until(() -> b.consensus().leadership().leading());
@@ -93,10 +93,11 @@ abstract class DurableContract extends ConsensusContract {
     @Test
     void everyMemberTakesASnapshotAfterARestore() {
         List<TestNode> nodes = startAll(open("a", "b", "c"));
-        Consensus leader = leaderOf(nodes).consensus();
-        applied(leader.apply(step(RestoreRequest.BEGIN, 0, new byte[] {(byte) 0x80}), Consensus.ANY_TERM));
+        Consensus leader = awaitLeader(nodes).consensus();
+        awaitApplied(
+                leader.apply(restoreCommand(RestoreRequest.BEGIN, 0, new byte[] {(byte) 0x80}), Consensus.ANY_TERM));
         long before = leader.stats().appliedIndex();
-        applied(leader.apply(step(RestoreRequest.COMMIT, 1, null), Consensus.ANY_TERM));
+        awaitApplied(leader.apply(restoreCommand(RestoreRequest.COMMIT, 1, null), Consensus.ANY_TERM));
         for (TestNode node : nodes) {
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> node.consensus().stats().lastSnapshotIndex() > before);
@@ -107,15 +108,15 @@ abstract class DurableContract extends ConsensusContract {
     void keepsDataAcrossAFullRestart() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
-        TestNode leader = leaderOf(nodes);
+        TestNode leader = awaitLeader(nodes);
         for (int number = 0; number < 50; number++) {
-            applied(leader.consensus().apply(set("k" + number, "v"), Consensus.ANY_TERM));
+            awaitApplied(leader.consensus().apply(set("k" + number, "v"), Consensus.ANY_TERM));
         }
         nodes.forEach(node -> node.consensus().close());
-        List<TestNode> again = startAll(cluster);
-        TestNode next = leaderOf(again);
-        applied(next.consensus().apply(set("more", "v"), Consensus.ANY_TERM));
-        for (TestNode node : again) {
+        List<TestNode> restarted = startAll(cluster);
+        TestNode next = awaitLeader(restarted);
+        awaitApplied(next.consensus().apply(set("more", "v"), Consensus.ANY_TERM));
+        for (TestNode node : restarted) {
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> has(node.consensus().snapshot(), "more"));
             for (int number = 0; number < 50; number++) {
@@ -128,23 +129,23 @@ abstract class DurableContract extends ConsensusContract {
     void failedPromotionKeepsTheNonVoter() {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
-        TestNode leader = leaderOf(nodes);
+        TestNode leader = awaitLeader(nodes);
         cluster.start("d");
         await(leader.consensus().addMember(new Member("d", "127.0.0.1:8300", false)));
         cluster.isolate("d");
         assertThatThrownBy(() -> await(leader.consensus().addMember(member("d"))))
                 .isInstanceOf(RuntimeException.class);
         cluster.heal();
-        TestNode next = leaderOf(nodes);
+        TestNode next = awaitLeader(nodes);
         assertThat(next.consensus().members())
                 .filteredOn(member -> !member.voter())
                 .extracting(Member::id)
                 .containsExactly("d");
         await().atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> {
-            await(leaderOf(nodes).consensus().addMember(member("d")));
+            await(awaitLeader(nodes).consensus().addMember(member("d")));
             return true;
         });
-        assertThat(leaderOf(nodes).consensus().members())
+        assertThat(awaitLeader(nodes).consensus().members())
                 .filteredOn(Member::voter)
                 .hasSize(4);
     }
@@ -159,26 +160,26 @@ abstract class DurableContract extends ConsensusContract {
         Random random = new Random(seed);
         TestCluster cluster = open("a", "b", "c", "d");
         List<TestNode> nodes = new ArrayList<>(startAll(cluster));
-        await(leaderOf(nodes).consensus().addMember(new Member("e", "127.0.0.1:8300", false)));
+        await(awaitLeader(nodes).consensus().addMember(new Member("e", "127.0.0.1:8300", false)));
         nodes.add(cluster.start("e"));
         for (int round = 0; round < 4; round++) {
-            settle(nodes, "round", Integer.toString(round));
-            TestNode leader = leaderOf(nodes);
-            boolean votes = leader.consensus().members().contains(member("e"));
-            Reply<Void> change = votes
+            writeWithRetry(nodes, "round", Integer.toString(round));
+            TestNode leader = awaitLeader(nodes);
+            boolean isVoter = leader.consensus().members().contains(member("e"));
+            Reply<Void> change = isVoter
                     ? leader.consensus().demoteMember("e")
                     : leader.consensus().addMember(member("e"));
             Thread.sleep(random.nextInt(15));
             cluster.isolate(leader.id());
-            TestNode next = leaderOf(without(nodes, leader));
+            TestNode next = awaitLeader(without(nodes, leader));
             assertThat(next.consensus().members())
                     .as("seed %d, round %d", seed, round)
                     .extracting(Member::id)
                     .containsExactlyInAnyOrder("a", "b", "c", "d", "e");
             cluster.heal();
-            AtomicBoolean answered = new AtomicBoolean();
-            change.whenDone(_ -> answered.set(true));
-            await().atMost(Duration.ofSeconds(30)).untilTrue(answered);
+            AtomicBoolean completed = new AtomicBoolean();
+            change.whenDone(_ -> completed.set(true));
+            await().atMost(Duration.ofSeconds(30)).untilTrue(completed);
         }
     }
 
@@ -186,8 +187,8 @@ abstract class DurableContract extends ConsensusContract {
     @Test
     void appliesUpdatedSnapshotSettings() {
         TestNode node = open("a").start("a");
-        leads(node);
-        applied(node.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
+        awaitLeading(node);
+        awaitApplied(node.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
         assertThat(node.consensus().stats().lastSnapshotIndex()).isZero();
         node.consensus().configureSnapshots(Duration.ofMillis(20), 1);
         await().atMost(Duration.ofSeconds(30))
@@ -195,8 +196,8 @@ abstract class DurableContract extends ConsensusContract {
                         == node.consensus().stats().appliedIndex());
         node.consensus().configureSnapshots(Duration.ofMillis(20), 2);
         long index = node.consensus().stats().lastSnapshotIndex();
-        applied(node.consensus().apply(set("b", "1"), Consensus.ANY_TERM));
-        applied(node.consensus().apply(set("c", "1"), Consensus.ANY_TERM));
+        awaitApplied(node.consensus().apply(set("b", "1"), Consensus.ANY_TERM));
+        awaitApplied(node.consensus().apply(set("c", "1"), Consensus.ANY_TERM));
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> node.consensus().stats().lastSnapshotIndex() >= index + 2);
     }
@@ -211,7 +212,7 @@ abstract class DurableContract extends ConsensusContract {
         Random random = new Random(seed);
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = new ArrayList<>(startAll(cluster));
-        leaderOf(nodes);
+        awaitLeader(nodes);
         nodes.add(cluster.start("d"));
         Queue<String> acknowledged = new ConcurrentLinkedQueue<>();
         AtomicBoolean stop = new AtomicBoolean();
@@ -224,18 +225,18 @@ abstract class DurableContract extends ConsensusContract {
                 }))
                 .toList();
         for (int step = 0; step < Integer.getInteger("praetor.membership.steps", 25); step++) {
-            TestNode any = nodes.get(random.nextInt(nodes.size()));
+            TestNode target = nodes.get(random.nextInt(nodes.size()));
             switch (random.nextInt(5)) {
-                case 0 -> cluster.isolate(any.id());
+                case 0 -> cluster.isolate(target.id());
                 case 1 -> cluster.heal();
-                default -> change(nodes, any.id(), random.nextInt(3));
+                default -> change(nodes, target.id(), random.nextInt(3));
             }
             Thread.sleep(random.nextInt(300));
         }
         cluster.heal();
-        TestNode leader = leaderOf(nodes);
+        TestNode leader = awaitLeader(nodes);
         await().atMost(Duration.ofSeconds(30)).until(() -> {
-            applied(leaderOf(nodes).consensus().apply(set("last", "v"), Consensus.ANY_TERM));
+            awaitApplied(awaitLeader(nodes).consensus().apply(set("last", "v"), Consensus.ANY_TERM));
             return true;
         });
         stop.set(true);
@@ -243,7 +244,7 @@ abstract class DurableContract extends ConsensusContract {
             writer.join();
         }
         assertThat(acknowledged).as("seed %d", seed).isNotEmpty();
-        TestNode last = leaderOf(nodes);
+        TestNode last = awaitLeader(nodes);
         await(last.consensus().readIndex());
         assertThat(acknowledged)
                 .as("seed %d: acknowledged, leaders %s and %s", seed, leader.id(), last.id())
@@ -251,9 +252,9 @@ abstract class DurableContract extends ConsensusContract {
     }
 
     /** Retries a write until it is acknowledged, because leadership may change on a busy machine. */
-    private static void settle(List<TestNode> nodes, String key, String value) {
+    private static void writeWithRetry(List<TestNode> nodes, String key, String value) {
         await().atMost(Duration.ofSeconds(60)).until(() -> {
-            Reply<Submission> reply = leaderOf(nodes).consensus().apply(set(key, value), Consensus.ANY_TERM);
+            Reply<Submission> reply = awaitLeader(nodes).consensus().apply(set(key, value), Consensus.ANY_TERM);
             return await(reply) instanceof Submission.Applied;
         });
     }
@@ -295,10 +296,10 @@ abstract class DurableContract extends ConsensusContract {
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = startAll(cluster);
         for (int number = 0; number < 4; number++) {
-            settle(nodes, "large" + number, ("v" + number).repeat(1_500_000));
-            settle(nodes, "small" + number, "v");
+            writeWithRetry(nodes, "large" + number, ("v" + number).repeat(1_500_000));
+            writeWithRetry(nodes, "small" + number, "v");
         }
-        TestNode leader = leaderOf(nodes);
+        TestNode leader = awaitLeader(nodes);
         long last = leader.consensus().snapshot().index();
         await(leader.consensus().takeSnapshot());
         for (TestNode node : nodes) {
@@ -313,7 +314,7 @@ abstract class DurableContract extends ConsensusContract {
             }
         }
         nodes.forEach(node -> node.consensus().close());
-        TestNode again = leaderOf(startAll(cluster));
-        assertThat(has(again.consensus().snapshot(), "large3")).isTrue();
+        TestNode restarted = awaitLeader(startAll(cluster));
+        assertThat(has(restarted.consensus().snapshot(), "large3")).isTrue();
     }
 }

@@ -47,25 +47,27 @@ class JRaftConsensusTest extends DurableContract {
         JRaftTestCluster cluster = new JRaftTestCluster(List.of("a", "b", "c"), directory);
         try (cluster) {
             List<TestCluster.TestNode> nodes = startAll(cluster);
-            TestCluster.TestNode leader = leaderOf(nodes);
-            Commands.applied(leader.consensus().apply(Commands.set("a", "1"), Consensus.ANY_TERM));
+            TestCluster.TestNode leader = awaitLeader(nodes);
+            Commands.awaitApplied(leader.consensus().apply(Commands.set("a", "1"), Consensus.ANY_TERM));
             cluster.transport.serve("x", new ClusterIdentity("", _ -> {}), (_, _, _, _) -> {});
             long term = leader.consensus().leadership().term() + 1_000;
             for (TestCluster.TestNode node : nodes) {
                 assertThat(cluster.vote("x", node.id(), term, false).getGranted())
                         .isFalse();
-                RequestVoteResponse refused = cluster.vote("x", node.id(), term + 1, true);
-                assertThat(refused.getGranted()).isFalse();
-                assertThat(refused.getTerm()).as("the term of " + node.id()).isLessThan(term);
+                RequestVoteResponse preVoteResponse = cluster.vote("x", node.id(), term + 1, true);
+                assertThat(preVoteResponse.getGranted()).isFalse();
+                assertThat(preVoteResponse.getTerm())
+                        .as("the term of " + node.id())
+                        .isLessThan(term);
             }
         }
     }
 
     /** Counts the observer callbacks. */
-    private static final class Counting implements RaftObserver {
+    private static final class CountingObserver implements RaftObserver {
 
         private final AtomicLong entries = new AtomicLong();
-        private final AtomicLong own = new AtomicLong();
+        private final AtomicLong leaderEntries = new AtomicLong();
         private final AtomicLong bytes = new AtomicLong();
         private final AtomicInteger taken = new AtomicInteger();
         private final AtomicInteger written = new AtomicInteger();
@@ -74,7 +76,7 @@ class JRaftConsensusTest extends DurableContract {
         @Override
         public void appended(boolean leading, int count, long size, long tookNanos) {
             entries.addAndGet(count);
-            own.addAndGet(leading ? count : 0);
+            leaderEntries.addAndGet(leading ? count : 0);
             bytes.addAndGet(size);
         }
 
@@ -98,24 +100,24 @@ class JRaftConsensusTest extends DurableContract {
     void reportsLogAndSnapshotMetrics() {
         JRaftTestCluster cluster = new JRaftTestCluster(List.of("a"), directory);
         try (cluster) {
-            Counting first = new Counting();
+            CountingObserver first = new CountingObserver();
             cluster.observer = first;
             TestCluster.TestNode node = cluster.start("a");
-            leads(node);
+            awaitLeading(node);
             for (int number = 0; number < 100; number++) {
-                Commands.applied(node.consensus().apply(Commands.set("k" + number, "v"), Consensus.ANY_TERM));
+                Commands.awaitApplied(node.consensus().apply(Commands.set("k" + number, "v"), Consensus.ANY_TERM));
             }
             assertThat(first.entries).hasValue(node.consensus().stats().lastLogIndex());
-            assertThat(first.own).hasValueGreaterThanOrEqualTo(100);
+            assertThat(first.leaderEntries).hasValueGreaterThanOrEqualTo(100);
             assertThat(first.bytes).hasValueGreaterThan(100);
             Commands.await(node.consensus().takeSnapshot());
             assertThat(first.written).hasValue(1);
             assertThat(first.taken).hasValue(1);
             assertThat(first.read).hasValue(0);
             node.consensus().close();
-            Counting second = new Counting();
+            CountingObserver second = new CountingObserver();
             cluster.observer = second;
-            leads(cluster.start("a"));
+            awaitLeading(cluster.start("a"));
             assertThat(second.read).hasValue(1);
         }
     }
@@ -177,7 +179,7 @@ class JRaftConsensusTest extends DurableContract {
                     RaftMessage.VOTE,
                     request.toByteArray(),
                     Duration.ofSeconds(30),
-                    new RaftTransport.Answer() {
+                    new RaftTransport.ResponseCallback() {
                         @Override
                         public void received(byte[] response) {
                             try {
@@ -201,7 +203,7 @@ class JRaftConsensusTest extends DurableContract {
         }
 
         @Override
-        public TestNode startWithNothing(String id) {
+        public TestNode startEmpty(String id) {
             FileUtils.deleteQuietly(directory.resolve(id).toFile());
             return start(id, List.of());
         }

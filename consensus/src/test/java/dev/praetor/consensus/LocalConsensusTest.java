@@ -43,7 +43,7 @@ class LocalConsensusTest extends ConsensusContract {
 
         /** An in-memory member always starts empty, and the cluster holds the configuration. */
         @Override
-        public TestNode startWithNothing(String id) {
+        public TestNode startEmpty(String id) {
             return start(id);
         }
 

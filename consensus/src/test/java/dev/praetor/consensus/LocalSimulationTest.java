@@ -107,10 +107,10 @@ class LocalSimulationTest {
             LocalConsensus node = LocalConsensus.start(id, cluster, new StateMachine(), new Recorder(), shuffler);
             running.put(id, node);
             indexes.put(id, 0L);
-            node.onLeadership(leadership -> led(id, leadership));
+            node.onLeadership(leadership -> onLeadership(id, leadership));
         }
 
-        private void led(String id, Leadership leadership) {
+        private void onLeadership(String id, Leadership leadership) {
             trace.append(id).append(leadership).append('\n');
             if (leadership.leading()) {
                 String other = leaders.putIfAbsent(leadership.term(), id);

@@ -40,21 +40,21 @@ class NetworkConsensusTest extends DurableContract {
         NetworkTestCluster cluster = new NetworkTestCluster(List.of("a"), directory, 200);
         try (cluster) {
             TestCluster.TestNode leader = cluster.start("a");
-            leads(leader);
+            awaitLeading(leader);
             List<TestCluster.TestNode> others = List.of(cluster.start("b"), cluster.start("c"));
             for (TestCluster.TestNode other : others) {
                 Commands.await(leader.consensus().addMember(NetworkTestCluster.member(other.id())));
             }
-            long index = Commands.applied(leader.consensus().apply(Commands.set("a", "1"), Consensus.ANY_TERM));
+            long index = Commands.awaitApplied(leader.consensus().apply(Commands.set("a", "1"), Consensus.ANY_TERM));
             // Otherwise the first candidate's log may be behind, and it would lose the vote.
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> others.stream()
                             .allMatch(other -> other.consensus().stats().lastLogIndex()
                                     == leader.consensus().stats().lastLogIndex()));
             cluster.kill("a");
-            TestCluster.TestNode next = leaderOf(others);
+            TestCluster.TestNode next = awaitLeader(others);
             assertThat(next.consensus().snapshot().index()).isGreaterThanOrEqualTo(index);
-            Commands.applied(next.consensus().apply(Commands.set("b", "1"), Consensus.ANY_TERM));
+            Commands.awaitApplied(next.consensus().apply(Commands.set("b", "1"), Consensus.ANY_TERM));
         }
     }
 
@@ -64,7 +64,7 @@ class NetworkConsensusTest extends DurableContract {
         cluster.addresses = cluster.network::address;
         try (cluster) {
             List<TestCluster.TestNode> nodes = startAll(cluster);
-            TestCluster.TestNode leader = leaderOf(nodes);
+            TestCluster.TestNode leader = awaitLeader(nodes);
             List<TestCluster.TestNode> followers = without(nodes, leader);
             String moved = followers.getFirst().id();
             String before = cluster.network.address(moved);
@@ -73,18 +73,18 @@ class NetworkConsensusTest extends DurableContract {
             // Another process takes over the address.
             cluster.network.listen(
                     "nobody", Integer.parseInt(before.substring(before.lastIndexOf(':') + 1)), channel -> {});
-            long index = Commands.applied(leader.consensus().apply(Commands.set("a", "1"), Consensus.ANY_TERM));
-            TestCluster.TestNode back = cluster.start(moved);
+            long index = Commands.awaitApplied(leader.consensus().apply(Commands.set("a", "1"), Consensus.ANY_TERM));
+            TestCluster.TestNode restarted = cluster.start(moved);
             String after = cluster.network.address(moved);
             assertThat(after).isNotEqualTo(before);
             await().atMost(Duration.ofSeconds(30))
-                    .until(() -> back.consensus().snapshot().index() >= index);
+                    .until(() -> restarted.consensus().snapshot().index() >= index);
             assertThat(leader.consensus().members()).contains(new Member(moved, after, true));
             followers.getLast().consensus().close();
-            Commands.applied(leader.consensus().apply(Commands.set("b", "1"), Consensus.ANY_TERM));
+            Commands.awaitApplied(leader.consensus().apply(Commands.set("b", "1"), Consensus.ANY_TERM));
             Commands.await(leader.consensus().transferLeadership(moved));
-            leads(back);
-            Commands.applied(back.consensus().apply(Commands.set("c", "1"), Consensus.ANY_TERM));
+            awaitLeading(restarted);
+            Commands.awaitApplied(restarted.consensus().apply(Commands.set("c", "1"), Consensus.ANY_TERM));
         }
     }
 
@@ -97,8 +97,8 @@ class NetworkConsensusTest extends DurableContract {
         NetworkTestCluster cluster = new NetworkTestCluster(List.of("a", "b", "c"), directory, 5);
         try (cluster) {
             List<TestCluster.TestNode> nodes = startAll(cluster);
-            TestCluster.TestNode leader = leaderOf(nodes);
-            Commands.applied(leader.consensus().apply(Commands.set("a", "1"), Consensus.ANY_TERM));
+            TestCluster.TestNode leader = awaitLeader(nodes);
+            Commands.awaitApplied(leader.consensus().apply(Commands.set("a", "1"), Consensus.ANY_TERM));
             TestCluster.TestNode removed = without(nodes, leader).getFirst();
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> removed.consensus().snapshot().index()
@@ -107,14 +107,14 @@ class NetworkConsensusTest extends DurableContract {
             cluster.kill(removed.id());
             Commands.await(leader.consensus().removeMember(removed.id()));
             long term = leader.consensus().leadership().term();
-            TestCluster.TestNode back = cluster.start(removed.id());
-            assertThat(back.consensus().members()).hasSize(3);
+            TestCluster.TestNode restarted = cluster.start(removed.id());
+            assertThat(restarted.consensus().members()).hasSize(3);
             await().during(Duration.ofSeconds(4))
                     .atMost(Duration.ofSeconds(30))
                     .until(() -> leader.consensus().leadership().leading()
                             && leader.consensus().leadership().term() == term);
-            assertThat(back.consensus().leadership().leading()).isFalse();
-            Commands.applied(leader.consensus().apply(Commands.set("b", "1"), Consensus.ANY_TERM));
+            assertThat(restarted.consensus().leadership().leading()).isFalse();
+            Commands.awaitApplied(leader.consensus().apply(Commands.set("b", "1"), Consensus.ANY_TERM));
         }
     }
 
@@ -178,7 +178,7 @@ class NetworkConsensusTest extends DurableContract {
         }
 
         @Override
-        public TestNode startWithNothing(String id) {
+        public TestNode startEmpty(String id) {
             FileUtils.deleteQuietly(directory.resolve(id).toFile());
             return start(id, List.of());
         }

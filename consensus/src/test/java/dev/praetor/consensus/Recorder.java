@@ -12,14 +12,14 @@ final class Recorder implements CommitListener {
 
     final List<Long> indexes = new CopyOnWriteArrayList<>();
     /** The commit latency of each command; negative for commands proposed by other members. */
-    final List<Long> waited = new CopyOnWriteArrayList<>();
+    final List<Long> commitLatencies = new CopyOnWriteArrayList<>();
 
     final AtomicInteger replaced = new AtomicInteger();
     volatile long lastIndex;
 
     @Override
     public void applied(Command command, long waitedNanos, long tookNanos) {
-        waited.add(tookNanos < 0 ? Long.MIN_VALUE : waitedNanos);
+        commitLatencies.add(tookNanos < 0 ? Long.MIN_VALUE : waitedNanos);
     }
 
     @Override

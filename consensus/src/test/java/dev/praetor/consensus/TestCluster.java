@@ -12,7 +12,7 @@ interface TestCluster extends AutoCloseable {
     TestNode start(String id);
 
     /** Restarts a stopped member with no data and no initial voters. */
-    TestNode startWithNothing(String id);
+    TestNode startEmpty(String id);
 
     /** Partitions a member from all others. */
     void isolate(String id);

@@ -39,7 +39,7 @@ public interface Pool extends AutoCloseable {
      * Sets whether this member is visible to the others, as it is initially. A hidden member appears to have left but
      * keeps receiving gossip, and rejoins when it becomes visible again. Has no effect after {@link #leave}.
      */
-    void present(boolean present);
+    void setVisible(boolean visible);
 
     /**
      * Marks a failed member as left.
@@ -53,7 +53,7 @@ public interface Pool extends AutoCloseable {
      * Returns the time until a failed member is reaped, and so removed from the catalog. Returns zero for any other
      * member.
      */
-    Reply<Duration> untilForgotten(String name);
+    Reply<Duration> timeUntilReaped(String name);
 
     /**
      * Broadcasts a user event to all members, including this one.

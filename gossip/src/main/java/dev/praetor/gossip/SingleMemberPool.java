@@ -74,17 +74,17 @@ public final class SingleMemberPool implements Pool {
     }
 
     /** Returns the reason an address cannot be joined, or an empty string for this member's own address. */
-    private String tryJoin(String written) {
-        String address = written.substring(written.indexOf('/') + 1);
-        InetSocketAddress own = self().address();
-        if (address.equals(GoAddress.text(own.getAddress())) || address.equals(GoAddress.text(own))) {
+    private String tryJoin(String target) {
+        String address = target.substring(target.indexOf('/') + 1);
+        InetSocketAddress localAddress = self().address();
+        if (address.equals(GoAddress.text(localAddress.getAddress())) || address.equals(GoAddress.text(localAddress))) {
             return "";
         }
         int colon = address.lastIndexOf(':');
         if (address.isEmpty() || (colon >= 0 && !isPort(address.substring(colon + 1)))) {
-            return "Failed to resolve " + written + ": not an address";
+            return "Failed to resolve " + target + ": not an address";
         }
-        return "Failed to join " + written + ": dial tcp " + address + ": gossip is disabled on this agent";
+        return "Failed to join " + target + ": dial tcp " + address + ": gossip is disabled on this agent";
     }
 
     private static boolean isPort(String text) {
@@ -104,7 +104,7 @@ public final class SingleMemberPool implements Pool {
 
     /** Does nothing, because there are no other members to notice. */
     @Override
-    public void present(boolean present) {}
+    public void setVisible(boolean visible) {}
 
     @Override
     public Reply<Boolean> forceLeave(String name, boolean prune) {
@@ -112,7 +112,7 @@ public final class SingleMemberPool implements Pool {
     }
 
     @Override
-    public Reply<Duration> untilForgotten(String name) {
+    public Reply<Duration> timeUntilReaped(String name) {
         return Reply.of(Duration.ZERO);
     }
 
@@ -128,8 +128,8 @@ public final class SingleMemberPool implements Pool {
         return Reply.done();
     }
 
-    private static PoolException tooLarge(String what, String when) {
-        return new PoolException(what + " exceeds configured limit of " + LIMIT + " bytes " + when + " encoding");
+    private static PoolException tooLarge(String subject, String when) {
+        return new PoolException(subject + " exceeds configured limit of " + LIMIT + " bytes " + when + " encoding");
     }
 
     /** Encodes the event as it would be gossiped. Only the length is used. */

@@ -9,8 +9,8 @@ public interface BidiStreamHandler {
     /**
      * Starts a call. Unless it has already ended, the call ends with OK when the client half-closes.
      *
-     * @param opening the metadata and origin of the call; its message is empty
+     * @param request the metadata and origin of the call; its message is empty
      * @return receives each request message on the connection's event loop; must not block
      */
-    Consumer<byte[]> begin(Request opening, Responder responder);
+    Consumer<byte[]> begin(Request request, Responder responder);
 }

@@ -20,26 +20,28 @@ public final class RpcStatuses {
         if (!(cause instanceof RpcException)) {
             return new Status(Code.INTERNAL, "grpc: panic serving request");
         }
-        String text = stripPrefix(String.valueOf(cause.getMessage()));
-        return new Status(code(text), text);
+        String message = stripPrefix(String.valueOf(cause.getMessage()));
+        return new Status(code(message), message);
     }
 
     /** Strips the prefix added to errors from other servers, which gRPC clients do not expect. */
-    private static String stripPrefix(String text) {
-        return text.startsWith(FORWARDED_PREFIX) ? stripPrefix(text.substring(FORWARDED_PREFIX.length())) : text;
+    private static String stripPrefix(String message) {
+        return message.startsWith(FORWARDED_PREFIX)
+                ? stripPrefix(message.substring(FORWARDED_PREFIX.length()))
+                : message;
     }
 
-    private static Code code(String text) {
-        if (text.contains("ACL not found") || text.contains("Cannot resolve root ACL")) {
+    private static Code code(String message) {
+        if (message.contains("ACL not found") || message.contains("Cannot resolve root ACL")) {
             return Code.UNAUTHENTICATED;
         }
-        if (text.contains("Permission denied")) {
+        if (message.contains("Permission denied")) {
             return Code.PERMISSION_DENIED;
         }
-        if (text.contains("rate limit exceeded")) {
+        if (message.contains("rate limit exceeded")) {
             return Code.RESOURCE_EXHAUSTED;
         }
-        return switch (text) {
+        return switch (message) {
             case LeaderHold.NO_LEADER -> Code.UNAVAILABLE;
             case DatacenterCalls.NO_PATH -> Code.NOT_FOUND;
             default -> Code.UNKNOWN;

@@ -133,7 +133,7 @@ public final class AclMethods {
             RateClass.READ,
             MethodMetrics.NONE,
             Routing.<ACLTokenGetRequest>openRead()
-                    .withToken(AclMethods::tokenOfReader)
+                    .withToken(AclMethods::readerToken)
                     .inPrimary(
                             AclMethods::withoutTokens,
                             (request, primary) -> new ACLTokenGetRequest(
@@ -165,8 +165,8 @@ public final class AclMethods {
             MethodMetrics.NONE.withTimer("acl.token.upsert"),
             Routing.<ACLTokenSetRequest>write()
                     .inPrimary(
-                            (request, accessControl, _) ->
-                                    accessControl && !request.aclToken().local(),
+                            (request, aclsEnabled, _) ->
+                                    aclsEnabled && !request.aclToken().local(),
                             AclMethods::withDatacenter),
             ACLTokenSetRequestCodec.INSTANCE,
             ACLTokenCodec.INSTANCE);
@@ -499,13 +499,13 @@ public final class AclMethods {
     private AclMethods() {}
 
     /** Policies and roles are written in the primary datacenter. */
-    private static boolean always(Object request, boolean accessControl, boolean tokens) {
-        return accessControl;
+    private static boolean always(Object request, boolean aclsEnabled, boolean storesTokens) {
+        return aclsEnabled;
     }
 
     /** A datacenter that stores no tokens forwards token requests to the primary. */
-    private static boolean withoutTokens(Object request, boolean accessControl, boolean tokens) {
-        return accessControl && !tokens;
+    private static boolean withoutTokens(Object request, boolean aclsEnabled, boolean storesTokens) {
+        return aclsEnabled && !storesTokens;
     }
 
     /** Excludes the primary's local tokens unless the request explicitly names that datacenter. */
@@ -536,7 +536,7 @@ public final class AclMethods {
     /**
      * Knowing a token's secret is sufficient to read it. Only the method itself can report that the secret is unknown.
      */
-    private static String tokenOfReader(ACLTokenGetRequest request) {
+    private static String readerToken(ACLTokenGetRequest request) {
         return isByAccessor(request) ? request.options().token() : "";
     }
 

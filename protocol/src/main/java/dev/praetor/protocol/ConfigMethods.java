@@ -61,8 +61,8 @@ public final class ConfigMethods {
             MethodMetrics.NONE.withTimer("config_entry.apply_batch"),
             Routing.<ConfigBatchRequest>write()
                     .onlyInPrimary(
-                            (batch, acls, tokens) ->
-                                    batch.writesOrEmpty().stream().allMatch(write -> isReplicated(write, acls, tokens)),
+                            (batch, acls, storesTokens) -> batch.writesOrEmpty().stream()
+                                    .allMatch(write -> isReplicated(write, acls, storesTokens)),
                             (batch, datacenter) -> new ConfigBatchRequest(
                                     datacenter, batch.writes(), batch.dryRun(), batch.writeRequest())),
             ConfigBatchRequestCodec.INSTANCE,
@@ -133,7 +133,7 @@ public final class ConfigMethods {
     private ConfigMethods() {}
 
     /** Entries are written in the primary datacenter, except exported services, which are local to each datacenter. */
-    private static boolean isReplicated(ConfigEntryRequest request, boolean accessControl, boolean tokens) {
+    private static boolean isReplicated(ConfigEntryRequest request, boolean aclsEnabled, boolean storesTokens) {
         return request.entry() == null || !request.entry().kind().equals(EntryKind.EXPORTED_SERVICES.text());
     }
 

@@ -11,13 +11,13 @@ public interface Encodings {
     /**
      * Returns the bytes for a key, calling the encoder on a cache miss. The array is shared and must not be modified.
      */
-    byte[] get(Object form, Supplier<byte[]> encoder);
+    byte[] get(Object key, Supplier<byte[]> encoder);
 
     /** Returns whether the key is currently cached, so that {@link #get} is cheap. */
-    default boolean contains(Object form) {
+    default boolean contains(Object key) {
         return false;
     }
 
     /** Caches nothing. For results that are not shared. */
-    Encodings NONE = (form, encoder) -> encoder.get();
+    Encodings NONE = (key, encoder) -> encoder.get();
 }

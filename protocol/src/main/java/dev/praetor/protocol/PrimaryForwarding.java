@@ -20,9 +20,9 @@ public record PrimaryForwarding<Q>(
         /**
          * Evaluated in secondary datacenters, and in the primary if {@code appliesInPrimary} is set.
          *
-         * @param accessControl whether ACLs are enabled
-         * @param tokens whether this datacenter stores tokens, both replicated and local
+         * @param aclsEnabled whether ACLs are enabled
+         * @param storesTokens whether this datacenter stores tokens, both replicated and local
          */
-        boolean matches(Q request, boolean accessControl, boolean tokens);
+        boolean matches(Q request, boolean aclsEnabled, boolean storesTokens);
     }
 }

@@ -109,11 +109,12 @@ public record Routing<Q>(
     /**
      * Returns a copy that sends matching requests to the primary datacenter.
      *
-     * @param moved copies a request with a different datacenter
+     * @param withDatacenter copies a request with a different datacenter
      */
     public Routing<Q> inPrimary(
-            PrimaryForwarding.Condition<? super Q> condition, BiFunction<? super Q, String, Q> moved) {
-        return new Routing<>(kind, datacenter, options, token, new PrimaryForwarding<>(condition, moved, false));
+            PrimaryForwarding.Condition<? super Q> condition, BiFunction<? super Q, String, Q> withDatacenter) {
+        return new Routing<>(
+                kind, datacenter, options, token, new PrimaryForwarding<>(condition, withDatacenter, false));
     }
 
     /**
@@ -121,8 +122,9 @@ public record Routing<Q>(
      * datacenter.
      */
     public Routing<Q> onlyInPrimary(
-            PrimaryForwarding.Condition<? super Q> condition, BiFunction<? super Q, String, Q> moved) {
-        return new Routing<>(kind, datacenter, options, token, new PrimaryForwarding<>(condition, moved, true));
+            PrimaryForwarding.Condition<? super Q> condition, BiFunction<? super Q, String, Q> withDatacenter) {
+        return new Routing<>(
+                kind, datacenter, options, token, new PrimaryForwarding<>(condition, withDatacenter, true));
     }
 
     /** Returns the query options of a read, or {@code null} for other requests. */

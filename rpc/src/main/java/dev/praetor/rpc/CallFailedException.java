@@ -18,19 +18,19 @@ public final class CallFailedException extends Exception {
      *
      * @param sent whether the server may have received the call, in which case only reads are safe to retry
      */
-    public CallFailedException(String text, boolean sent, @Nullable Throwable cause) {
-        this(text, true, sent, cause);
+    public CallFailedException(String message, boolean sent, @Nullable Throwable cause) {
+        this(message, true, sent, cause);
     }
 
-    private CallFailedException(String text, boolean connected, boolean sent, @Nullable Throwable cause) {
-        super(text, cause);
+    private CallFailedException(String message, boolean connected, boolean sent, @Nullable Throwable cause) {
+        super(message, cause);
         this.connected = connected;
         this.sent = sent;
     }
 
     /** Creates an error for a call that failed because there was no connection. */
-    public static CallFailedException unconnected(String text, @Nullable Throwable cause) {
-        return new CallFailedException(text, false, false, cause);
+    public static CallFailedException unconnected(String message, @Nullable Throwable cause) {
+        return new CallFailedException(message, false, false, cause);
     }
 
     /** Returns whether the server may have received the call. */
@@ -42,7 +42,7 @@ public final class CallFailedException extends Exception {
      * Returns the message with Consul's prefix: {@code rpc error getting client: …} if there was no connection,
      * otherwise {@code rpc error making call: …}.
      */
-    public String prefixed() {
+    public String prefixedMessage() {
         return (connected ? "rpc error making call: " : "rpc error getting client: ") + getMessage();
     }
 }

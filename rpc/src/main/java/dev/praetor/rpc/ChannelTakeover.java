@@ -13,5 +13,5 @@ public interface ChannelTakeover {
      *
      * @param origin the peer, whose per-client connection limit includes this channel until it closes
      */
-    void take(Channel channel, CallOrigin origin);
+    void takeOver(Channel channel, CallOrigin origin);
 }

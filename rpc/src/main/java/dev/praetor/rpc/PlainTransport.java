@@ -10,33 +10,33 @@ import org.jspecify.annotations.Nullable;
 final class PlainTransport implements TransportSecurity {
 
     @Override
-    public boolean offered() {
+    public boolean acceptsNativeTls() {
         return false;
     }
 
     @Override
-    public boolean required() {
+    public boolean isRequired() {
         return false;
     }
 
     @Override
-    public SSLEngine incoming(Start start) throws SSLException {
+    public SSLEngine newServerEngine(Start start) throws SSLException {
         throw new SSLException("tls: no certificates configured");
     }
 
     @Override
-    public boolean outgoing(ServerAddress server) {
+    public boolean usesTls(ServerAddress server) {
         return false;
     }
 
     @Override
-    public SSLEngine connecting(ServerAddress server) throws SSLException {
+    public SSLEngine newClientEngine(ServerAddress server) throws SSLException {
         throw new SSLException("TLS is not configured");
     }
 
     @Override
     public String reason(SSLException failure) {
-        return TlsFailure.text(failure);
+        return TlsFailure.describe(failure);
     }
 
     @Override

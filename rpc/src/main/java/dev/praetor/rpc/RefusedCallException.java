@@ -9,7 +9,7 @@ public final class RefusedCallException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    public RefusedCallException(String text) {
-        super(text, null, false, false);
+    public RefusedCallException(String message) {
+        super(message, null, false, false);
     }
 }

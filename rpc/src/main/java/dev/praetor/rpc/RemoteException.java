@@ -8,7 +8,7 @@ public final class RemoteException extends Exception {
 
     private static final long serialVersionUID = 1;
 
-    public RemoteException(String text) {
-        super(text);
+    public RemoteException(String message) {
+        super(message);
     }
 }

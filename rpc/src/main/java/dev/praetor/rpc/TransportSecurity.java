@@ -25,23 +25,23 @@ public interface TransportSecurity {
     }
 
     /** Returns whether a certificate and CAs are configured, so that native TLS can be accepted. */
-    boolean offered();
+    boolean acceptsNativeTls();
 
     /** Returns whether connections must use TLS with a client certificate ({@code verify_incoming}). */
-    boolean required();
+    boolean isRequired();
 
     /**
      * Creates the engine for an inbound connection.
      *
      * @throws SSLException if there is no server certificate
      */
-    SSLEngine incoming(Start start) throws SSLException;
+    SSLEngine newServerEngine(Start start) throws SSLException;
 
     /** Returns whether connections to a server use TLS ({@code verify_outgoing}, {@code verify_server_hostname}). */
-    boolean outgoing(ServerAddress server);
+    boolean usesTls(ServerAddress server);
 
     /** Creates the engine for an outbound connection. It verifies the server's certificate as configured. */
-    SSLEngine connecting(ServerAddress server) throws SSLException;
+    SSLEngine newClientEngine(ServerAddress server) throws SSLException;
 
     /** Describes an inbound or outbound TLS failure for the log. */
     String reason(SSLException failure);

@@ -51,7 +51,7 @@ final class ConsensusFactories {
                 listener,
                 InternalStateFile.INSTANCE,
                 transport == null ? new InProcessTransport(tools.timers()) : transport,
-                links == null ? nobody -> "" : links::address,
+                links == null ? id -> "" : links::address,
                 tools.timers(),
                 tools.logObserver().raft(),
                 fatal);

@@ -83,13 +83,13 @@ final class RequestRouting implements AutoCloseable {
                 tools.clock(),
                 settings.datacenter(),
                 settings.acl().allowByDefault());
-        TokenResolver local = LeaderTokens.awaited(stored, tools.links(), leader, tools.timers());
+        TokenResolver local = LeaderTokens.wrapResolver(stored, tools.links(), leader, tools.timers());
         return settings.acl().resolverDecorator().apply(replication.tokenResolver(local, tools.watchExecutor()));
     }
 
     private boolean hasInitialTokens() {
         return settings.primary().isPrimary()
-                ? AclInitializer.isDone(consensus.snapshot(), settings.acl())
+                ? AclInitializer.isInitialized(consensus.snapshot(), settings.acl())
                 : replication.isPrepared();
     }
 

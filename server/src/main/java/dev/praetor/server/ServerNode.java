@@ -91,15 +91,15 @@ public final class ServerNode implements AutoCloseable {
     private final SnapshotService snapshots;
     private final CallHandler calls;
     private final StreamAdmission admission;
-    private final Runnable stopTools;
+    private final Runnable stopExecutors;
 
     private ServerNode(
             ServerSettings settings,
             ServerTools tools,
             ConsensusFactory factory,
             ServerRelease release,
-            Runnable stopTools) {
-        this.stopTools = stopTools;
+            Runnable stopExecutors) {
+        this.stopExecutors = stopExecutors;
         watches = new Watches(
                 tools.timers(), tools.watchExecutor(), tools.readExecutor(), settings.watches(), tools.random());
         sessions = new SessionModule(tools.clock(), tools.timers());
@@ -355,6 +355,6 @@ public final class ServerNode implements AutoCloseable {
     public void close() {
         routing.close();
         registrations.stop(consensus);
-        stopTools.run();
+        stopExecutors.run();
     }
 }

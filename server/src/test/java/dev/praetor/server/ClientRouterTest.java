@@ -42,11 +42,11 @@ class ClientRouterTest {
     private final Pools pools = cluster.gossip.join(TestServer.settings());
     private final LanServers servers =
             new LanServers(TestServer.DATACENTER, () -> pools.lan().members());
-    private final ServerSelector choice =
+    private final ServerSelector selector =
             new ServerSelector(servers, server -> false, new Random(1), failures::incrementAndGet);
     private final LeaderHold hold = LeaderHold.ofClient(HOLD, cluster.timers, Runnable::run, new Random(1));
     private final ClientRouter client = new ClientRouter(
-            new ServerClient(cluster.links().calls(), choice),
+            new ServerClient(cluster.links().calls(), selector),
             hold,
             new CallTimes(() -> Duration.ofSeconds(60), HOLD, QueryTimes.DEFAULT));
 
@@ -79,9 +79,9 @@ class ClientRouterTest {
     @Test
     void everyServerHandlesRequests() {
         running.getFirst().put("k", "v");
-        for (ServerAddress server : choice.shuffled()) {
-            choice.prefer(server);
-            assertThat(choice.server()).isEqualTo(server);
+        for (ServerAddress server : selector.shuffled()) {
+            selector.prefer(server);
+            assertThat(selector.server()).isEqualTo(server);
             assertThat(read().value().entries()).hasSize(1);
         }
         assertThat(failures).hasValue(0);
@@ -101,36 +101,36 @@ class ClientRouterTest {
     @Test
     void failFastRouterTriesTwoServersThenFails() {
         running.getFirst().put("k", "v");
-        FailFastRouter brief = new FailFastRouter(
-                new ServerClient(cluster.links().calls(), choice),
+        FailFastRouter failFast = new FailFastRouter(
+                new ServerClient(cluster.links().calls(), selector),
                 new CallTimes(() -> Duration.ofSeconds(60), HOLD, QueryTimes.DEFAULT));
         KeyRequest request = new KeyRequest(
                 "", Bytes.of("k"), new QueryOptionsBuilder().allowStale(true).build());
-        kill(choice.server());
-        assertThat(new TestServer.Call<>(brief.call(KvMethods.GET, request, Caller.SELF))
+        kill(selector.server());
+        assertThat(new TestServer.Call<>(failFast.call(KvMethods.GET, request, Caller.SELF))
                         .value()
                         .entries())
                 .hasSize(1);
         running.forEach(TestServer::close);
-        assertThat(new TestServer.Call<>(brief.call(KvMethods.GET, request, Caller.SELF)).failed())
+        assertThat(new TestServer.Call<>(failFast.call(KvMethods.GET, request, Caller.SELF)).failed())
                 .isTrue();
     }
 
     @Test
     void failsOverToNextServer() {
         running.getFirst().put("k", "v");
-        ServerAddress first = choice.shuffled().stream()
+        ServerAddress first = selector.shuffled().stream()
                 .filter(server ->
                         server.address().getPort() != running.getFirst().port())
                 .findFirst()
                 .orElseThrow();
-        choice.prefer(first);
+        selector.prefer(first);
         kill(first);
         TestServer.Call<IndexedDirEntries> read = read();
         assertThat(read.isDone()).isFalse();
         cluster.timers.advance(HOLD.dividedBy(8));
         assertThat(read.value().entries()).hasSize(1);
-        assertThat(choice.server()).isNotEqualTo(first);
+        assertThat(selector.server()).isNotEqualTo(first);
         assertThat(failures).hasValue(1);
     }
 
@@ -147,12 +147,12 @@ class ClientRouterTest {
 
     @Test
     void returnsRejectionImmediatelyAndSwitchesServer() {
-        ServerAddress requested = choice.server();
-        KeyRequest elsewhere = new KeyRequest("mars", Bytes.of("k"), TestServer.DEFAULT);
+        ServerAddress requested = selector.server();
+        KeyRequest unknownDatacenter = new KeyRequest("mars", Bytes.of("k"), TestServer.DEFAULT);
         TestServer.Call<IndexedDirEntries> read =
-                new TestServer.Call<>(client.call(KvMethods.GET, elsewhere, Caller.SELF));
+                new TestServer.Call<>(client.call(KvMethods.GET, unknownDatacenter, Caller.SELF));
         assertThat(read.error()).isEqualTo("rpc error making call: No path to datacenter");
-        assertThat(choice.server()).isNotEqualTo(requested);
+        assertThat(selector.server()).isNotEqualTo(requested);
     }
 
     @Test
@@ -165,7 +165,7 @@ class ClientRouterTest {
         TestServer.Call<String> leader =
                 new TestServer.Call<>(client.call(StatusMethods.LEADER, DCSpecificRequestCodec.ZERO, Caller.SELF));
         assertThat(leader.error()).isEqualTo("No known Consul servers");
-        assertThatThrownBy(choice::server).hasMessage("No known Consul servers");
+        assertThatThrownBy(selector::server).hasMessage("No known Consul servers");
     }
 
     @Test
@@ -180,12 +180,12 @@ class ClientRouterTest {
 
     @Test
     void neverSelectsFailedServer() {
-        ServerAddress gone = choice.server();
-        cluster.gossip.failed(gone.nodeName());
+        ServerAddress failedServer = selector.server();
+        cluster.gossip.failed(failedServer.nodeName());
         servers.refresh();
-        assertThat(choice.server()).isNotEqualTo(gone);
-        assertThat(choice.shuffled()).hasSize(2).doesNotContain(gone);
-        choice.prefer(gone);
-        assertThat(choice.server()).isNotEqualTo(gone);
+        assertThat(selector.server()).isNotEqualTo(failedServer);
+        assertThat(selector.shuffled()).hasSize(2).doesNotContain(failedServer);
+        selector.prefer(failedServer);
+        assertThat(selector.server()).isNotEqualTo(failedServer);
     }
 }

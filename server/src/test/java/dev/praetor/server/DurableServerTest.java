@@ -131,21 +131,21 @@ class DurableServerTest {
     void keepsCoordinates(@TempDir Path directory) {
         CoordinateUpdateRequest update =
                 new CoordinateUpdateRequest("", "server-1", "", Coordinates.origin(), TestServer.NO_TOKEN);
-        Coordinate kept = new Coordinate("server-1", "", "", Coordinates.origin());
+        Coordinate expected = new Coordinate("server-1", "", "", Coordinates.origin());
         try (ServerNode node = start(directory)) {
             await().untilAsserted(() -> {
                 call(node, CoordinateMethods.UPDATE, update);
-                assertThat(coordinates(node)).containsExactly(kept);
+                assertThat(coordinates(node)).containsExactly(expected);
             });
         }
         try (ServerNode node = start(directory)) {
-            assertThat(coordinates(node)).containsExactly(kept);
+            assertThat(coordinates(node)).containsExactly(expected);
             CompletableFuture<Boolean> done = new CompletableFuture<>();
             node.consensus().takeSnapshot().whenDone(outcome -> done.complete(outcome instanceof Outcome.Success));
             assertThat(done.join()).isTrue();
         }
         try (ServerNode node = start(directory)) {
-            assertThat(coordinates(node)).containsExactly(kept);
+            assertThat(coordinates(node)).containsExactly(expected);
         }
     }
 

@@ -35,9 +35,9 @@ final class FakeCalls implements CallClient {
             return Reply.failed(new CallFailedException("dial tcp: connection refused", false, null));
         }
         Reply<byte[]> response = handler.get().call(method, body, ORIGIN);
-        PendingReply<byte[]> carried = new PendingReply<>(response::cancel);
-        response.whenDone(outcome -> carried.complete(overTheWire(outcome)));
-        return carried;
+        PendingReply<byte[]> result = new PendingReply<>(response::cancel);
+        response.whenDone(outcome -> result.complete(overTheWire(outcome)));
+        return result;
     }
 
     private static Outcome<byte[]> overTheWire(Outcome<byte[]> outcome) {

@@ -34,12 +34,12 @@ public final class FakeGossip {
 
     /** Joins a server and returns its view of the pools. */
     Pools join(ServerSettings settings) {
-        Pools alone = ServerTags.standalone(settings);
-        Member self = alone.lan().self();
+        Pools standalone = ServerTags.standalone(settings);
+        Member self = standalone.lan().self();
         PoolHub hub = new PoolHub();
         hubs.add(hub);
         alive(self);
-        return new Pools(new View(self.name()), hub, alone.wan(), alone.wanEvents());
+        return new Pools(new View(self.name()), hub, standalone.wan(), standalone.wanEvents());
     }
 
     /** Returns a member's view of the pools. */
@@ -81,7 +81,7 @@ public final class FakeGossip {
     }
 
     /** Removes a member without publishing an event. */
-    public void forgotten(String name) {
+    public void removeSilently(String name) {
         members.remove(name);
     }
 
@@ -149,7 +149,7 @@ public final class FakeGossip {
         }
 
         @Override
-        public void present(boolean present) {}
+        public void setVisible(boolean present) {}
 
         @Override
         public Reply<Boolean> forceLeave(String other, boolean prune) {
@@ -164,7 +164,7 @@ public final class FakeGossip {
         }
 
         @Override
-        public Reply<Duration> untilForgotten(String other) {
+        public Reply<Duration> timeUntilReaped(String other) {
             Member member = members.get(other);
             return Reply.of(
                     member != null && member.status() == MemberStatus.FAILED ? Duration.ofDays(3) : Duration.ZERO);

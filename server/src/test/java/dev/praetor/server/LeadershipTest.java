@@ -67,8 +67,8 @@ class LeadershipTest {
 
     @Test
     void rejectsUnknownDatacenterImmediately() {
-        KeyRequest elsewhere = new KeyRequest("mars", Bytes.of("k"), TestServer.DEFAULT);
-        assertThat(first.rejection(KvMethods.GET, elsewhere)).isEqualTo("No path to datacenter");
+        KeyRequest unknownDatacenter = new KeyRequest("mars", Bytes.of("k"), TestServer.DEFAULT);
+        assertThat(first.rejection(KvMethods.GET, unknownDatacenter)).isEqualTo("No path to datacenter");
     }
 
     @Test
@@ -113,9 +113,9 @@ class LeadershipTest {
         assertThat(watch.isDone()).isFalse();
         first.put("k", "w");
         assertThat(watch.value().entries()).hasSize(1);
-        TestServer.Call<IndexedDirEntries> given =
+        TestServer.Call<IndexedDirEntries> cancelled =
                 second.watch("k", first.get("k").meta().index());
-        given.cancel();
+        cancelled.cancel();
         assertThat(first.node.watches().metrics().waiters())
                 .as("a cancelled call leaves no waiter on the leader")
                 .isZero();

@@ -38,8 +38,8 @@ class ServerShutdownTest {
     }
 
     private void close(Consumer<ServerNode> beforeClose) {
-        for (int times = 0; times < 20; times++) {
-            AtomicInteger answered = new AtomicInteger();
+        for (int attempt = 0; attempt < 20; attempt++) {
+            AtomicInteger completed = new AtomicInteger();
             try (ServerNode node = ServerNode.start(TestServer.settings(), timers, (message, cause) -> {
                 throw new AssertionError(message, cause);
             })) {
@@ -51,11 +51,11 @@ class ServerShutdownTest {
                                     .minQueryIndex(1_000_000)
                                     .maxQueryTime(Duration.ofMinutes(5))
                                     .build());
-                    node.router().call(KvMethods.GET, request, Caller.SELF).whenDone(_ -> answered.incrementAndGet());
+                    node.router().call(KvMethods.GET, request, Caller.SELF).whenDone(_ -> completed.incrementAndGet());
                 }
                 beforeClose.accept(node);
             }
-            assertThat(answered).hasValue(READS);
+            assertThat(completed).hasValue(READS);
         }
     }
 }

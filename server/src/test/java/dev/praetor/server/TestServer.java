@@ -230,7 +230,7 @@ public final class TestServer implements AutoCloseable {
         return new QueryOptionsBuilder().minQueryIndex(index).build();
     }
 
-    public void pass(Duration time) {
+    public void advance(Duration time) {
         timers.advance(time);
     }
 

@@ -17,7 +17,7 @@ import java.util.List;
  */
 public record Staging(String id, long next, @Unsigned long index, Bytes part, List<TableVersion<?>> tables) {
 
-    public Staging with(List<TableVersion<?>> others) {
-        return new Staging(id, next, index, part, others);
+    public Staging with(List<TableVersion<?>> newTables) {
+        return new Staging(id, next, index, part, newTables);
     }
 }

@@ -74,14 +74,14 @@ class DeterminismTest {
         StateMachine machine = new StateMachine();
         StateSnapshot held = machine.snapshot();
         byte[] heldBytes = bytes(held);
-        int refused = 0;
+        int rejected = 0;
         for (long index = 1; index <= 800; index++) {
             StateSnapshot before = machine.snapshot();
             Applied applied = machine.apply(index, commands.next(index));
             boolean failed = applied.result() instanceof ApplyError
                     || (applied.result() instanceof TxnResponse response && response.errors() != null);
             if (failed) {
-                refused++;
+                rejected++;
                 assertThat(applied.changes().isEmpty()).isTrue();
                 StateSnapshot sameIndex = StateSnapshot.of(
                         before.index(),
@@ -96,7 +96,7 @@ class DeterminismTest {
                 heldBytes = bytes(held);
             }
         }
-        assertThat(refused).isGreaterThan(50);
+        assertThat(rejected).isGreaterThan(50);
     }
 
     private static byte[] bytes(StateSnapshot snapshot) throws IOException {

@@ -62,7 +62,7 @@ public final class Machine {
         return machine.snapshot();
     }
 
-    public <T> T call(Query<T> query) {
+    public <T> T query(Query<T> query) {
         return query.run(snapshot()).value();
     }
 
@@ -85,7 +85,7 @@ public final class Machine {
     }
 
     public DirEntry row(String key) {
-        DirEntry entry = call(new GetKey(Bytes.of(key)));
+        DirEntry entry = query(new GetKey(Bytes.of(key)));
         if (entry == null) {
             throw new AssertionError("no key " + key);
         }

@@ -47,20 +47,20 @@ class QueryIndexTest {
                 Query<?> query = queries.get(position);
                 Indexed<?> before = responses.get(position);
                 Indexed<?> after = query.run(snapshot);
-                String what = "seed " + seed + " index " + index + " " + command + " " + query;
-                assertThat(after.index()).as(what).isBetween(before.index(), index);
+                String description = "seed " + seed + " index " + index + " " + command + " " + query;
+                assertThat(after.index()).as(description).isBetween(before.index(), index);
                 boolean same = after.value() == null
                         ? before.value() == null
                         : after.value().equals(before.value());
                 if (!same) {
                     changed++;
-                    assertThat(after.index()).as(what).isEqualTo(index);
-                    assertThat(touched).as(what).contains(query);
+                    assertThat(after.index()).as(description).isEqualTo(index);
+                    assertThat(touched).as(description).contains(query);
                 }
                 if (after.index() != before.index()
                         && !touched.contains(query)
                         && after.index() != query.sharedIndex(snapshot)) {
-                    assertThat(command.type()).as(what).isEqualTo(MessageType.TOMBSTONE);
+                    assertThat(command.type()).as(description).isEqualTo(MessageType.TOMBSTONE);
                 }
                 responses.set(position, after);
             }

@@ -263,7 +263,7 @@ public final class RandomCommands {
         };
         String operation =
                 any(List.of("upsert", "upsert-cas", "upsert-with-status-cas", "delete", "delete-cas", "odd"));
-        ConfigEntry written = EntryHash.hashed(entry.stored(0, new RaftIndex(0, random.nextInt(50))));
+        ConfigEntry written = EntryHash.withHash(entry.withHashAndIndex(0, new RaftIndex(0, random.nextInt(50))));
         return new ConfigEntryRequest("dc1", operation, written, NO_TOKEN);
     }
 

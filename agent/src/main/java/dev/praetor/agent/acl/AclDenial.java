@@ -14,15 +14,16 @@ public record AclDenial(String accessor) {
 
     /** Parses an ACL error. Returns {@code null} for any other error. */
     public static @Nullable AclDenial of(Throwable error) {
-        String text = String.valueOf(error.getMessage());
-        if (text.contains("ACL not found")) {
+        String message = String.valueOf(error.getMessage());
+        if (message.contains("ACL not found")) {
             return new AclDenial("");
         }
-        if (!text.contains(AclCalls.DENIED)) {
+        if (!message.contains(AclCalls.DENIED)) {
             return null;
         }
-        int start = text.indexOf(ACCESSOR) + ACCESSOR.length();
-        int end = text.indexOf('\'', start);
-        return new AclDenial(text.contains(ACCESSOR) && end > start ? text.substring(start, end) : "anonymous token");
+        int start = message.indexOf(ACCESSOR) + ACCESSOR.length();
+        int end = message.indexOf('\'', start);
+        return new AclDenial(
+                message.contains(ACCESSOR) && end > start ? message.substring(start, end) : "anonymous token");
     }
 }

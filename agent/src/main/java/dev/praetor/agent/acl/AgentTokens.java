@@ -20,21 +20,21 @@ public final class AgentTokens {
     private static final Logger log = LoggerFactory.getLogger("agent");
 
     private final @Nullable Path dataDirectory;
-    private volatile Map<AgentToken, Held> held = Map.of();
+    private volatile Map<AgentToken, StoredToken> tokensByKind = Map.of();
     private @Nullable TokenFile file;
     private volatile Runnable changed = () -> {};
 
     /**
      * A token in use.
      *
-     * @param given whether it was set through the API instead of configured
+     * @param fromApi whether it was set through the API instead of configured
      */
-    private record Held(String secret, boolean given) {
+    private record StoredToken(String secret, boolean fromApi) {
 
         /** Omits the secret. */
         @Override
         public String toString() {
-            return "StoredToken[fromApi=" + given + "]";
+            return "StoredToken[fromApi=" + fromApi + "]";
         }
     }
 
@@ -62,19 +62,20 @@ public final class AgentTokens {
             before = registrationTokens();
             file = acl.persistence() && dataDirectory != null ? TokenFile.in(dataDirectory) : null;
             Map<AgentToken, String> persisted = file == null ? Map.of() : file.read();
-            Map<AgentToken, Held> now = new EnumMap<>(AgentToken.class);
+            Map<AgentToken, StoredToken> updated = new EnumMap<>(AgentToken.class);
             for (AgentToken each : AgentToken.values()) {
                 String configured = configured(acl.tokens(), each);
-                String given = persisted.get(each);
-                now.put(each, given == null ? new Held(configured, false) : new Held(given, true));
-                if (given != null && !configured.isEmpty()) {
+                String fromApi = persisted.get(each);
+                updated.put(
+                        each, fromApi == null ? new StoredToken(configured, false) : new StoredToken(fromApi, true));
+                if (fromApi != null && !configured.isEmpty()) {
                     log.warn(
                             "\"{}\" token present in both the configuration and persisted token store, using the"
                                     + " persisted token",
                             each.text());
                 }
             }
-            held = now;
+            tokensByKind = updated;
         }
         notifyIfChanged(before);
     }
@@ -90,8 +91,8 @@ public final class AgentTokens {
         }
     }
 
-    private static String configured(AclConfig.Tokens tokens, AgentToken which) {
-        return switch (which) {
+    private static String configured(AclConfig.Tokens tokens, AgentToken kind) {
+        return switch (kind) {
             case DEFAULT -> tokens.standard();
             case AGENT -> tokens.agent();
             case RECOVERY -> tokens.recovery();
@@ -107,17 +108,17 @@ public final class AgentTokens {
      * @param secret empty to clear the token
      * @throws IOException if the token could not be persisted; it still takes effect
      */
-    public void set(AgentToken which, String secret) throws IOException {
+    public void set(AgentToken kind, String secret) throws IOException {
         IOException failure = null;
         List<String> before;
         synchronized (this) {
             before = registrationTokens();
-            Map<AgentToken, Held> now = new EnumMap<>(AgentToken.class);
-            now.putAll(held);
-            now.put(which, new Held(secret, true));
-            held = now;
+            Map<AgentToken, StoredToken> updated = new EnumMap<>(AgentToken.class);
+            updated.putAll(tokensByKind);
+            updated.put(kind, new StoredToken(secret, true));
+            tokensByKind = updated;
             try {
-                persist(now);
+                persist(updated);
             } catch (IOException cause) {
                 failure = cause;
             }
@@ -128,28 +129,28 @@ public final class AgentTokens {
         }
     }
 
-    private void persist(Map<AgentToken, Held> now) throws IOException {
+    private void persist(Map<AgentToken, StoredToken> updated) throws IOException {
         TokenFile target = file;
         if (target == null) {
             return;
         }
-        Map<AgentToken, String> given = new EnumMap<>(AgentToken.class);
-        now.forEach((each, token) -> {
-            if (token.given()) {
-                given.put(each, token.secret());
+        Map<AgentToken, String> fromApi = new EnumMap<>(AgentToken.class);
+        updated.forEach((each, token) -> {
+            if (token.fromApi()) {
+                fromApi.put(each, token.secret());
             }
         });
-        target.write(given);
+        target.write(fromApi);
     }
 
-    private String secret(AgentToken which) {
-        Held token = held.get(which);
+    private String secret(AgentToken kind) {
+        StoredToken token = tokensByKind.get(kind);
         return token == null ? "" : token.secret();
     }
 
-    private String secretOrDefault(AgentToken which) {
-        String own = secret(which);
-        return own.isEmpty() ? ofRequests() : own;
+    private String secretOrDefault(AgentToken kind) {
+        String configuredSecret = secret(kind);
+        return configuredSecret.isEmpty() ? ofRequests() : configuredSecret;
     }
 
     /** Returns the token for requests that have none. Like the other tokens, it may be empty. */

@@ -31,9 +31,9 @@ public record InProcessPermissions(RecoveryToken recovery, TokenResolver server,
 
     @Override
     public Permissions of(String token) {
-        Permissions own = recovery.permissionsOf(token);
-        if (own != null) {
-            return own;
+        Permissions recoveryPermissions = recovery.permissionsOf(token);
+        if (recoveryPermissions != null) {
+            return recoveryPermissions;
         }
         long start = System.nanoTime();
         Permissions permissions = server.of(token);

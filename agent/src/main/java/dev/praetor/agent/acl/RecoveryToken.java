@@ -20,18 +20,18 @@ public final class RecoveryToken {
     private final String nodeName;
 
     /** Created on first use, to avoid parsing rules at startup. */
-    private @Nullable Permissions own;
+    private @Nullable Permissions cachedPermissions;
 
     public RecoveryToken(AgentTokens tokens, String nodeName) {
         this.tokens = tokens;
         this.nodeName = nodeName;
     }
 
-    private synchronized Permissions own() {
-        if (own == null) {
-            own = permissions(nodeName);
+    private synchronized Permissions cachedPermissions() {
+        if (cachedPermissions == null) {
+            cachedPermissions = permissions(nodeName);
         }
-        return own;
+        return cachedPermissions;
     }
 
     private static Permissions permissions(String nodeName) {
@@ -49,6 +49,6 @@ public final class RecoveryToken {
 
     /** Returns the recovery permissions if the secret is the recovery token, otherwise {@code null}. */
     public @Nullable Permissions permissionsOf(String secret) {
-        return tokens.isRecovery(secret) ? own() : null;
+        return tokens.isRecovery(secret) ? cachedPermissions() : null;
     }
 }

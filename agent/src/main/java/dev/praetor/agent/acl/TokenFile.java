@@ -29,9 +29,9 @@ record TokenFile(Path path) {
                     .tokens();
         } catch (NoSuchFileException none) {
             return Map.of();
-        } catch (IOException | JsonException damaged) {
+        } catch (IOException | JsonException e) {
             log.atWarn()
-                    .addKeyValue("error", "failed to read tokens file \"" + path + "\": " + damaged.getMessage())
+                    .addKeyValue("error", "failed to read tokens file \"" + path + "\": " + e.getMessage())
                     .log("unable to load persisted tokens");
             return Map.of();
         }

@@ -3,6 +3,7 @@ package dev.praetor.agent.autoconfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.GoHostPort;
+import dev.praetor.base.go.GoHosts;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
@@ -102,7 +103,7 @@ final class EnrollmentClient {
         List<InetSocketAddress> addresses = new ArrayList<>();
         for (GoHostPort server : servers) {
             try {
-                for (InetAddress address : InetAddress.getAllByName(server.host())) {
+                for (InetAddress address : GoHosts.lookup(server.host())) {
                     addresses.add(new InetSocketAddress(address, Integer.parseInt(server.port())));
                 }
             } catch (UnknownHostException | IllegalArgumentException e) {

@@ -57,7 +57,7 @@ final class IntroTokens {
         method = AuthMethods.of("jwt", config, tools);
         assertions = settings.strings("auto_config.authorization.static.claim_assertions");
         // Report a malformed assertion at startup instead of to the first client.
-        ClaimAssertions.hold(assertions, variables("node"), method.blank());
+        ClaimAssertions.hold(assertions, variables("node"), method.emptyIdentity());
     }
 
     /**

@@ -135,7 +135,9 @@ public final class ServerEnrollment implements Enrollment {
                                 .set("VerifyOutgoing", rpc.verifyOutgoing())
                                 .set("VerifyServerHostname", rpc.verifyServerHostname())
                                 .set("CipherSuites", String.join(",", rpc.cipherSuites()))
-                                .set("MinVersion", rpc.minimumVersion().word().replace("TLSv1_", "tls1")));
+                                .set(
+                                        "MinVersion",
+                                        rpc.minimumVersion().configName().replace("TLSv1_", "tls1")));
     }
 
     private Message gossip() {

@@ -60,7 +60,7 @@ public final class AgentCache implements AutoCloseable {
     private final Clock clock;
     private final Timers timers;
     private final RandomGenerator random;
-    private final LocalPermissions rights;
+    private final LocalPermissions resolver;
     private final int maximumEntries;
     private final long maximumBytes;
     private final CacheObserver observer;
@@ -98,9 +98,9 @@ public final class AgentCache implements AutoCloseable {
             this.entry = kind == CacheRequest.Kind.REFRESHED
                     ? new RefreshedEntry<>(source, clock, timers, random, this)
                     : new SimpleEntry<>(source, clock, this);
-            this.permissions = kind == CacheRequest.Kind.PUBLIC || rights.equals(LocalPermissions.OFF)
+            this.permissions = kind == CacheRequest.Kind.PUBLIC || resolver.equals(LocalPermissions.OFF)
                     ? null
-                    : new PermissionCheck(rights, source.token(), clock, timers, entry::invalidate);
+                    : new PermissionCheck(resolver, source.token(), clock, timers, entry::invalidate);
             this.emptySize = ENTRY_BYTES + COPIES * requestBytes + FilterSize.of(source.filter());
             this.size = emptySize;
         }
@@ -112,10 +112,10 @@ public final class AgentCache implements AutoCloseable {
                 if (!present) {
                     return;
                 }
-                long grown = emptySize + COPIES * responseBytes - size;
-                if (size + grown <= maximumBytes && makeRoom(0, grown, this, evicted)) {
-                    size += grown;
-                    bytes += grown;
+                long growth = emptySize + COPIES * responseBytes - size;
+                if (size + growth <= maximumBytes && makeRoom(0, growth, this, evicted)) {
+                    size += growth;
+                    bytes += growth;
                 } else {
                     remove(this);
                     evicted.add(entry);
@@ -159,7 +159,7 @@ public final class AgentCache implements AutoCloseable {
             Limits limits,
             CacheObserver observer) {
         this.router = router;
-        this.rights = permissions;
+        this.resolver = permissions;
         this.clock = clock;
         this.timers = timers;
         this.random = random;
@@ -176,14 +176,14 @@ public final class AgentCache implements AutoCloseable {
         // A public entry outlives its first reader, and must not keep that reader's token.
         String token = request.kind() == CacheRequest.Kind.PUBLIC ? "" : options.token();
         CacheSource<Q, R> source = new CacheSource<>(router, request, token, options.filter());
-        QueryOptions lasting =
+        QueryOptions keyOptions =
                 new QueryOptionsBuilder().filter(options.filter()).build();
-        Key key = new Key(request.method().name(), request.request().apply(lasting), token, request.variant());
+        Key key = new Key(request.method().name(), request.request().apply(keyOptions), token, request.variant());
         List<Entry<?>> evicted = new ArrayList<>(0);
         Slot<R> slot = find(key, source, evicted);
         evicted.forEach(Entry::evict);
         if (slot == null) {
-            return source.unshared(options);
+            return source.fetchUncached(options);
         }
         if (slot.permissions == null) {
             return read(slot, request, options);
@@ -191,7 +191,7 @@ public final class AgentCache implements AutoCloseable {
         // A rejected token goes to the servers, so that it gets the same error as without the cache.
         return slot.permissions
                 .run(slot::drop)
-                .then(allowed -> allowed ? read(slot, request, options) : source.unshared(options));
+                .then(allowed -> allowed ? read(slot, request, options) : source.fetchUncached(options));
     }
 
     private <R> Reply<Cached<R>> read(Slot<R> slot, CacheRequest<?, R> request, QueryOptions options) {
@@ -220,7 +220,7 @@ public final class AgentCache implements AutoCloseable {
         }
         slot.usedNanos = clock.nanoTime();
         if (sweep == null) {
-            sweep = timers.schedule(Freshness.UNUSED, this::sweep);
+            sweep = timers.schedule(Freshness.IDLE_EXPIRY, this::sweep);
         }
         return slot;
     }
@@ -238,14 +238,14 @@ public final class AgentCache implements AutoCloseable {
     }
 
     /** Evicts idle entries, least recently used first, until there is room for a slot to be added or to grow. Returns whether there is. */
-    private boolean makeRoom(int moreEntries, long moreBytes, Slot<?> kept, List<Entry<?>> evicted) {
+    private boolean makeRoom(int moreEntries, long moreBytes, Slot<?> exempt, List<Entry<?>> evicted) {
         Iterator<Slot<?>> oldestFirst = entries.values().iterator();
         while (entries.size() + moreEntries > maximumEntries || bytes + moreBytes > maximumBytes) {
             if (!oldestFirst.hasNext()) {
                 return false;
             }
             Slot<?> candidate = oldestFirst.next();
-            if (!candidate.equals(kept) && candidate.entry.isIdle()) {
+            if (!candidate.equals(exempt) && candidate.entry.isIdle()) {
                 oldestFirst.remove();
                 removed(candidate);
                 evicted.add(candidate.entry);
@@ -265,10 +265,10 @@ public final class AgentCache implements AutoCloseable {
             Iterator<Map.Entry<Key, Slot<?>>> oldestFirst = entries.entrySet().iterator();
             while (oldestFirst.hasNext()) {
                 Slot<?> slot = oldestFirst.next().getValue();
-                Duration left = Freshness.UNUSED.minusNanos(now - slot.usedNanos);
-                if (left.isPositive()) {
+                Duration remaining = Freshness.IDLE_EXPIRY.minusNanos(now - slot.usedNanos);
+                if (remaining.isPositive()) {
                     sweep = timers.schedule(
-                            left.compareTo(MIN_SWEEP_INTERVAL) < 0 ? MIN_SWEEP_INTERVAL : left, this::sweep);
+                            remaining.compareTo(MIN_SWEEP_INTERVAL) < 0 ? MIN_SWEEP_INTERVAL : remaining, this::sweep);
                     break;
                 }
                 oldestFirst.remove();

@@ -17,16 +17,16 @@ import java.time.Duration;
 record CacheSource<Q, R>(Router router, CacheRequest<Q, R> request, String token, String filter) {
 
     /** Fetches the current state. Stale reads are allowed, because cached responses can be stale anyway. */
-    Reply<RpcResponse<R>> now() {
-        return after(0, Duration.ZERO);
+    Reply<RpcResponse<R>> fetchCurrent() {
+        return fetch(0, Duration.ZERO);
     }
 
     /** Blocks until the index exceeds {@code index}. Fetches the current state if {@code index} is 0. */
-    Reply<RpcResponse<R>> since(long index) {
-        return index == 0 ? now() : after(index, Freshness.BACKGROUND_WAIT);
+    Reply<RpcResponse<R>> fetchSince(long index) {
+        return index == 0 ? fetchCurrent() : fetch(index, Freshness.BACKGROUND_WAIT);
     }
 
-    private Reply<RpcResponse<R>> after(long index, Duration wait) {
+    private Reply<RpcResponse<R>> fetch(long index, Duration wait) {
         return send(new QueryOptions(
                 token,
                 index,
@@ -44,7 +44,7 @@ record CacheSource<Q, R>(Router router, CacheRequest<Q, R> request, String token
     }
 
     /** Bypasses the cache, using the reader's own options. */
-    Reply<Cached<R>> unshared(QueryOptions options) {
+    Reply<Cached<R>> fetchUncached(QueryOptions options) {
         return send(options).map(Cached::missed);
     }
 

@@ -7,7 +7,7 @@ import java.time.Duration;
 final class Freshness {
 
     /** An entry expires after this long without a read (semantics.md, end of section 1). */
-    static final Duration UNUSED = Duration.ofDays(3);
+    static final Duration IDLE_EXPIRY = Duration.ofDays(3);
 
     /** The wait time of a background blocking query. Also the default and maximum wait time of a reader. */
     static final Duration BACKGROUND_WAIT = Duration.ofMinutes(10);
@@ -27,7 +27,7 @@ final class Freshness {
     }
 
     /** Whether {@code stale-if-error} allows a response of this age to be served when the servers are unavailable. */
-    static boolean isBetterThanNothing(QueryOptions options, Duration age) {
+    static boolean allowsStaleOnError(QueryOptions options, Duration age) {
         return !options.mustRevalidate()
                 && options.staleIfError().isPositive()
                 && age.compareTo(options.maxAge().plus(options.staleIfError())) <= 0;

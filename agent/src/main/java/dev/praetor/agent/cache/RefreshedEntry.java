@@ -48,8 +48,8 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
     /** One sequence of background reads. Its results are ignored once another one has replaced it. */
     private final class Refresh implements BlockingQueryLoop.Listener<RpcResponse<R>> {
 
-        private final BlockingQueryLoop<RpcResponse<R>> follower = new BlockingQueryLoop<>(
-                new BlockingQueryLoop.Subject<>(source::since, source::indexOf),
+        private final BlockingQueryLoop<RpcResponse<R>> loop = new BlockingQueryLoop<>(
+                new BlockingQueryLoop.Subject<>(source::fetchSince, source::indexOf),
                 Duration.ZERO,
                 this,
                 clock,
@@ -69,31 +69,31 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
 
     @Override
     public Reply<Cached<R>> read(QueryOptions options) {
-        Waiter<R> waiter = new Waiter<>(options, this::forget);
+        Waiter<R> waiter = new Waiter<>(options, this::cancelWaiter);
         Refresh first = null;
-        boolean late;
+        boolean alreadyClosed;
         synchronized (this) {
-            late = closed;
-            RpcResponse<R> known = latest;
-            if (!late && known != null && Freshness.isAfter(index, waiter.minimum)) {
-                return Reply.of(new Cached<>(known, true, ageSeconds()));
+            alreadyClosed = closed;
+            RpcResponse<R> cached = latest;
+            if (!alreadyClosed && cached != null && Freshness.isAfter(index, waiter.minIndex)) {
+                return Reply.of(new Cached<>(cached, true, ageSeconds()));
             }
-            if (!late) {
+            if (!alreadyClosed) {
                 waiters.add(waiter);
                 if (refresh == null) {
                     first = new Refresh();
                     refresh = first;
                 }
-                if (waiter.minimum != 0) {
+                if (waiter.minIndex != 0) {
                     waiter.deadline = timers.schedule(Freshness.timeout(options), () -> timeOut(waiter));
                 }
             }
         }
-        if (late) {
-            return source.unshared(options);
+        if (alreadyClosed) {
+            return source.fetchUncached(options);
         }
         if (first != null) {
-            first.follower.begin();
+            first.loop.begin();
         }
         return waiter.reply;
     }
@@ -108,22 +108,22 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
      * Handles a blocking reader's timeout: the reader gets the cached response, or else the first response to arrive.
      */
     private void timeOut(Waiter<R> waiter) {
-        RpcResponse<R> known;
+        RpcResponse<R> cached;
         synchronized (this) {
-            known = latest;
-            waiter.minimum = 0;
-            if (known == null || !waiters.remove(waiter)) {
+            cached = latest;
+            waiter.minIndex = 0;
+            if (cached == null || !waiters.remove(waiter)) {
                 return;
             }
         }
-        waiter.reply.succeed(Cached.missed(known));
+        waiter.reply.succeed(Cached.missed(cached));
     }
 
-    private void forget(Waiter<R> waiter) {
+    private void cancelWaiter(Waiter<R> waiter) {
         Reply<Cached<R>> successor;
         synchronized (this) {
             waiter.cancelled = true;
-            waiter.stopDeadline();
+            waiter.cancelDeadline();
             waiters.remove(waiter);
             successor = waiter.successor;
         }
@@ -142,8 +142,8 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
             index = source.indexOf(response);
             firstFailureNanos = null;
             for (Waiter<R> waiter : waiters) {
-                if (Freshness.isAfter(index, waiter.minimum)) {
-                    waiter.stopDeadline();
+                if (Freshness.isAfter(index, waiter.minIndex)) {
+                    waiter.cancelDeadline();
                     served.add(waiter);
                 }
             }
@@ -161,7 +161,7 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
                 return;
             }
             discard = latest == null || Freshness.revokesAccess(cause);
-            waiting = takeWaiters();
+            waiting = drainWaiters();
             if (firstFailureNanos == null) {
                 firstFailureNanos = clock.nanoTime();
             }
@@ -172,15 +172,15 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
             }
         }
         if (discard) {
-            from.follower.close();
+            from.loop.close();
             owner.drop();
         }
         waiting.forEach(waiter -> waiter.reply.fail(cause));
     }
 
-    private List<Waiter<R>> takeWaiters() {
+    private List<Waiter<R>> drainWaiters() {
         List<Waiter<R>> all = List.copyOf(waiters);
-        all.forEach(Waiter::stopDeadline);
+        all.forEach(Waiter::cancelDeadline);
         waiters.clear();
         return all;
     }
@@ -202,8 +202,8 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
             latest = null;
             refresh = next;
         }
-        outdated.follower.close();
-        next.follower.begin();
+        outdated.loop.close();
+        next.loop.begin();
     }
 
     @Override
@@ -212,7 +212,7 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
     }
 
     private void continueUncached(Waiter<R> waiter) {
-        Reply<Cached<R>> uncached = source.unshared(waiter.options);
+        Reply<Cached<R>> uncached = source.fetchUncached(waiter.options);
         boolean cancelled;
         synchronized (this) {
             waiter.successor = uncached;
@@ -239,10 +239,10 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
             latest = null;
             running = refresh;
             refresh = null;
-            waiting = takeWaiters();
+            waiting = drainWaiters();
         }
         if (running != null) {
-            running.follower.close();
+            running.loop.close();
         }
         return waiting;
     }

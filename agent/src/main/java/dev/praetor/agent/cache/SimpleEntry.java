@@ -41,19 +41,21 @@ final class SimpleEntry<Q, R> implements Entry<R> {
 
     @Override
     public Reply<Cached<R>> read(QueryOptions options) {
-        int started = generation;
+        int startGeneration = generation;
         Stored<R> before = stored;
         long now = clock.nanoTime();
         if (before != null && Freshness.isFresh(options, before.age(now))) {
             return Reply.of(before.hit(now));
         }
-        boolean allowsStale = before != null && Freshness.isBetterThanNothing(options, before.age(now));
-        return source.now().map(response -> store(response, started)).otherwise(cause -> failed(cause, allowsStale));
+        boolean allowsStale = before != null && Freshness.allowsStaleOnError(options, before.age(now));
+        return source.fetchCurrent()
+                .map(response -> store(response, startGeneration))
+                .otherwise(cause -> failed(cause, allowsStale));
     }
 
-    private Cached<R> store(RpcResponse<R> response, int started) {
+    private Cached<R> store(RpcResponse<R> response, int startGeneration) {
         synchronized (this) {
-            if (started != generation) {
+            if (startGeneration != generation) {
                 return Cached.missed(response);
             }
             stored = new Stored<>(response, clock.nanoTime());

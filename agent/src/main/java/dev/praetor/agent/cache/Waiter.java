@@ -12,7 +12,7 @@ final class Waiter<R> {
 
     final PendingReply<Cached<R>> reply;
     /** The response index must exceed this value; 0 accepts any response. */
-    long minimum;
+    long minIndex;
 
     Timers.@Nullable Timeout deadline;
 
@@ -26,11 +26,11 @@ final class Waiter<R> {
 
     Waiter(QueryOptions options, Consumer<Waiter<R>> onCancel) {
         this.options = options;
-        this.minimum = options.minQueryIndex();
+        this.minIndex = options.minQueryIndex();
         this.reply = new PendingReply<>(() -> onCancel.accept(this));
     }
 
-    void stopDeadline() {
+    void cancelDeadline() {
         if (deadline != null) {
             deadline.cancel();
             deadline = null;

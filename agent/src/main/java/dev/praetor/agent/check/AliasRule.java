@@ -18,8 +18,8 @@ final class AliasRule {
         HealthCheck warning = null;
         boolean found = false;
         for (HealthCheck check : checks) {
-            boolean counts = check.serviceId().isEmpty() || check.serviceId().equals(serviceId);
-            if (!counts || check.checkId().equals(aliasId)) {
+            boolean applies = check.serviceId().isEmpty() || check.serviceId().equals(serviceId);
+            if (!applies || check.checkId().equals(aliasId)) {
                 continue;
             }
             found = true;

@@ -37,7 +37,7 @@ record CheckHttpRequest(
      *
      * @param proxy the forwarding proxy, or {@code null} if the request goes straight to the target
      */
-    byte[] encoded(HttpTarget target, @Nullable ProxyAddress proxy) {
+    byte[] encode(HttpTarget target, @Nullable ProxyAddress proxy) {
         Map<String, List<String>> defaults = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         defaults.put("User-Agent", List.of("Consul Health Check"));
         defaults.put("Accept", List.of("text/plain, text/*, */*"));
@@ -58,7 +58,7 @@ record CheckHttpRequest(
         headers.keySet().forEach(defaults::remove);
         byte[] content = body.getBytes(StandardCharsets.UTF_8);
         StringBuilder head = new StringBuilder();
-        head.append(clean(method)).append(' ').append(resource).append(" HTTP/1.1\r\n");
+        head.append(sanitize(method)).append(' ').append(resource).append(" HTTP/1.1\r\n");
         append(head, "Host", host(target));
         if (content.length > 0) {
             append(head, "Content-Length", Integer.toString(content.length));
@@ -74,9 +74,9 @@ record CheckHttpRequest(
 
     private String host(HttpTarget target) {
         for (Map.Entry<String, List<String>> header : headers.entrySet()) {
-            boolean given = header.getKey().equalsIgnoreCase("Host")
+            boolean isHost = header.getKey().equalsIgnoreCase("Host")
                     && !header.getValue().isEmpty();
-            if (given && !header.getValue().getFirst().isEmpty()) {
+            if (isHost && !header.getValue().getFirst().isEmpty()) {
                 return header.getValue().getFirst();
             }
         }
@@ -90,11 +90,11 @@ record CheckHttpRequest(
     }
 
     private static void append(StringBuilder head, String name, String value) {
-        head.append(clean(name)).append(": ").append(clean(value)).append("\r\n");
+        head.append(sanitize(name)).append(": ").append(sanitize(value)).append("\r\n");
     }
 
     /** Replaces line breaks to prevent header injection. */
-    private static String clean(String text) {
+    private static String sanitize(String text) {
         return text.replace('\r', ' ').replace('\n', ' ');
     }
 
@@ -125,13 +125,13 @@ record CheckHttpRequest(
 
     /** Returns the headers without credentials, for a redirect to another site. */
     private Map<String, List<String>> headersWithoutCredentials() {
-        Map<String, List<String>> kept = new TreeMap<>(headers);
-        for (String name : new ArrayList<>(kept.keySet())) {
+        Map<String, List<String>> filtered = new TreeMap<>(headers);
+        for (String name : new ArrayList<>(filtered.keySet())) {
             if (Set.of("authorization", "cookie", "cookie2", "www-authenticate", "x-consul-token", "host")
                     .contains(name.toLowerCase(Locale.ROOT))) {
-                kept.remove(name);
+                filtered.remove(name);
             }
         }
-        return kept;
+        return filtered;
     }
 }

@@ -31,7 +31,7 @@ public final class CheckTls {
     private final String[] protocols;
 
     /** Initialized lazily under this object's lock, because loading the system CAs is slow. */
-    private @Nullable ServerTrust verifying;
+    private @Nullable ServerTrust serverTrust;
 
     private CheckTls(@Nullable Identity identity, List<X509Certificate> trusted, List<String> protocols) {
         this.identity = identity;
@@ -55,28 +55,28 @@ public final class CheckTls {
      *
      * @param skipVerify whether to accept any certificate
      */
-    SSLSocket over(Socket socket, String serverName, boolean skipVerify) throws IOException {
-        SSLSocket secured = (SSLSocket)
+    SSLSocket wrap(Socket socket, String serverName, boolean skipVerify) throws IOException {
+        SSLSocket tlsSocket = (SSLSocket)
                 context(skipVerify).getSocketFactory().createSocket(socket, serverName, socket.getPort(), true);
         if (protocols.length > 0) {
-            secured.setEnabledProtocols(protocols);
+            tlsSocket.setEnabledProtocols(protocols);
         }
-        return secured;
+        return tlsSocket;
     }
 
     private SSLContext context(boolean skipVerify) throws IOException {
         try {
-            return TlsContexts.with(identity, skipVerify ? new TrustAll() : verifying());
+            return TlsContexts.with(identity, skipVerify ? new TrustAll() : serverTrust());
         } catch (TlsException cause) {
             throw new IOException(cause.getMessage(), cause);
         }
     }
 
-    private synchronized ServerTrust verifying() throws TlsException {
-        if (verifying == null) {
-            verifying = ServerTrust.of(
+    private synchronized ServerTrust serverTrust() throws TlsException {
+        if (serverTrust == null) {
+            serverTrust = ServerTrust.of(
                     trusted.isEmpty() ? SystemCas.of(System.getenv()).loadWithJdk() : trusted);
         }
-        return verifying;
+        return serverTrust;
     }
 }

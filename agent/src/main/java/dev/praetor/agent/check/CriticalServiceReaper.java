@@ -89,16 +89,16 @@ public final class CriticalServiceReaper implements AutoCloseable {
     }
 
     private static Duration allowed(LocalCheck check, Duration minimum) {
-        Duration given = check.type().probe().deregisterCriticalServiceAfter();
-        return given.compareTo(minimum) < 0 ? minimum : given;
+        Duration configured = check.type().probe().deregisterCriticalServiceAfter();
+        return configured.compareTo(minimum) < 0 ? minimum : configured;
     }
 
     @Override
     public void close() {
         stopped = true;
-        Timers.Timeout waiting = next;
-        if (waiting != null) {
-            waiting.cancel();
+        Timers.Timeout timer = next;
+        if (timer != null) {
+            timer.cancel();
         }
     }
 }

@@ -24,7 +24,7 @@ final class Dialer {
     /** Connects to the first reachable address of a host. */
     static Socket connect(HostPort target, Deadline deadline) throws IOException {
         IOException failure = null;
-        for (InetSocketAddress address : Lookup.of(target, deadline)) {
+        for (InetSocketAddress address : Lookup.resolve(target, deadline)) {
             Socket socket = deadline.guard(new Socket(Proxy.NO_PROXY));
             try {
                 socket.connect(address);
@@ -72,23 +72,23 @@ final class Dialer {
             throws IOException {
         // The handshake sends many small messages, whereas a plaintext request is a single write.
         socket.setTcpNoDelay(true);
-        SSLSocket secured = deadline.guardWrapper(tls.over(socket, serverName, skipVerify));
-        SSLParameters parameters = secured.getSSLParameters();
-        ServerName.call(parameters, serverName, !skipVerify);
+        SSLSocket tlsSocket = deadline.guardWrapper(tls.wrap(socket, serverName, skipVerify));
+        SSLParameters parameters = tlsSocket.getSSLParameters();
+        ServerName.configure(parameters, serverName, !skipVerify);
         parameters.setApplicationProtocols(protocols);
-        secured.setSSLParameters(parameters);
+        tlsSocket.setSSLParameters(parameters);
         try {
-            secured.startHandshake();
+            tlsSocket.startHandshake();
         } catch (IOException cause) {
             if (deadline.isExpired()) {
                 throw new IOException("i/o timeout", cause);
             }
             throw cause;
         }
-        if (deadline.isExpired() || !secured.getSession().isValid()) {
+        if (deadline.isExpired() || !tlsSocket.getSession().isValid()) {
             // Closing a socket during the handshake does not always make the handshake fail.
             throw new IOException("i/o timeout");
         }
-        return secured;
+        return tlsSocket;
     }
 }

@@ -28,7 +28,7 @@ import java.util.Map;
 record DockerEngine(DockerHost host, Deadline deadline) {
 
     /** The size limit for exec API responses, which are normally a few hundred bytes. */
-    private static final int MAX_DESCRIPTION = 64 * 1024;
+    private static final int MAX_RESPONSE_BYTES = 64 * 1024;
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
@@ -36,14 +36,14 @@ record DockerEngine(DockerHost host, Deadline deadline) {
     String create(String container, List<String> command) throws IOException {
         StringBuilder body = new StringBuilder(
                 "{\"AttachStdin\":false,\"AttachStdout\":true,\"AttachStderr\":true,\"Tty\":false,\"Cmd\":[");
-        for (int at = 0; at < command.size(); at++) {
-            body.append(at == 0 ? "" : ",");
-            JsonText.quote(body, command.get(at));
+        for (int i = 0; i < command.size(); i++) {
+            body.append(i == 0 ? "" : ",");
+            JsonText.quote(body, command.get(i));
         }
         String path = "/containers/" + URLEncoder.encode(container, StandardCharsets.UTF_8) + "/exec";
         CheckHttpResponse response;
         try {
-            response = call("POST", path, body.append("]}").toString(), MAX_DESCRIPTION);
+            response = call("POST", path, body.append("]}").toString(), MAX_RESPONSE_BYTES);
         } catch (IOException cause) {
             throw new IOException("create exec failed for container " + container + ": " + cause.getMessage(), cause);
         }
@@ -107,7 +107,7 @@ record DockerEngine(DockerHost host, Deadline deadline) {
     private CheckHttpResponse inspect(String container, String command) throws IOException {
         CheckHttpResponse response;
         try {
-            response = call("GET", "/exec/" + command + "/json", "", MAX_DESCRIPTION);
+            response = call("GET", "/exec/" + command + "/json", "", MAX_RESPONSE_BYTES);
         } catch (IOException cause) {
             throw new IOException("inspect exec failed for container " + container + ": " + cause.getMessage(), cause);
         }
@@ -153,8 +153,8 @@ record DockerEngine(DockerHost host, Deadline deadline) {
             return exchange(socket.getInputStream(), socket.getOutputStream(), head + body, maximum);
         } catch (IOException cause) {
             String authority = host.unix() ? host.address().replace("/", "%2F") : host.address();
-            String shown = method.charAt(0) + method.substring(1).toLowerCase(Locale.ROOT);
-            throw new IOException(shown + " \"http://" + authority + path + "\": " + cause.getMessage(), cause);
+            String operation = method.charAt(0) + method.substring(1).toLowerCase(Locale.ROOT);
+            throw new IOException(operation + " \"http://" + authority + path + "\": " + cause.getMessage(), cause);
         }
     }
 

@@ -18,8 +18,8 @@ record DockerHost(boolean unix, String address) {
      * @throws IOException with Consul's message, if the variable is invalid
      */
     static DockerHost of(Map<String, String> environment) throws IOException {
-        String given = environment.getOrDefault("DOCKER_HOST", "");
-        String host = given.isEmpty() ? DEFAULT : given;
+        String configured = environment.getOrDefault("DOCKER_HOST", "");
+        String host = configured.isEmpty() ? DEFAULT : configured;
         int colon = host.indexOf("://");
         if (colon < 0) {
             throw new IOException("unable to parse docker host `" + host + "`");

@@ -57,7 +57,7 @@ final class GrpcHealth {
         if (status.equals("0")) {
             return "";
         }
-        return error(code(status), decoded(response.header("grpc-message")));
+        return error(code(status), percentDecode(response.header("grpc-message")));
     }
 
     /** Follows "HTTP to gRPC Status Code Mapping" in the gRPC documentation. */
@@ -81,7 +81,7 @@ final class GrpcHealth {
         }
     }
 
-    private static String decoded(String message) {
+    private static String percentDecode(String message) {
         try {
             return URLDecoder.decode(message.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException malformed) {

@@ -64,7 +64,8 @@ final class GrpcProber implements Prober {
             try {
                 socket = Dialer.secureHttp2(socket, HostPort.parse(server), probe, tls.get(), deadline);
             } catch (SSLException cause) {
-                return unavailable("transport: authentication handshake failed: " + TlsFailure.text(cause), deadline);
+                return unavailable(
+                        "transport: authentication handshake failed: " + TlsFailure.describe(cause), deadline);
             } catch (IOException cause) {
                 return unavailable("transport: authentication handshake failed: " + cause.getMessage(), deadline);
             }

@@ -57,8 +57,9 @@ final class H2PingProber implements Prober {
     }
 
     private static String reason(IOException cause, Deadline deadline) {
-        String text =
-                cause instanceof SSLException secured ? TlsFailure.text(secured) : String.valueOf(cause.getMessage());
-        return deadline.isExpired() && !text.startsWith("dial ") ? "context deadline exceeded" : text;
+        String message = cause instanceof SSLException tlsError
+                ? TlsFailure.describe(tlsError)
+                : String.valueOf(cause.getMessage());
+        return deadline.isExpired() && !message.startsWith("dial ") ? "context deadline exceeded" : message;
     }
 }

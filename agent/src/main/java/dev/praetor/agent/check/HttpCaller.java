@@ -79,7 +79,7 @@ public final class HttpCaller {
         record Responded(int code, String status, String body, String output) implements Result {}
 
         /** No response was received. The message includes the method, URL and reason. */
-        record Failed(String text) implements Result {}
+        record Failed(String message) implements Result {}
     }
 
     /** Sends the request and blocks until it completes. */
@@ -127,8 +127,8 @@ public final class HttpCaller {
                 ? Dialer.connect(target.address(), deadline)
                 : ProxyDialer.connect(proxy, target, tls.get(), deadline);
         if (target.secure()) {
-            String given = call.tlsServerName();
-            String name = given.isEmpty() ? target.address().host() : given;
+            String configuredName = call.tlsServerName();
+            String name = configuredName.isEmpty() ? target.address().host() : configuredName;
             socket = Dialer.secure(socket, name, call.tlsSkipVerify(), tls.get(), deadline);
         }
         socket.getOutputStream().write(prepared.bytes());
@@ -136,9 +136,9 @@ public final class HttpCaller {
     }
 
     private PreparedCheckRequest prepare(CheckHttpRequest request) throws IOException {
-        PreparedCheckRequest known = last;
-        if (known != null && known.request().equals(request)) {
-            return known;
+        PreparedCheckRequest cached = last;
+        if (cached != null && cached.request().equals(request)) {
+            return cached;
         }
         PreparedCheckRequest prepared = PreparedCheckRequest.of(request, proxies);
         last = prepared;
@@ -146,13 +146,15 @@ public final class HttpCaller {
     }
 
     private static String reason(IOException cause) {
-        return cause instanceof SSLException secured ? TlsFailure.ofHttp(secured) : String.valueOf(cause.getMessage());
+        return cause instanceof SSLException tlsError
+                ? TlsFailure.describeHttp(tlsError)
+                : String.valueOf(cause.getMessage());
     }
 
     private static Result failed(CheckHttpRequest request, String url, String reason) {
         String method = request.method();
-        String shown = method.substring(0, 1).toUpperCase(Locale.ROOT)
+        String operation = method.substring(0, 1).toUpperCase(Locale.ROOT)
                 + method.substring(1).toLowerCase(Locale.ROOT);
-        return new Result.Failed(shown + " \"" + HttpTarget.escaped(RedactedUrl.of(url)) + "\": " + reason);
+        return new Result.Failed(operation + " \"" + HttpTarget.escape(RedactedUrl.of(url)) + "\": " + reason);
     }
 }

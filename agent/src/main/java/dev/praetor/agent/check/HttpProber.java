@@ -40,7 +40,7 @@ final class HttpProber implements Prober {
     @Override
     public CheckResult probe() {
         return switch (caller.call(call)) {
-            case HttpCaller.Result.Failed(String text) -> CheckResult.critical(text);
+            case HttpCaller.Result.Failed(String message) -> CheckResult.critical(message);
             case HttpCaller.Result.Responded response -> toCheckResult(response);
         };
     }

@@ -47,17 +47,17 @@ record HttpTarget(
 
     private static URI parse(String url) throws IOException {
         try {
-            return new URI(escaped(url));
+            return new URI(escape(url));
         } catch (URISyntaxException cause) {
             throw new IOException("parse \"" + RedactedUrl.of(url) + "\": " + cause.getReason(), cause);
         }
     }
 
     /** Percent-encodes characters that are illegal in a URL, as Go does. */
-    static String escaped(String url) {
+    static String escape(String url) {
         StringBuilder text = new StringBuilder();
-        for (int at = 0; at < url.length(); at++) {
-            char character = url.charAt(at);
+        for (int i = 0; i < url.length(); i++) {
+            char character = url.charAt(i);
             if (character <= ' ' || "\"<>\\^`{|}".indexOf(character) >= 0) {
                 text.append(String.format(Locale.ROOT, "%%%02X", (int) character));
             } else {

@@ -9,7 +9,7 @@ final class Output {
     private Output() {}
 
     /** Truncates the output of a TTL update, keeping its start and appending the total size. */
-    static String notified(String output, int maximum) {
+    static String truncateHead(String output, int maximum) {
         byte[] bytes = output.getBytes(StandardCharsets.UTF_8);
         if (bytes.length <= maximum) {
             return output;
@@ -22,6 +22,6 @@ final class Output {
         if (!tail.isTruncated()) {
             return tail.text();
         }
-        return "Captured " + tail.kept() + " of " + tail.total() + " bytes\n...\n" + tail.text();
+        return "Captured " + tail.retainedBytes() + " of " + tail.total() + " bytes\n...\n" + tail.text();
     }
 }

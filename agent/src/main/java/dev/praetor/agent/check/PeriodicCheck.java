@@ -64,7 +64,7 @@ final class PeriodicCheck implements RunningCheck {
     private void runOnce() {
         try {
             CheckResult result = result();
-            String status = thresholds.after(result.status());
+            String status = thresholds.update(result.status());
             if (status != null && !isStopped()) {
                 results.report(check, new CheckResult(status, result.output()));
             }

@@ -26,6 +26,6 @@ record PreparedCheckRequest(
         HostPort address = target.address();
         ProxyAddress proxy = proxies.proxyFor(target.secure(), address.host(), address.port());
         boolean forwarded = proxy != null && !target.secure() && !proxy.scheme().equals("socks5");
-        return new PreparedCheckRequest(request, target, proxy, request.encoded(target, forwarded ? proxy : null));
+        return new PreparedCheckRequest(request, target, proxy, request.encode(target, forwarded ? proxy : null));
     }
 }

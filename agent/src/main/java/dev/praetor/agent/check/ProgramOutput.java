@@ -3,7 +3,7 @@ package dev.praetor.agent.check;
 import dev.praetor.base.process.ProcessStreams;
 
 /** Keeps the tail of a process's output. Owned by the thread that waits for the process. */
-public final class ProgramOutput implements ProcessStreams.Printed {
+public final class ProgramOutput implements ProcessStreams.OutputConsumer {
 
     private final Tail tail;
 
@@ -17,7 +17,7 @@ public final class ProgramOutput implements ProcessStreams.Printed {
     }
 
     @Override
-    public void take(byte[] bytes, int length) {
+    public void accept(byte[] bytes, int length) {
         tail.write(bytes, 0, length);
     }
 

@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** An alias check that mirrors the health of another node or its service by watching the catalog. Thread-safe. */
-final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<RemoteAlias.Seen> {
+final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<RemoteAlias.IndexedResult> {
 
     private static final Duration WAIT = Duration.ofMinutes(1);
     private static final Duration MIN_QUERY_INTERVAL = Duration.ofSeconds(1);
@@ -32,10 +32,10 @@ final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<Remo
     private final Supplier<String> defaultToken;
     private final String datacenter;
     private final CheckResultWriter results;
-    private final BlockingQueryLoop<Seen> follower;
+    private final BlockingQueryLoop<IndexedResult> loop;
 
     /** The alias result and the index of the checks it was computed from. */
-    record Seen(CheckResult result, long index) {}
+    record IndexedResult(CheckResult result, long index) {}
 
     RemoteAlias(
             LocalCheck check,
@@ -51,8 +51,8 @@ final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<Remo
         this.defaultToken = defaultToken;
         this.datacenter = datacenter;
         this.results = results;
-        this.follower = new BlockingQueryLoop<>(
-                new BlockingQueryLoop.Subject<>(this::query, Seen::index),
+        this.loop = new BlockingQueryLoop<>(
+                new BlockingQueryLoop.Subject<>(this::query, IndexedResult::index),
                 MIN_QUERY_INTERVAL,
                 this,
                 clock,
@@ -62,31 +62,32 @@ final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<Remo
 
     @Override
     public void start() {
-        follower.begin();
+        loop.begin();
     }
 
-    private Reply<Seen> query(long index) {
+    private Reply<IndexedResult> query(long index) {
         return router.call(HealthMethods.NODE_CHECKS, request(index, WAIT), Caller.SELF)
                 .then(response -> evaluate(
                         response.value().healthChecks(), response.value().meta().index()));
     }
 
     /** A service without checks may not exist, so in that case this also queries the node's services. */
-    private Reply<Seen> evaluate(@Nullable List<HealthCheck> answered, long index) {
-        List<HealthCheck> checks = answered == null ? List.of() : answered;
+    private Reply<IndexedResult> evaluate(@Nullable List<HealthCheck> nodeChecks, long index) {
+        List<HealthCheck> checks = nodeChecks == null ? List.of() : nodeChecks;
         String service = check.type().probe().aliasService();
         CheckResult result = AliasRule.evaluate(checks, "", service);
         boolean known = service.isEmpty()
                 || checks.stream().anyMatch(found -> found.serviceId().equals(service));
         if (known) {
-            return Reply.of(new Seen(result, index));
+            return Reply.of(new IndexedResult(result, index));
         }
         return router.call(CatalogMethods.NODE_SERVICES, request(0, Duration.ZERO), Caller.SELF)
-                .map(response -> new Seen(has(response.value().nodeServices(), service) ? result : missing(), index));
+                .map(response -> new IndexedResult(
+                        hasService(response.value().nodeServices(), service) ? result : missing(), index));
     }
 
     /** Returns whether a node has a service, or true if the node is unknown. */
-    private static boolean has(@Nullable NodeServices node, String service) {
+    private static boolean hasService(@Nullable NodeServices node, String service) {
         if (node == null) {
             return true;
         }
@@ -100,8 +101,8 @@ final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<Remo
     }
 
     @Override
-    public void responded(Seen seen) {
-        results.report(check, seen.result());
+    public void responded(IndexedResult indexed) {
+        results.report(check, indexed.result());
     }
 
     @Override
@@ -124,6 +125,6 @@ final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<Remo
 
     @Override
     public void stop() {
-        follower.close();
+        loop.close();
     }
 }

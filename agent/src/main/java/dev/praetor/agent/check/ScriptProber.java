@@ -24,8 +24,8 @@ final class ScriptProber implements Prober {
     private final CheckLog log;
 
     ScriptProber(Probe probe, int outputMaximum, CheckLog log) {
-        List<String> given = probe.scriptArgs();
-        this.command = given == null ? List.of() : List.copyOf(given);
+        List<String> args = probe.scriptArgs();
+        this.command = args == null ? List.of() : List.copyOf(args);
         this.timeout = probe.timeout().isPositive() ? probe.timeout() : DEFAULT_TIMEOUT;
         this.outputMaximum = outputMaximum;
         this.log = log;
@@ -35,12 +35,12 @@ final class ScriptProber implements Prober {
     public CheckResult probe() throws InterruptedException {
         ProgramOutput output = new ProgramOutput(outputMaximum);
         ProcessStreams streams = new ProcessStreams.Piped(new byte[0], output);
-        try (ChildProcess program = ChildProcess.start(command, Map.of(), streams)) {
-            if (!program.endsWithin(timeout)) {
-                return timedOut(program, output);
+        try (ChildProcess process = ChildProcess.start(command, Map.of(), streams)) {
+            if (!process.awaitExit(timeout)) {
+                return timedOut(process, output);
             }
             log.write(Level.TRACE, "Check output", "output", output.text());
-            return toResult(program.await(), output.text());
+            return toResult(process.await(), output.text());
         } catch (IOException cause) {
             String reason = String.valueOf(cause.getMessage());
             log.write(Level.ERROR, "Check failed to invoke", "error", reason);
@@ -57,12 +57,12 @@ final class ScriptProber implements Prober {
         };
     }
 
-    private CheckResult timedOut(ChildProcess program, ProgramOutput printed) throws InterruptedException {
-        program.kill();
+    private CheckResult timedOut(ChildProcess process, ProgramOutput captured) throws InterruptedException {
+        process.kill();
         // A process stuck in the kernel survives SIGKILL, so wait only briefly and use the output so far.
-        program.endsWithin(Duration.ofSeconds(1));
+        process.awaitExit(Duration.ofSeconds(1));
         log.write(Level.WARN, "Timed out running check", "timeout", GoDuration.format(timeout));
-        String output = printed.text();
+        String output = captured.text();
         String message = "Timed out (" + GoDuration.format(timeout) + ") running check";
         return CheckResult.critical(output.isEmpty() ? message : message + "\n\n" + output);
     }

@@ -27,9 +27,9 @@ final class Tail extends OutputStream {
         total += skipped;
         int start = from + skipped;
         int rest = length - skipped;
-        int at = (int) (total % ring.length);
-        int first = Math.min(rest, ring.length - at);
-        System.arraycopy(bytes, start, ring, at, first);
+        int position = (int) (total % ring.length);
+        int first = Math.min(rest, ring.length - position);
+        System.arraycopy(bytes, start, ring, position, first);
         System.arraycopy(bytes, start + first, ring, 0, rest - first);
         total += rest;
     }
@@ -39,7 +39,7 @@ final class Tail extends OutputStream {
     }
 
     /** Returns the number of bytes retained. */
-    int kept() {
+    int retainedBytes() {
         return (int) Math.min(total, ring.length);
     }
 

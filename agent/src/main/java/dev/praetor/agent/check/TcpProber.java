@@ -43,7 +43,7 @@ final class TcpProber implements Prober {
             Dialer.secure(socket, name, probe.tlsSkipVerify(), tls.get(), deadline);
             return CheckResult.passing("TCP+TLS connect " + probe.tcp() + ": Success");
         } catch (SSLException cause) {
-            return failed(TlsFailure.text(cause));
+            return failed(TlsFailure.describe(cause));
         } catch (IOException cause) {
             return failed(String.valueOf(cause.getMessage()));
         }

@@ -33,16 +33,16 @@ final class Thresholds {
 
     /** Records a result and returns the new status, or {@code null} to keep the current status. */
     @Nullable
-    String after(String status) {
+    String update(String status) {
         if (status.equals(CheckResult.CRITICAL)) {
-            return afterFailure();
+            return recordFailure();
         }
         failures = 0;
         successes = Math.min(successes, Integer.MAX_VALUE - 1) + 1;
         return successes >= successBeforePassing ? status : null;
     }
 
-    private @Nullable String afterFailure() {
+    private @Nullable String recordFailure() {
         successes = 0;
         failures = Math.min(failures, Integer.MAX_VALUE - 1) + 1;
         if (failures >= failuresBeforeCritical) {

@@ -68,19 +68,19 @@ final class TtlCheck implements RunningCheck {
     }
 
     void update(String status, String output) {
-        String kept = Output.notified(output, outputMaximum);
+        String truncated = Output.truncateHead(output, outputMaximum);
         synchronized (this) {
             if (stopped) {
                 return;
             }
             lastStatus = status;
-            lastOutput = kept;
+            lastOutput = truncated;
             expired = false;
             arm(ttl);
         }
-        results.report(check, new CheckResult(status, kept));
+        results.report(check, new CheckResult(status, truncated));
         long expires = Math.addExact(clock.wallMillis(), ttl.toMillis()) / 1000;
-        persistence.accept(new CheckState(check.id(), kept, status, expires));
+        persistence.accept(new CheckState(check.id(), truncated, status, expires));
     }
 
     /** If the check has expired, restores its last status for another TTL. */

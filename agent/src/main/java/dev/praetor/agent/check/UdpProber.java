@@ -42,7 +42,7 @@ final class UdpProber implements Prober {
     public CheckResult probe() {
         try (Deadline deadline = new Deadline(timers, timeout);
                 DatagramSocket socket = new DatagramSocket()) {
-            InetSocketAddress target = Lookup.of(HostPort.parse(probe.udp()), deadline)[0];
+            InetSocketAddress target = Lookup.resolve(HostPort.parse(probe.udp()), deadline)[0];
             socket.connect(target);
             socket.setSoTimeout(Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE));
             socket.send(new DatagramPacket(PAYLOAD, PAYLOAD.length));

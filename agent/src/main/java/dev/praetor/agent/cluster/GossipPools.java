@@ -91,7 +91,7 @@ public final class GossipPools implements AutoCloseable {
         events.add(advertisement);
         Pool lan =
                 lan(config).open(advertisement.currentTags(), new LanRule(datacenter, name, nodeId), events, metrics);
-        stage.opened(lan);
+        stage.setLanPool(lan);
         LanServers servers = new LanServers(datacenter, lan::members);
         events.add(servers);
         servers.refresh();
@@ -103,7 +103,7 @@ public final class GossipPools implements AutoCloseable {
                 wanEvents.add(new ServerLog(true));
                 wanEvents.add(advertisement);
                 wan = wan(config).open(PraetorTag.addTo(tags.wan()), new WanRule(), wanEvents, metrics);
-                stage.openedWan(wan);
+                stage.setWanPool(wan);
             }
         } catch (IOException | RuntimeException failure) {
             lan.close();
@@ -113,10 +113,10 @@ public final class GossipPools implements AutoCloseable {
         WanJoin wanJoin = wan == null
                 ? null
                 : new WanJoin(
-                        joining("WAN", wan, gossip.wan(), () -> {}, timers, fatal),
+                        retryJoin("WAN", wan, gossip.wan(), () -> {}, timers, fatal),
                         new WanFloodJoiner(datacenter, lan, events, wan, timers));
         Runnable attempted = () -> {
-            advertisement.joined();
+            advertisement.onJoinAttempted();
             if (wanJoin != null) {
                 wanJoin.start();
             }
@@ -124,9 +124,9 @@ public final class GossipPools implements AutoCloseable {
         return new GossipPools(
                 new Pools(lan, events, wan, wanEvents),
                 servers,
-                joining("LAN", lan, gossip.lan(), attempted, timers, fatal),
+                retryJoin("LAN", lan, gossip.lan(), attempted, timers, fatal),
                 wanJoin,
-                advertisement::cluster,
+                advertisement::setClusterId,
                 null);
     }
 
@@ -187,7 +187,7 @@ public final class GossipPools implements AutoCloseable {
         events.add(servers);
         servers.refresh();
         events.add(SplitClusterAlarm.of(lan::members, timers, metrics));
-        RetryJoin join = joining("LAN", lan, config.gossip().lan(), () -> {}, timers, fatal);
+        RetryJoin join = retryJoin("LAN", lan, config.gossip().lan(), () -> {}, timers, fatal);
         ServerRediscovery rediscovery = new ServerRediscovery(
                 plan("LAN", config.gossip().lan()),
                 () -> servers.alive().isEmpty(),
@@ -196,7 +196,7 @@ public final class GossipPools implements AutoCloseable {
         return new GossipPools(new Pools(lan, events, null, new PoolHub()), servers, join, null, _ -> {}, rediscovery);
     }
 
-    private static RetryJoin joining(
+    private static RetryJoin retryJoin(
             String cluster,
             Pool pool,
             GossipConfig.Pool config,

@@ -41,7 +41,7 @@ record PoolOptions(
         InetSocketAddress advertised,
         GossipConfig gossip,
         GossipConfig.Pool pool,
-        PoolTimings pace,
+        PoolTimings timings,
         @Nullable Path file) {
 
     private static final String MEMBERLIST =
@@ -68,17 +68,18 @@ record PoolOptions(
                 name,
                 advertised,
                 pool.tuning(),
-                pace,
+                timings,
                 new MemberlistSettings.Security(gossip.verifyIncoming(), gossip.verifyOutgoing(), pool.allowed()),
                 true,
                 "agent." + role + ".memberlist." + network);
         try {
             return SerfPools.open(new PoolSettings(network, bind, memberlist, serf, keyring(keys)), listener, metrics);
         } catch (IOException cause) {
-            String what = role.equals("server") ? network.toUpperCase(Locale.ROOT) + " Serf: " : network + " serf: ";
+            String poolName =
+                    role.equals("server") ? network.toUpperCase(Locale.ROOT) + " Serf: " : network + " serf: ";
             // Consul binds the WAN ports itself but lets memberlist bind the LAN ports, so the messages differ.
-            String through = cause instanceof BindException && network.equals("lan") ? MEMBERLIST : "";
-            throw new IOException("Failed to start " + what + through + cause.getMessage(), cause);
+            String memberlistPrefix = cause instanceof BindException && network.equals("lan") ? MEMBERLIST : "";
+            throw new IOException("Failed to start " + poolName + memberlistPrefix + cause.getMessage(), cause);
         }
     }
 
@@ -91,7 +92,7 @@ record PoolOptions(
         }
     }
 
-    private @Nullable Path sibling(String ending) {
-        return file == null ? null : file.resolveSibling(file.getFileName() + ending);
+    private @Nullable Path sibling(String suffix) {
+        return file == null ? null : file.resolveSibling(file.getFileName() + suffix);
     }
 }

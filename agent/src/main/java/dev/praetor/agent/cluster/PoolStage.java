@@ -11,22 +11,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * The pools in which a server advertises itself, which open after its tags are known. Guarded by this object's lock.
  */
-final class PoolStage implements Advertisement.Stage {
+final class PoolStage implements Advertisement.PoolControl {
 
     private @Nullable Pool lan;
     private @Nullable Pool wan;
     private boolean present = true;
 
     /** Sets the LAN pool. */
-    synchronized void opened(Pool pool) {
+    synchronized void setLanPool(Pool pool) {
         lan = pool;
     }
 
     /** Sets the WAN pool. */
-    synchronized void openedWan(Pool pool) {
+    synchronized void setWanPool(Pool pool) {
         wan = pool;
         if (!present) {
-            pool.present(false);
+            pool.setVisible(false);
         }
     }
 
@@ -50,10 +50,10 @@ final class PoolStage implements Advertisement.Stage {
     }
 
     @Override
-    public synchronized void setWanPresence(boolean shown) {
-        present = shown;
+    public synchronized void setWanPresence(boolean visible) {
+        present = visible;
         if (wan != null) {
-            wan.present(shown);
+            wan.setVisible(visible);
         }
     }
 }

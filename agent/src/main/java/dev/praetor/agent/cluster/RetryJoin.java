@@ -102,7 +102,7 @@ public final class RetryJoin {
                             .addKeyValue("cluster", plan.cluster())
                             .addKeyValue("num_agents", reached)
                             .log("Join cluster completed. Synced with initial agents");
-                    if (isFirst()) {
+                    if (isFirstAttempt()) {
                         attempted.run();
                     }
                     joined.run();
@@ -127,7 +127,7 @@ public final class RetryJoin {
     }
 
     private void failed(String reason, Runnable joined) {
-        boolean first = isFirst();
+        boolean first = isFirstAttempt();
         int attempts = countFailure();
         if (first) {
             attempted.run();
@@ -136,9 +136,9 @@ public final class RetryJoin {
             return;
         }
         if (plan.maxAttempts() > 0 && attempts > plan.maxAttempts()) {
-            String end = "agent: max join " + plan.cluster() + " retry exhausted, exiting";
-            LOG.atError().addKeyValue("error", end).log("Retry join failed");
-            exhausted.accept(end);
+            String message = "agent: max join " + plan.cluster() + " retry exhausted, exiting";
+            LOG.atError().addKeyValue("error", message).log("Retry join failed");
+            exhausted.accept(message);
             return;
         }
         LOG.atWarn()
@@ -157,7 +157,7 @@ public final class RetryJoin {
         });
     }
 
-    private synchronized boolean isFirst() {
+    private synchronized boolean isFirstAttempt() {
         return failures == 0;
     }
 

@@ -40,7 +40,7 @@ public final class ServerNetwork implements AutoCloseable {
     private final RpcObserver observer;
     private final Loops loops = Loops.create(Runtime.getRuntime().availableProcessors());
     private final Dialer dialer;
-    private final ConnectionPool calls;
+    private final ConnectionPool connectionPool;
     private final @Nullable NetworkTransport raft;
     private final ServerLinks links;
     private volatile @Nullable ServerPort port;
@@ -65,21 +65,21 @@ public final class ServerNetwork implements AutoCloseable {
         this.security = security;
         this.observer = observer;
         dialer = new Dialer(loops, security, address.getAddress());
-        calls = new ConnectionPool(dialer, PoolSettings.SERVER);
+        connectionPool = new ConnectionPool(dialer, PoolSettings.SERVER);
         raft = config.node().devMode()
                 ? null
                 : new NetworkTransport(
                         config.node().datacenter(),
-                        id -> text(servers.server(id)),
+                        id -> hostAndPort(servers.server(id)),
                         new PortDialer(dialer, (id, expected) -> servers.server(id)));
         links = new ServerLinks(
-                calls,
+                connectionPool,
                 new SnapshotDialer(dialer)::open,
                 servers,
                 raft == null ? null : new MeasuredTransport(raft, metrics));
     }
 
-    private static String text(@Nullable ServerAddress server) {
+    private static String hostAndPort(@Nullable ServerAddress server) {
         return server == null ? "" : server.hostAndPort();
     }
 
@@ -96,12 +96,12 @@ public final class ServerNetwork implements AutoCloseable {
      * Opens the port.
      *
      * @param handler handles RPCs
-     * @param archives handles snapshot connections
+     * @param snapshots handles snapshot connections
      * @param grpc handles gRPC connections
      * @throws IOException if the address cannot be bound
      */
-    public void open(CallHandler handler, SnapshotRpcHandler archives, ChannelTakeover grpc) throws IOException {
-        PortServices services = new PortServices(handler).archives(archives).takeover(PortProtocol.GRPC, grpc);
+    public void open(CallHandler handler, SnapshotRpcHandler snapshots, ChannelTakeover grpc) throws IOException {
+        PortServices services = new PortServices(handler).snapshots(snapshots).takeover(PortProtocol.GRPC, grpc);
         NetworkTransport transport = raft;
         if (transport != null) {
             services.takeover(PortProtocol.RAFT, (channel, origin) -> transport.accept(channel));
@@ -121,7 +121,7 @@ public final class ServerNetwork implements AutoCloseable {
         if (raft != null) {
             raft.close();
         }
-        calls.close();
+        connectionPool.close();
         loops.close();
     }
 }

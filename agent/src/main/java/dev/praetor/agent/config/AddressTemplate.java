@@ -22,14 +22,14 @@ final class AddressTemplate {
      */
     String expand(String text) throws ConfigException {
         try {
-            return expandPlainly(text);
+            return expandWithRawError(text);
         } catch (ConfigException e) {
             throw new ConfigException("error parsing " + GoQuote.quote(text) + ": " + e.text());
         }
     }
 
     /** Like {@link #expand}, with a shorter error message. */
-    String expandPlainly(String text) throws ConfigException {
+    String expandWithRawError(String text) throws ConfigException {
         if (!Templates.isIn(text)) {
             return text.strip();
         }

@@ -13,13 +13,13 @@ import java.util.List;
 public record AutoReload(boolean enabled, List<Path> files) {
 
     static AutoReload of(Settings settings, ConfigSources sources, TlsConfig tls) {
-        List<String> named = new ArrayList<>(sources.paths());
+        List<String> paths = new ArrayList<>(sources.paths());
         for (TlsConfig.Listener each : List.of(tls.internalRpc(), tls.https(), tls.grpc())) {
-            named.addAll(List.of(each.caFile(), each.caPath(), each.certificateFile(), each.keyFile()));
+            paths.addAll(List.of(each.caFile(), each.caPath(), each.certificateFile(), each.keyFile()));
         }
         return new AutoReload(
                 settings.flag("auto_reload_config", false),
-                named.stream()
+                paths.stream()
                         .filter(each -> !each.isEmpty())
                         .distinct()
                         .map(Path::of)

@@ -21,18 +21,18 @@ final class BootstrapEntryRules {
     private BootstrapEntryRules() {}
 
     /** @param warnings receives a line for each entry that has the kind and name of an earlier one */
-    static List<ConfigEntry> read(List<Map<String, Object>> given, List<String> warnings) throws ConfigException {
+    static List<ConfigEntry> read(List<Map<String, Object>> documents, List<String> warnings) throws ConfigException {
         List<ConfigEntry> entries = new ArrayList<>();
-        Map<List<String>, Integer> places = new HashMap<>();
-        for (int position = 0; position < given.size(); position++) {
+        Map<List<String>, Integer> positions = new HashMap<>();
+        for (int position = 0; position < documents.size(); position++) {
             ConfigEntry entry;
             try {
-                entry = EntryRules.checked(EntryDocument.read(given.get(position), List.of()));
+                entry = EntryRules.validate(EntryDocument.read(documents.get(position), List.of()));
             } catch (JsonException | EntryException e) {
                 throw new ConfigException(KEY + "[" + position + "]: " + e.getMessage());
             }
             Integer first =
-                    places.putIfAbsent(List.of(entry.kind(), entry.name().toLowerCase(Locale.ROOT)), position);
+                    positions.putIfAbsent(List.of(entry.kind(), entry.name().toLowerCase(Locale.ROOT)), position);
             if (first == null) {
                 entries.add(entry);
             } else {

@@ -90,18 +90,18 @@ final class CollectedRules {
         }
     }
 
-    private void duration(String key, String shown) {
+    private void duration(String key, String displayName) {
         if (settings.has(key)) {
-            duration(shown, settings.text(key, ""), collected);
+            duration(displayName, settings.text(key, ""), collected);
         }
     }
 
     /** Validates a duration and adds any error under the given display name. */
-    static void duration(String shown, String text, List<String> errors) {
+    static void duration(String displayName, String text, List<String> errors) {
         try {
             GoDuration.parse(text);
         } catch (GoParseException e) {
-            errors.add(shown + ": invalid duration: " + GoQuote.quote(text) + ": " + e.getMessage());
+            errors.add(displayName + ": invalid duration: " + GoQuote.quote(text) + ": " + e.getMessage());
         }
     }
 

@@ -27,7 +27,7 @@ final class ConfigBuilder {
     private final List<String> collected = new ArrayList<>();
     private final boolean dev;
     private final boolean server;
-    private List<ConfigEntry> firstEntries = List.of();
+    private List<ConfigEntry> bootstrapEntries = List.of();
 
     ConfigBuilder(Settings settings, ConfigSources sources, HostAddresses host, List<String> warnings) {
         this.settings = settings;
@@ -84,9 +84,9 @@ final class ConfigBuilder {
                 AutoReload.of(settings, sources, tls),
                 settings,
                 warnings,
-                UnimplementedSettings.named(settings));
+                UnimplementedSettings.warnings(settings));
         new ValidationRules(settings, dev, server, warnings).check(config);
-        NetworkBuilder.checkClashes(network);
+        NetworkBuilder.checkConflicts(network);
         if (!collected.isEmpty()) {
             throw new ConfigException(Errors.list(collected));
         }
@@ -105,9 +105,9 @@ final class ConfigBuilder {
                     "performance.raft_multiplier cannot be " + multiplier + ". Must be between 1 and 10");
         }
         MeshRules.checkEarly(settings);
-        firstEntries = BootstrapEntryRules.read(settings.objects("config_entries.bootstrap"), warnings);
-        allowedNetworks("serf_lan_allowed_cidrs");
-        allowedNetworks("serf_wan_allowed_cidrs");
+        bootstrapEntries = BootstrapEntryRules.read(settings.objects("config_entries.bootstrap"), warnings);
+        checkAllowedCidrs("serf_lan_allowed_cidrs");
+        checkAllowedCidrs("serf_wan_allowed_cidrs");
         TlsBuilder.checkLocations(settings);
         if (settings.has("cache.entry_fetch_max_burst") && settings.number("cache.entry_fetch_max_burst", 1) <= 0) {
             throw new ConfigException("cache.entry_fetch_max_burst must be strictly positive, was: "
@@ -124,13 +124,13 @@ final class ConfigBuilder {
         }
     }
 
-    private void allowedNetworks(String key) throws ConfigException {
-        List<String> wrong = settings.strings(key).stream()
+    private void checkAllowedCidrs(String key) throws ConfigException {
+        List<String> invalid = settings.strings(key).stream()
                 .filter(each -> !Cidr.isValid(each))
                 .map(each -> "invalid cidr: " + each)
                 .toList();
-        if (!wrong.isEmpty()) {
-            throw new ConfigException(key + ": " + Errors.list(wrong));
+        if (!invalid.isEmpty()) {
+            throw new ConfigException(key + ": " + Errors.list(invalid));
         }
     }
 
@@ -152,10 +152,10 @@ final class ConfigBuilder {
     }
 
     /** Warns about invalid IP SANs, which are ignored. */
-    private void warnAboutAddresses(String key, String shown) {
+    private void warnAboutAddresses(String key, String displayName) {
         for (String address : settings.strings(key)) {
             if (!Ip.isValid(address)) {
-                warnings.add("Cannot parse ip " + GoQuote.quote(address) + " from " + shown);
+                warnings.add("Cannot parse ip " + GoQuote.quote(address) + " from " + displayName);
             }
         }
     }
@@ -209,7 +209,7 @@ final class ConfigBuilder {
                 settings.flag("http_config.use_cache", true),
                 settings.duration("discovery_max_stale", Duration.ZERO),
                 new QueryTimes(
-                        settings.duration("default_query_time", QueryTimes.DEFAULT.standard()),
+                        settings.duration("default_query_time", QueryTimes.DEFAULT.defaultWait()),
                         settings.duration("max_query_time", QueryTimes.DEFAULT.max())),
                 settings.number("limits.kv_max_value_size", 524_288),
                 settings.number("limits.txn_max_req_len", 524_288),
@@ -245,21 +245,21 @@ final class ConfigBuilder {
                 settings.duration("performance.leave_drain_time", Duration.ofSeconds(5)),
                 settings.duration("server_rejoin_age_max", Duration.ofDays(7)),
                 settings.flag("rpc.enable_streaming", true),
-                firstEntries);
+                bootstrapEntries);
     }
 
     private AutopilotConfig autopilot() {
-        AutopilotConfig otherwise = AutopilotConfig.DEFAULT;
+        AutopilotConfig defaults = AutopilotConfig.DEFAULT;
         return new AutopilotConfig(
-                settings.flag("autopilot.cleanup_dead_servers", otherwise.cleanupDeadServers()),
-                settings.duration("autopilot.last_contact_threshold", otherwise.lastContactThreshold()),
-                settings.number("autopilot.max_trailing_logs", otherwise.maxTrailingLogs()),
-                settings.number("autopilot.min_quorum", otherwise.minQuorum()),
-                settings.duration("autopilot.server_stabilization_time", otherwise.serverStabilizationTime()),
+                settings.flag("autopilot.cleanup_dead_servers", defaults.cleanupDeadServers()),
+                settings.duration("autopilot.last_contact_threshold", defaults.lastContactThreshold()),
+                settings.number("autopilot.max_trailing_logs", defaults.maxTrailingLogs()),
+                settings.number("autopilot.min_quorum", defaults.minQuorum()),
+                settings.duration("autopilot.server_stabilization_time", defaults.serverStabilizationTime()),
                 settings.text("autopilot.redundancy_zone_tag", ""),
                 settings.flag("autopilot.disable_upgrade_migration", false),
                 settings.text("autopilot.upgrade_version_tag", ""),
-                otherwise.raftIndex());
+                defaults.raftIndex());
     }
 
     private LoggingConfig logging() {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigLoader {
 
     /** Keys that are accepted and ignored (end of config.md 4.1). */
-    private static final Set<String> WITHOUT_EFFECT = Set.of(
+    private static final Set<String> IGNORED_KEYS = Set.of(
             "version",
             "revision",
             "version_prerelease",
@@ -81,10 +81,10 @@ public final class ConfigLoader {
             tree = Merge.of(tree, files.parse("flags-" + i + ".hcl", text, false));
         }
         Map<String, Object> effective = new LinkedHashMap<>(tree);
-        effective.keySet().removeAll(WITHOUT_EFFECT);
-        Settings given = new Settings(effective);
-        DeprecatedKeys.warnAboutDead(given, warnings);
-        EnterpriseKeys.warn(given, warnings);
+        effective.keySet().removeAll(IGNORED_KEYS);
+        Settings rawSettings = new Settings(effective);
+        DeprecatedKeys.warnAboutObsolete(rawSettings, warnings);
+        EnterpriseKeys.warn(rawSettings, warnings);
         Settings settings = new Settings(DeprecatedKeys.replace(effective, warnings));
         return new ConfigBuilder(settings, sources, host, warnings).build();
     }

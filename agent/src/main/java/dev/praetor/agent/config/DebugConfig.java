@@ -185,8 +185,8 @@ public final class DebugConfig {
                         "not_before_leeway", "NotBeforeLeeway",
                         "clock_skew_leeway", "ClockSkewLeeway")
                 .entrySet()) {
-            Duration given = settings.duration("auto_config.authorization.static." + leeway.getKey(), Duration.ZERO);
-            put("AutoConfig.Authorizer.AuthMethod.Config." + leeway.getValue(), given.toNanos());
+            Duration duration = settings.duration("auto_config.authorization.static." + leeway.getKey(), Duration.ZERO);
+            put("AutoConfig.Authorizer.AuthMethod.Config." + leeway.getValue(), duration.toNanos());
         }
     }
 
@@ -202,11 +202,11 @@ public final class DebugConfig {
                     ? BigInteger.ZERO
                     : BigInteger.valueOf(0xffff).shiftLeft(32);
             BigInteger value = new BigInteger(1, address).or(mapped);
-            List<Long> shown = new ArrayList<>();
+            List<Long> octets = new ArrayList<>();
             for (int bit = 120; bit >= 0; bit -= 8) {
-                shown.add(value.shiftRight(bit).longValue() & 0xff);
+                octets.add(value.shiftRight(bit).longValue() & 0xff);
             }
-            all.add(shown);
+            all.add(octets);
         }
         return all;
     }
@@ -236,9 +236,9 @@ public final class DebugConfig {
         for (String rule : config.telemetry().prefixFilter()) {
             (rule.startsWith("+") ? allowed : blocked).add(rule.substring(1));
         }
-        String usual = config.telemetry().prefix() + ".rpc.server.call";
-        if (!allowed.contains(usual)) {
-            blocked.add(usual);
+        String defaultBlocked = config.telemetry().prefix() + ".rpc.server.call";
+        if (!allowed.contains(defaultBlocked)) {
+            blocked.add(defaultBlocked);
         }
         put("Telemetry.AllowedPrefixes", allowed);
         put("Telemetry.BlockedPrefixes", blocked);
@@ -272,7 +272,7 @@ public final class DebugConfig {
         out.put("CAPath", tls.caPath());
         out.put("CertFile", tls.certificateFile());
         out.put("KeyFile", Secrets.HIDDEN);
-        out.put("TLSMinVersion", tls.minimumVersion().word());
+        out.put("TLSMinVersion", tls.minimumVersion().configName());
         out.put("CipherSuites", tls.cipherSuites());
         out.put("VerifyIncoming", tls.verifyIncoming());
         out.put("VerifyOutgoing", tls.verifyOutgoing());

@@ -23,16 +23,16 @@ final class DebugDefinitions {
     }
 
     List<Object> checks(List<Map<String, Object>> checks) {
-        return checks.stream().map(each -> (Object) filled("check", each)).toList();
+        return checks.stream().map(each -> (Object) toStruct("check", each)).toList();
     }
 
     private Map<String, @Nullable Object> service(Map<String, Object> service) {
-        Map<String, @Nullable Object> out = filled("service", service);
+        Map<String, @Nullable Object> out = toStruct("service", service);
         out.put("Check", struct("service.Check"));
         out.put(
                 "Checks",
                 ConfiguredDefinitions.checksOf(service).stream()
-                        .map(each -> filled("service.Checks", each))
+                        .map(each -> toStruct("service.Checks", each))
                         .toList());
         return out;
     }
@@ -41,50 +41,50 @@ final class DebugDefinitions {
         return DebugTree.objectOf(structs.get(name));
     }
 
-    private Map<String, @Nullable Object> filled(String struct, Map<String, Object> from) {
+    private Map<String, @Nullable Object> toStruct(String struct, Map<String, Object> from) {
         Map<String, @Nullable Object> out = struct(struct);
         from.forEach((key, value) -> fill(struct, out, key, value));
         return out;
     }
 
     private void fill(String struct, Map<String, @Nullable Object> out, String key, Object value) {
-        String letters = switch (key) {
+        String normalizedKey = switch (key) {
             case "args" -> "scriptargs";
             case "id" -> struct.equals("service.Checks") ? "checkid" : key;
             default -> key.replace("_", "");
         };
         for (String field : List.copyOf(out.keySet())) {
-            if (field.toLowerCase(Locale.ROOT).equals(letters)) {
-                out.put(field, form(struct + "." + field, out.get(field), value));
+            if (field.toLowerCase(Locale.ROOT).equals(normalizedKey)) {
+                out.put(field, convert(struct + "." + field, out.get(field), value));
             }
         }
     }
 
-    private @Nullable Object form(String struct, @Nullable Object otherwise, Object value) {
+    private @Nullable Object convert(String struct, @Nullable Object defaultValue, Object value) {
         if (struct.endsWith(".SidecarService")) {
             return service(Settings.mapOf(value));
         }
         if (value instanceof Map<?, ?> map) {
-            return nested(struct, otherwise, Settings.mapOf(map));
+            return nested(struct, defaultValue, Settings.mapOf(map));
         }
         if (value instanceof List<?> list && structs.get(struct) != null) {
             List<Object> all = new ArrayList<>();
-            list.forEach(each -> all.add(filled(struct, Settings.mapOf(each))));
+            list.forEach(each -> all.add(toStruct(struct, Settings.mapOf(each))));
             return all;
         }
-        return "0s".equals(otherwise) ? duration(String.valueOf(value)) : value;
+        return "0s".equals(defaultValue) ? duration(String.valueOf(value)) : value;
     }
 
-    private Object nested(String struct, @Nullable Object otherwise, Map<String, Object> map) {
+    private Object nested(String struct, @Nullable Object defaultValue, Map<String, Object> map) {
         if (struct.endsWith(".TaggedAddresses")) {
             Map<String, @Nullable Object> addresses = DebugTree.objectOf(null);
-            map.forEach((name, address) -> addresses.put(name, filled(struct, Settings.mapOf(address))));
+            map.forEach((name, address) -> addresses.put(name, toStruct(struct, Settings.mapOf(address))));
             return addresses;
         }
         if (structs.get(struct) != null) {
-            return filled(struct, map);
+            return toStruct(struct, map);
         }
-        Map<String, @Nullable Object> inner = DebugTree.objectOf(otherwise);
+        Map<String, @Nullable Object> inner = DebugTree.objectOf(defaultValue);
         if (inner.isEmpty()) {
             // Free-form values, such as metadata, are copied unchanged.
             return map;
@@ -96,7 +96,7 @@ final class DebugDefinitions {
     private static String duration(String text) {
         try {
             return GoDuration.format(GoDuration.parse(text));
-        } catch (GoParseException refusedBefore) {
+        } catch (GoParseException alreadyRejected) {
             return text;
         }
     }

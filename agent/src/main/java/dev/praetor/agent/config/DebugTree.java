@@ -59,14 +59,14 @@ final class DebugTree {
     void put(String path, @Nullable Object value) {
         Map<String, @Nullable Object> owner = fields;
         String[] names = path.split("\\.", -1);
-        for (int at = 0; at < names.length - 1; at++) {
-            owner = child(owner, names[at], path);
+        for (int i = 0; i < names.length - 1; i++) {
+            owner = child(owner, names[i], path);
         }
         String name = names[names.length - 1];
         if (!owner.containsKey(name)) {
             throw new IllegalArgumentException("DebugConfig has no field " + path);
         }
-        owner.put(name, form(value));
+        owner.put(name, convert(value));
     }
 
     @SuppressWarnings("unchecked") // objectOf creates only maps with string keys
@@ -78,7 +78,7 @@ final class DebugTree {
     }
 
     /** Converts a value as Consul does: durations to strings, and an unlimited rate to Go's largest float64. */
-    static @Nullable Object form(@Nullable Object value) {
+    static @Nullable Object convert(@Nullable Object value) {
         return switch (value) {
             case Duration duration -> GoDuration.format(duration);
             case Double rate when rate < 0 || rate.isInfinite() -> new JsonNumber(UNLIMITED);

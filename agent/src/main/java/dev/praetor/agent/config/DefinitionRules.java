@@ -38,8 +38,8 @@ final class DefinitionRules {
     private void collectCheck(Map<String, Object> check) {
         String name = "check[" + text(check, "id") + "].";
         for (String key : List.of("interval", "timeout", "ttl", "deregister_critical_service_after")) {
-            if (check.get(key) instanceof String given) {
-                CollectedRules.duration(name + key, given, collected);
+            if (check.get(key) instanceof String raw) {
+                CollectedRules.duration(name + key, raw, collected);
             }
         }
     }
@@ -52,15 +52,15 @@ final class DefinitionRules {
             collected.add("invalid meta for service " + name + ": " + meta);
         }
         collectWeights(name, Settings.mapOf(service.get("weights")));
-        boolean addressed = !text(service, "address").isEmpty() || number(service, "port", 0) != 0;
-        if (!text(service, "socket_path").isEmpty() && addressed) {
+        boolean hasAddress = !text(service, "address").isEmpty() || number(service, "port", 0) != 0;
+        if (!text(service, "socket_path").isEmpty() && hasAddress) {
             collected.add("service " + name + " cannot have both socket path " + text(service, "socket_path")
                     + " and address/port");
         }
         collectProxy(Settings.mapOf(service.get("proxy")));
         Map<String, Object> connect = Settings.mapOf(service.get("connect"));
-        if (!sidecar && connect.get("sidecar_service") instanceof Map<?, ?> given) {
-            Map<String, Object> nested = Settings.mapOf(given);
+        if (!sidecar && connect.get("sidecar_service") instanceof Map<?, ?> raw) {
+            Map<String, Object> nested = Settings.mapOf(raw);
             collectService(nested, true);
             if (!text(nested, "id").isEmpty()) {
                 collected.add("sidecar_service can't specify an ID");
@@ -140,8 +140,8 @@ final class DefinitionRules {
         return object.get(key) instanceof String text ? text : "";
     }
 
-    private static long number(Map<String, Object> object, String key, long otherwise) {
-        return object.get(key) instanceof Long number ? number : otherwise;
+    private static long number(Map<String, Object> object, String key, long defaultValue) {
+        return object.get(key) instanceof Long number ? number : defaultValue;
     }
 
     private static Map<String, String> strings(@Nullable Object map) {

@@ -91,7 +91,7 @@ final class DeprecatedKeys {
     }
 
     /** Warns about deprecated keys that have no replacement. These warnings come first. */
-    static void warnAboutDead(Settings settings, List<String> warnings) {
+    static void warnAboutObsolete(Settings settings, List<String> warnings) {
         for (Object sink : Settings.mapOf(settings.find("audit.sink")).values()) {
             if (Settings.mapOf(sink).containsKey("name")) {
                 warnings.add("config key audit.sink[].name is deprecated and should be removed");
@@ -122,9 +122,9 @@ final class DeprecatedKeys {
         if (known == null) {
             return value;
         }
-        warnings.add(
-                "'tls_min_version' value '" + value + "' is deprecated, please specify '" + known.word() + "' instead");
-        return known.word();
+        warnings.add("'tls_min_version' value '" + value + "' is deprecated, please specify '" + known.configName()
+                + "' instead");
+        return known.configName();
     }
 
     private static void join(Map<String, Object> tree, String old, String current) {
@@ -142,9 +142,9 @@ final class DeprecatedKeys {
         return "The '" + old + "' field is deprecated. Use the '" + current + "' field instead.";
     }
 
-    private static Map<String, Object> nested(String[] path, int at, Object value) {
+    private static Map<String, Object> nested(String[] path, int depth, Object value) {
         Map<String, Object> out = new LinkedHashMap<>();
-        out.put(path[at], at == path.length - 1 ? value : nested(path, at + 1, value));
+        out.put(path[depth], depth == path.length - 1 ? value : nested(path, depth + 1, value));
         return out;
     }
 }

@@ -50,13 +50,13 @@ final class DnsBuilder {
 
     private List<String> recursors() throws ConfigException {
         Set<String> found = new LinkedHashSet<>();
-        for (String given : settings.strings("recursors")) {
+        for (String configured : settings.strings("recursors")) {
             String expanded;
             try {
-                expanded = template.expandPlainly(given);
+                expanded = template.expandWithRawError(configured);
             } catch (ConfigException e) {
                 throw new ConfigException(
-                        "Invalid DNS recursor template " + GoQuote.quote(given) + ": " + e.getMessage());
+                        "Invalid DNS recursor template " + GoQuote.quote(configured) + ": " + e.getMessage());
             }
             for (String each : expanded.split("\\s+", -1)) {
                 if (each.startsWith("unix://")) {
@@ -93,12 +93,12 @@ final class DnsBuilder {
     }
 
     /** Truncates to 32 bits, as Consul does. */
-    private long soa(String name, long otherwise) {
-        return settings.number("dns_config.soa." + name, otherwise) & UNSIGNED_32_BITS;
+    private long soa(String name, long defaultValue) {
+        return settings.number("dns_config.soa." + name, defaultValue) & UNSIGNED_32_BITS;
     }
 
     /** Rejects an alternate domain that starts with a reserved label, because it would shadow other names. */
-    static void checkAlternative(String domain, String datacenter) throws ConfigException {
+    static void checkAltDomain(String domain, String datacenter) throws ConfigException {
         int dot = domain.indexOf('.');
         String first = dot < 0 ? "" : domain.substring(0, dot);
         if (RESERVED.contains(first) || (!first.isEmpty() && first.equals(datacenter))) {

@@ -24,8 +24,9 @@ final class EnterpriseKeys {
     static void warn(Settings settings, List<String> warnings) {
         for (String key : KEYS) {
             if (settings.has(key)) {
-                String shown = key.equals("read_replica") ? "read_replica (or the deprecated non_voting_server)" : key;
-                warnings.add("\"" + shown + "\" is a Consul Enterprise configuration and will have no effect");
+                String displayName =
+                        key.equals("read_replica") ? "read_replica (or the deprecated non_voting_server)" : key;
+                warnings.add("\"" + displayName + "\" is a Consul Enterprise configuration and will have no effect");
             }
         }
     }

@@ -9,9 +9,9 @@ final class Errors {
 
     /** Returns a heading such as {@code 2 errors occurred:}, one line per error, and a blank line. */
     static String list(List<String> errors) {
-        StringBuilder text = new StringBuilder();
-        text.append(errors.size()).append(errors.size() == 1 ? " error occurred:\n" : " errors occurred:\n");
-        errors.forEach(each -> text.append("\t* ").append(each).append('\n'));
-        return text.append('\n').toString();
+        StringBuilder message = new StringBuilder();
+        message.append(errors.size()).append(errors.size() == 1 ? " error occurred:\n" : " errors occurred:\n");
+        errors.forEach(each -> message.append("\t* ").append(each).append('\n'));
+        return message.append('\n').toString();
     }
 }

@@ -31,44 +31,44 @@ final class FreeFormValues {
         Map<String, Object> out = new LinkedHashMap<>();
         fields.forEach((key, value) -> {
             if (value != null) {
-                out.put(String.valueOf(key), value instanceof List<?> list ? unwrapped(list) : plain(value));
+                out.put(String.valueOf(key), value instanceof List<?> list ? unwrap(list) : normalize(value));
             }
         });
         return out;
     }
 
-    private static Object unwrapped(List<?> list) {
+    private static Object unwrap(List<?> list) {
         if (list.size() != 1 || list.getFirst() == null) {
-            return plain(list);
+            return normalize(list);
         }
-        return list.getFirst() instanceof Map<?, ?> only ? unwrappedInside(only) : plain(list.getFirst());
+        return list.getFirst() instanceof Map<?, ?> only ? unwrapFields(only) : normalize(list.getFirst());
     }
 
-    private static Map<String, Object> unwrappedInside(Map<?, ?> fields) {
+    private static Map<String, Object> unwrapFields(Map<?, ?> fields) {
         Map<String, Object> out = new LinkedHashMap<>();
         fields.forEach((key, value) -> {
             if (value instanceof Map<?, ?> map) {
-                out.put(String.valueOf(key), unwrappedInside(map));
+                out.put(String.valueOf(key), unwrapFields(map));
             } else if (value != null) {
-                out.put(String.valueOf(key), value instanceof List<?> list ? unwrapped(list) : plain(value));
+                out.put(String.valueOf(key), value instanceof List<?> list ? unwrap(list) : normalize(value));
             }
         });
         return out;
     }
 
-    private static Object plain(@Nullable Object raw) {
+    private static Object normalize(@Nullable Object raw) {
         return switch (raw) {
             case null -> "";
             case Map<?, ?> map -> {
                 Map<String, Object> out = new LinkedHashMap<>();
                 map.forEach((key, value) -> {
                     if (value != null) {
-                        out.put(String.valueOf(key), plain(value));
+                        out.put(String.valueOf(key), normalize(value));
                     }
                 });
                 yield out;
             }
-            case List<?> list -> list.stream().map(FreeFormValues::plain).toList();
+            case List<?> list -> list.stream().map(FreeFormValues::normalize).toList();
             case Long number -> new JsonNumber(number.toString());
             case Double number -> new JsonNumber(GoNumbers.general(number));
             default -> raw;
@@ -99,20 +99,20 @@ final class FreeFormValues {
     }
 
     /** Formats a value like Go's {@code %v}. */
-    static String shown(@Nullable Object raw) {
+    static String format(@Nullable Object raw) {
         return switch (raw) {
             case null -> "<nil>";
             case JsonNumber number -> GoNumbers.general(number.doubleValue());
             case Double number -> GoNumbers.general(number);
             case List<?> list -> {
                 StringBuilder out = new StringBuilder("[");
-                list.forEach(each -> out.append(out.length() > 1 ? " " : "").append(shown(each)));
+                list.forEach(each -> out.append(out.length() > 1 ? " " : "").append(format(each)));
                 yield out.append(']').toString();
             }
             case Map<?, ?> map -> {
                 StringBuilder out = new StringBuilder("map[");
                 map.entrySet().stream()
-                        .map(each -> each.getKey() + ":" + shown(each.getValue()))
+                        .map(each -> each.getKey() + ":" + format(each.getValue()))
                         .sorted()
                         .forEach(each -> out.append(out.length() > 4 ? " " : "").append(each));
                 yield out.append(']').toString();

@@ -34,15 +34,15 @@ final class GossipBuilder {
     }
 
     private GossipConfig.Pool pool(String name, String suffix, GossipTuning defaults) {
-        GossipTuning usual = dev ? defaults.development() : defaults;
+        GossipTuning base = dev ? defaults.development() : defaults;
         String key = "gossip_" + name;
         GossipTuning tuning = new GossipTuning(
-                settings.duration(key + ".gossip_interval", usual.gossipInterval()),
-                settings.integer(key + ".gossip_nodes", usual.gossipNodes()),
-                settings.integer(key + ".retransmit_mult", usual.retransmitMultiplier()),
-                settings.duration(key + ".probe_interval", usual.probeInterval()),
-                settings.duration(key + ".probe_timeout", usual.probeTimeout()),
-                settings.integer(key + ".suspicion_mult", usual.suspicionMultiplier()));
+                settings.duration(key + ".gossip_interval", base.gossipInterval()),
+                settings.integer(key + ".gossip_nodes", base.gossipNodes()),
+                settings.integer(key + ".retransmit_mult", base.retransmitMultiplier()),
+                settings.duration(key + ".probe_interval", base.probeInterval()),
+                settings.duration(key + ".probe_timeout", base.probeTimeout()),
+                settings.integer(key + ".suspicion_mult", base.suspicionMultiplier()));
         List<String> join = new ArrayList<>();
         for (String each : settings.strings("retry_join" + suffix)) {
             join.addAll(addresses(each));
@@ -61,17 +61,17 @@ final class GossipBuilder {
      * auto-join entries contain spaces. A blank entry, as from {@code -retry-join="$VARIABLE"} with an unset variable,
      * is ignored.
      */
-    private List<String> addresses(String given) {
-        if (given.isBlank()) {
+    private List<String> addresses(String entry) {
+        if (entry.isBlank()) {
             return List.of();
         }
-        if (!given.contains("{{")) {
-            return List.of(given);
+        if (!entry.contains("{{")) {
+            return List.of(entry);
         }
         String expanded;
         try {
-            expanded = template.expand(given);
-        } catch (ConfigException collectedBefore) {
+            expanded = template.expand(entry);
+        } catch (ConfigException alreadyReported) {
             return List.of();
         }
         return Arrays.stream(expanded.split("\\s+", -1))

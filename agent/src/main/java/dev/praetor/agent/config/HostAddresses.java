@@ -23,9 +23,9 @@ public record HostAddresses(LocalHost machine) {
      * @throws ConfigException if there is not exactly one
      */
     String onlyPrivate() throws ConfigException {
-        List<String> found = strings(each -> isPrivate4(each) && !loopback(each));
-        if (found.isEmpty() && up().stream().allMatch(HostAddresses::loopback)) {
-            found = strings(each -> each.subnet().inetAddress() instanceof Inet4Address);
+        List<String> found = matching(each -> isPrivate4(each) && !isLoopback(each));
+        if (found.isEmpty() && activeAddresses().stream().allMatch(HostAddresses::isLoopback)) {
+            found = matching(each -> each.subnet().inetAddress() instanceof Inet4Address);
         }
         if (found.isEmpty()) {
             throw new ConfigException("No private IPv4 address found");
@@ -43,7 +43,7 @@ public record HostAddresses(LocalHost machine) {
      * @throws ConfigException when there is none or more than one
      */
     String onlyPublicIpv6() throws ConfigException {
-        List<String> found = strings(HostAddresses::isPublic6);
+        List<String> found = matching(HostAddresses::isPublic6);
         if (found.isEmpty()) {
             throw new ConfigException("No public IPv6 address found");
         }
@@ -55,26 +55,26 @@ public record HostAddresses(LocalHost machine) {
     }
 
     /** Returns the addresses of the interfaces that are up. */
-    private List<InterfaceAddress> up() {
+    private List<InterfaceAddress> activeAddresses() {
         return machine.addresses().stream()
                 .filter(each -> each.flags().contains(InterfaceFlag.UP))
                 .toList();
     }
 
-    private List<String> strings(Predicate<InterfaceAddress> expected) {
-        return up().stream()
-                .filter(expected)
+    private List<String> matching(Predicate<InterfaceAddress> filter) {
+        return activeAddresses().stream()
+                .filter(filter)
                 .map(InterfaceAddress::subnet)
                 .map(Subnet::address)
                 .toList();
     }
 
-    private static boolean loopback(InterfaceAddress address) {
+    private static boolean isLoopback(InterfaceAddress address) {
         return address.flags().contains(InterfaceFlag.LOOPBACK);
     }
 
-    private static boolean isPrivate4(InterfaceAddress of) {
-        InetAddress address = of.subnet().inetAddress();
+    private static boolean isPrivate4(InterfaceAddress candidate) {
+        InetAddress address = candidate.subnet().inetAddress();
         byte[] b = address.getAddress();
         int first = b[0] & 0xff;
         int second = b[1] & 0xff;
@@ -88,8 +88,8 @@ public record HostAddresses(LocalHost machine) {
                         || (first == 192 && second == 0 && (b[2] == 0 || b[2] == 2)));
     }
 
-    private static boolean isPublic6(InterfaceAddress of) {
-        InetAddress address = of.subnet().inetAddress();
+    private static boolean isPublic6(InterfaceAddress candidate) {
+        InetAddress address = candidate.subnet().inetAddress();
         byte[] b = address.getAddress();
         int first = b[0] & 0xff;
         boolean documentation = first == 0x20 && b[1] == 0x01 && b[2] == 0x0d && (b[3] & 0xff) == 0xb8;

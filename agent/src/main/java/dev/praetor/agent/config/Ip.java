@@ -16,17 +16,17 @@ final class Ip {
     }
 
     static boolean isVersion6(String text) {
-        return isColoned(text) && !isMapped(text);
+        return isIpv6Literal(text) && !isMapped(text);
     }
 
-    private static boolean isColoned(String text) {
+    private static boolean isIpv6Literal(String text) {
         boolean decorated = text.indexOf('%') >= 0 || text.indexOf('[') >= 0;
         return !decorated && NetUtil.isValidIpV6Address(text);
     }
 
     /** Returns whether the address is IPv4-mapped, such as {@code ::ffff:1.2.3.4}. */
     private static boolean isMapped(String text) {
-        byte[] address = isColoned(text) ? NetUtil.createByteArrayFromIpAddressString(text) : null;
+        byte[] address = isIpv6Literal(text) ? NetUtil.createByteArrayFromIpAddressString(text) : null;
         if (address == null || address.length != 16 || address[10] != -1 || address[11] != -1) {
             return false;
         }

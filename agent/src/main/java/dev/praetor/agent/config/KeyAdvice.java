@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class KeyAdvice {
 
     /** Keys of earlier releases, by section and name. */
-    private static final Map<String, String> FORMER = Map.ofEntries(
+    private static final Map<String, String> RENAMED_KEYS = Map.ofEntries(
             Map.entry("check.script", "args"),
             Map.entry("service.tag", "tags"),
             Map.entry("service_proxy.destination_service", "destination_service_name"),
@@ -43,15 +43,15 @@ final class KeyAdvice {
      * @param known the valid keys of that section
      */
     static @Nullable String suggestion(String section, String name, Collection<String> known) {
-        String former = FORMER.get(section + "." + name.toLowerCase(Locale.ROOT));
+        String former = RENAMED_KEYS.get(section + "." + name.toLowerCase(Locale.ROOT));
         if (former != null || name.length() > MAX_LENGTH) {
             return former;
         }
-        String letters = letters(name);
+        String normalized = normalize(name);
         String nearest = null;
-        int min = letters.length() < 6 ? 2 : 3;
+        int min = normalized.length() < 6 ? 2 : 3;
         for (String key : known) {
-            int distance = distance(letters, letters(key));
+            int distance = distance(normalized, normalize(key));
             if (distance < min) {
                 min = distance;
                 nearest = key;
@@ -60,23 +60,23 @@ final class KeyAdvice {
         return nearest;
     }
 
-    private static String letters(String name) {
+    private static String normalize(String name) {
         return name.toLowerCase(Locale.ROOT).replace("_", "").replace("-", "");
     }
 
     /** Returns the Levenshtein distance. */
-    private static int distance(String one, String other) {
+    private static int distance(String a, String b) {
         List<Integer> row = new ArrayList<>();
-        for (int at = 0; at <= other.length(); at++) {
-            row.add(at);
+        for (int column = 0; column <= b.length(); column++) {
+            row.add(column);
         }
-        for (int line = 1; line <= one.length(); line++) {
+        for (int line = 1; line <= a.length(); line++) {
             int diagonal = row.getFirst();
             row.set(0, line);
-            for (int at = 1; at <= other.length(); at++) {
-                int change = diagonal + (one.charAt(line - 1) == other.charAt(at - 1) ? 0 : 1);
-                diagonal = row.get(at);
-                row.set(at, Math.min(change, Math.min(diagonal, row.get(at - 1)) + 1));
+            for (int column = 1; column <= b.length(); column++) {
+                int change = diagonal + (a.charAt(line - 1) == b.charAt(column - 1) ? 0 : 1);
+                diagonal = row.get(column);
+                row.set(column, Math.min(change, Math.min(diagonal, row.get(column - 1)) + 1));
             }
         }
         return row.getLast();

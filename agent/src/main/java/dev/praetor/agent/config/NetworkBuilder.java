@@ -40,27 +40,27 @@ final class NetworkBuilder {
         NetworkConfig.Ports ports = ports();
         String bind = bind();
         // Consul reads this key twice, so it reports an error in it twice.
-        single("advertise_addr");
-        String serfLan = single("serf_lan");
-        String serfWan = single("serf_wan");
-        String given = single("advertise_addr");
-        if (Ip.isAny(given)) {
+        singleAddress("advertise_addr");
+        String serfLan = singleAddress("serf_lan");
+        String serfWan = singleAddress("serf_wan");
+        String configured = singleAddress("advertise_addr");
+        if (Ip.isAny(configured)) {
             throw new ConfigException("Advertise address cannot be 0.0.0.0, :: or [::]");
         }
-        String givenWan = single("advertise_addr_wan");
-        if (Ip.isAny(givenWan)) {
+        String configuredWan = singleAddress("advertise_addr_wan");
+        if (Ip.isAny(configuredWan)) {
             throw new ConfigException("Advertise WAN address cannot be 0.0.0.0, :: or [::]");
         }
-        String lan4 = ofVersion("advertise_addr_ipv4", false);
-        String lan6 = ofVersion("advertise_addr_ipv6", true);
-        String wan4 = ofVersion("advertise_addr_wan_ipv4", false);
-        String wan6 = ofVersion("advertise_addr_wan_ipv6", true);
-        String advertise = firstOf(given, lan4, lan6);
+        String lan4 = addressOfFamily("advertise_addr_ipv4", false);
+        String lan6 = addressOfFamily("advertise_addr_ipv6", true);
+        String wan4 = addressOfFamily("advertise_addr_wan_ipv4", false);
+        String wan6 = addressOfFamily("advertise_addr_wan_ipv6", true);
+        String advertise = firstNonEmpty(configured, lan4, lan6);
         if (advertise.isEmpty()) {
-            advertise = detected(bind);
+            advertise = detectAdvertiseAddress(bind);
         }
-        String advertiseWan = firstOf(givenWan, wan4, wan6);
-        List<String> client = several("client_addr", List.of("127.0.0.1"));
+        String advertiseWan = firstNonEmpty(configuredWan, wan4, wan6);
+        List<String> client = addressList("client_addr", List.of("127.0.0.1"));
         if (client.stream().anyMatch(each -> each.startsWith("unix://"))) {
             collected.add("client_addr cannot be a unix socket");
             client = List.of();
@@ -69,11 +69,11 @@ final class NetworkBuilder {
             warnings.add("client_addr is empty, client services (DNS, HTTP, HTTPS, GRPC) will not be listening for"
                     + " connections");
         }
-        List<String> dns = several("addresses.dns", client);
-        List<String> http = several("addresses.http", client);
-        List<String> https = several("addresses.https", client);
-        List<String> grpc = several("addresses.grpc", client);
-        List<String> grpcTls = several("addresses.grpc_tls", client);
+        List<String> dns = addressList("addresses.dns", client);
+        List<String> http = addressList("addresses.http", client);
+        List<String> https = addressList("addresses.https", client);
+        List<String> grpc = addressList("addresses.grpc", client);
+        List<String> grpcTls = addressList("addresses.grpc_tls", client);
         for (String key : List.of("retry_join", "retry_join_wan")) {
             settings.strings(key).forEach(each -> checkTemplate(key, each));
         }
@@ -92,15 +92,15 @@ final class NetworkBuilder {
                 ports);
     }
 
-    private String ofVersion(String key, boolean six) throws ConfigException {
-        String found = single(key);
-        if (!found.isEmpty() && (six ? !Ip.isVersion6(found) : !Ip.isVersion4(found))) {
-            throw new ConfigException(key + (six ? " must be an ipv6 address" : " must be an ipv4 address"));
+    private String addressOfFamily(String key, boolean ipv6) throws ConfigException {
+        String found = singleAddress(key);
+        if (!found.isEmpty() && (ipv6 ? !Ip.isVersion6(found) : !Ip.isVersion4(found))) {
+            throw new ConfigException(key + (ipv6 ? " must be an ipv6 address" : " must be an ipv4 address"));
         }
         return found;
     }
 
-    private static String firstOf(String... strings) {
+    private static String firstNonEmpty(String... strings) {
         for (String text : strings) {
             if (!text.isEmpty()) {
                 return text;
@@ -124,21 +124,21 @@ final class NetworkBuilder {
         if (serfLan < 0) {
             throw new ConfigException("serf-lan-port must be greater than zero");
         }
-        range("proxy", 20_000, 20_255);
-        range("sidecar", 21_000, 21_255);
-        range("expose", 21_500, 21_755);
+        checkPortRange("proxy", 20_000, 20_255);
+        checkPortRange("sidecar", 21_000, 21_255);
+        checkPortRange("expose", 21_500, 21_755);
         return new NetworkConfig.Ports(http, https, grpc, grpcTls, dns, serfLan, serfWan, serverPort);
     }
 
-    private int port(String name, int otherwise) {
-        int port = settings.integer("ports." + name, otherwise);
+    private int port(String name, int defaultValue) {
+        int port = settings.integer("ports." + name, defaultValue);
         if (port > MAX_PORT) {
             collected.add("ports." + name + ": invalid port: " + port);
         }
         return port <= 0 ? -1 : port;
     }
 
-    private void range(String name, int lowest, int highest) throws ConfigException {
+    private void checkPortRange(String name, int lowest, int highest) throws ConfigException {
         int minimum = settings.integer("ports." + name + "_min_port", lowest);
         int maximum = settings.integer("ports." + name + "_max_port", highest);
         if (maximum < minimum) {
@@ -148,10 +148,10 @@ final class NetworkBuilder {
     }
 
     private String bind() throws ConfigException {
-        String given = settings.text("bind_addr", dev ? "127.0.0.1" : "0.0.0.0");
+        String configured = settings.text("bind_addr", dev ? "127.0.0.1" : "0.0.0.0");
         String expanded;
         try {
-            expanded = template.expand(given);
+            expanded = template.expand(configured);
         } catch (ConfigException e) {
             throw new ConfigException("bind_addr cannot be empty", "bind_addr: " + e.text());
         }
@@ -162,26 +162,26 @@ final class NetworkBuilder {
             throw new ConfigException(
                     "bind_addr cannot contain multiple addresses. Use 'addresses.{dns,http,https}' instead.");
         }
-        String plain = expanded.equals("[::]") ? "::" : expanded;
-        if (!Ip.isValid(plain)) {
+        String literal = expanded.equals("[::]") ? "::" : expanded;
+        if (!Ip.isValid(literal)) {
             throw new ConfigException(
                     "bind_addr cannot be empty",
-                    plain.isEmpty()
-                            ? "bind_addr: no address found for " + given
-                            : "bind_addr: invalid IP address " + plain);
+                    literal.isEmpty()
+                            ? "bind_addr: no address found for " + configured
+                            : "bind_addr: invalid IP address " + literal);
         }
-        return plain;
+        return literal;
     }
 
-    private String detected(String bind) throws ConfigException {
+    private String detectAdvertiseAddress(String bind) throws ConfigException {
         if (bind.equals("0.0.0.0")) {
             return host.onlyPrivate();
         }
         return bind.equals("::") ? host.onlyPublicIpv6() : bind;
     }
 
-    private String single(String key) {
-        List<String> found = several(key, List.of());
+    private String singleAddress(String key) {
+        List<String> found = addressList(key, List.of());
         if (found.size() > 1) {
             collected.add(key + ": multiple addresses found: " + String.join(" ", found));
             return "";
@@ -201,35 +201,35 @@ final class NetworkBuilder {
         }
     }
 
-    private List<String> several(String key, List<String> otherwise) {
-        String given = settings.text(key, "");
+    private List<String> addressList(String key, List<String> defaultValue) {
+        String configured = settings.text(key, "");
         if (!settings.has(key)) {
-            return otherwise;
+            return defaultValue;
         }
         String expanded;
         try {
-            expanded = template.expand(given);
+            expanded = template.expand(configured);
         } catch (ConfigException e) {
             collected.add(key + ": " + e.getMessage());
-            return otherwise;
+            return defaultValue;
         }
         List<String> addresses = new ArrayList<>();
         for (String each : expanded.split("\\s+", -1)) {
             if (each.isEmpty()) {
                 continue;
             }
-            String plain = each.equals("[::]") ? "::" : each;
-            if (!plain.startsWith("unix://") && !Ip.isValid(plain)) {
+            String literal = each.equals("[::]") ? "::" : each;
+            if (!literal.startsWith("unix://") && !Ip.isValid(literal)) {
                 collected.add(key + ": invalid ip address: " + each);
                 continue;
             }
-            addresses.add(plain);
+            addresses.add(literal);
         }
-        return addresses.isEmpty() && !key.equals("client_addr") ? otherwise : List.copyOf(addresses);
+        return addresses.isEmpty() && !key.equals("client_addr") ? defaultValue : List.copyOf(addresses);
     }
 
     /** Rejects listeners that share an address and port. */
-    static void checkClashes(NetworkConfig network) throws ConfigException {
+    static void checkConflicts(NetworkConfig network) throws ConfigException {
         NetworkConfig.Ports ports = network.ports();
         List<String> used = new ArrayList<>();
         List<String> owners = new ArrayList<>();
@@ -251,9 +251,9 @@ final class NetworkBuilder {
 
     private static void claim(List<String> used, List<String> owners, String address, String owner)
             throws ConfigException {
-        int at = used.indexOf(address);
-        if (at >= 0 && !(owner.equals("RPC Advertise") && owners.get(at).startsWith("H"))) {
-            throw new ConfigException(owner + " address " + address + " already configured for " + owners.get(at));
+        int index = used.indexOf(address);
+        if (index >= 0 && !(owner.equals("RPC Advertise") && owners.get(index).startsWith("H"))) {
+            throw new ConfigException(owner + " address " + address + " already configured for " + owners.get(index));
         }
         used.add(address);
         owners.add(owner);

@@ -12,7 +12,7 @@ import java.util.List;
 final class RoleRules {
 
     /** File descriptors that an agent needs besides client connections. */
-    private static final int OTHER_FILES = 20;
+    private static final int RESERVED_FILES = 20;
 
     private final Settings settings;
     private final boolean server;
@@ -39,26 +39,26 @@ final class RoleRules {
                         .isZero()) {
             throw new ConfigException("advertise_reconnect_timeout can only be used on a client");
         }
-        files(config.http().maxConnectionsPerClient());
-        authorizer(config.tls());
+        checkFileLimit(config.http().maxConnectionsPerClient());
+        checkAuthorizer(config.tls());
         if (autoConfig) {
             autoConfig(config.tls());
         }
     }
 
-    private static void files(int connections) throws ConfigException {
+    private static void checkFileLimit(int connections) throws ConfigException {
         if (!(ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system)) {
             return;
         }
         long limit = system.getMaxFileDescriptorCount();
-        if (connections > limit - OTHER_FILES) {
+        if (connections > limit - RESERVED_FILES) {
             throw new ConfigException("system allows a max of " + limit
                     + " file descriptors, but limits.http_max_conns_per_client: " + connections + " needs at least "
-                    + (connections + OTHER_FILES));
+                    + (connections + RESERVED_FILES));
         }
     }
 
-    private void authorizer(TlsConfig tls) throws ConfigException {
+    private void checkAuthorizer(TlsConfig tls) throws ConfigException {
         if (!settings.flag("auto_config.authorization.enabled", false)) {
             return;
         }

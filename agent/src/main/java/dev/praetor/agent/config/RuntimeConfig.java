@@ -11,7 +11,7 @@ import java.util.Map;
  * @param watches watch definitions, with free-form parameters
  * @param settings all raw settings, including those without a typed field
  * @param warnings warnings to log, in order
- * @param unbuilt one message for each setting that is set but not implemented
+ * @param unimplemented one message for each setting that is set but not implemented
  */
 public record RuntimeConfig(
         NodeConfig node,
@@ -36,7 +36,7 @@ public record RuntimeConfig(
         AutoReload autoReload,
         Settings settings,
         List<String> warnings,
-        List<String> unbuilt) {
+        List<String> unimplemented) {
 
     /** Returns a copy with another HTTP port. Unlike in a config file, 0 selects a free port. */
     public RuntimeConfig withHttpPort(int port) {
@@ -63,6 +63,6 @@ public record RuntimeConfig(
                 autoReload,
                 settings,
                 warnings,
-                unbuilt);
+                unimplemented);
     }
 }

@@ -22,7 +22,7 @@ final class Secrets {
     private static final String WORDS = "key|token|secret|passw|passphrase|credential";
 
     /** {@code name=value} or {@code name: value} with a secret name, up to the next whitespace, quote or ampersand. */
-    private static final Pattern ASSIGNED =
+    private static final Pattern ASSIGNMENT =
             Pattern.compile("(?i)([\\w.-]{0,64}(?:" + WORDS + ")[\\w.-]{0,64}(?:=|:\\s?))([^\\s&\"']+)");
 
     /** {@code Authorization: Bearer …} to the end of the string. */
@@ -34,10 +34,10 @@ final class Secrets {
     private static final Pattern SECRET_OPTION = Pattern.compile("(?i)--?[\\w-]*(?:" + WORDS + ")[\\w-]*");
 
     /** Substrings that mark a name as secret, ignoring case. */
-    private static final List<String> SIGNS = List.of((WORDS + "|authorization|cookie").split("\\|", -1));
+    private static final List<String> MARKERS = List.of((WORDS + "|authorization|cookie").split("\\|", -1));
 
     /** Names that contain such a substring but are not secret. */
-    private static final Set<String> PLAIN =
+    private static final Set<String> NOT_SECRET =
             Set.of("tokenlocality", "introtokenfile", "privatekeytype", "privatekeybits", "aclenablekeylistpolicy");
 
     private Secrets() {}
@@ -50,12 +50,12 @@ final class Secrets {
     }
 
     private static boolean isSecret(String name) {
-        return hasSign(name) && !name.endsWith("TTL") && !PLAIN.contains(name.toLowerCase(Locale.ROOT));
+        return hasMarker(name) && !name.endsWith("TTL") && !NOT_SECRET.contains(name.toLowerCase(Locale.ROOT));
     }
 
-    private static boolean hasSign(String text) {
+    private static boolean hasMarker(String text) {
         String lower = text.toLowerCase(Locale.ROOT);
-        return SIGNS.stream().anyMatch(lower::contains);
+        return MARKERS.stream().anyMatch(lower::contains);
     }
 
     private static @Nullable Object hide(boolean secret, @Nullable Object value) {
@@ -82,7 +82,7 @@ final class Secrets {
     static String hide(String text) {
         String hidden = replace(ADDRESS, text);
         // The substring test is much faster than the patterns, and few strings pass it.
-        return hasSign(hidden) ? replace(ASSIGNED, replace(AUTHORIZATION, hidden)) : hidden;
+        return hasMarker(hidden) ? replace(ASSIGNMENT, replace(AUTHORIZATION, hidden)) : hidden;
     }
 
     private static String replace(Pattern pattern, String text) {

@@ -22,7 +22,7 @@ import java.util.List;
  * @param rejoinAgeMaximum the longest downtime after which a server may rejoin; default 168 h, at least 6 h
  * @param streaming whether client agents may stream service health over gRPC ({@code rpc.enable_streaming}); default
  *     true
- * @param firstEntries config entries that the leader creates if they are missing ({@code config_entries.bootstrap})
+ * @param bootstrapEntries config entries that the leader creates if they are missing ({@code config_entries.bootstrap})
  */
 public record ServerConfig(
         int raftMultiplier,
@@ -37,4 +37,4 @@ public record ServerConfig(
         Duration leaveDrainTime,
         Duration rejoinAgeMaximum,
         boolean streaming,
-        List<ConfigEntry> firstEntries) {}
+        List<ConfigEntry> bootstrapEntries) {}

@@ -23,44 +23,44 @@ public final class Settings {
     /** The value at a path; {@code null} when it is not set. */
     @Nullable
     Object find(String path) {
-        Object at = tree;
+        Object node = tree;
         for (String name : path.split("\\.", -1)) {
-            at = at instanceof Map<?, ?> map ? map.get(name) : null;
-            if (at == null) {
+            node = node instanceof Map<?, ?> map ? map.get(name) : null;
+            if (node == null) {
                 return null;
             }
         }
-        return at;
+        return node;
     }
 
     public boolean has(String path) {
         return find(path) != null;
     }
 
-    public String text(String path, String otherwise) {
-        return find(path) instanceof String text ? text : otherwise;
+    public String text(String path, String defaultValue) {
+        return find(path) instanceof String text ? text : defaultValue;
     }
 
-    public boolean flag(String path, boolean otherwise) {
-        return find(path) instanceof Boolean flag ? flag : otherwise;
+    public boolean flag(String path, boolean defaultValue) {
+        return find(path) instanceof Boolean flag ? flag : defaultValue;
     }
 
-    public long number(String path, long otherwise) {
-        return find(path) instanceof Long number ? number : otherwise;
+    public long number(String path, long defaultValue) {
+        return find(path) instanceof Long number ? number : defaultValue;
     }
 
-    public int integer(String path, int otherwise) {
-        return (int) number(path, otherwise);
+    public int integer(String path, int defaultValue) {
+        return (int) number(path, defaultValue);
     }
 
-    public double decimal(String path, double otherwise) {
-        return find(path) instanceof Double number ? number : otherwise;
+    public double decimal(String path, double defaultValue) {
+        return find(path) instanceof Double number ? number : defaultValue;
     }
 
     /** Returns a duration, or zero if the value is invalid, which {@link CollectedRules} reports. */
-    public Duration duration(String path, Duration otherwise) {
+    public Duration duration(String path, Duration defaultValue) {
         if (!(find(path) instanceof String text)) {
-            return otherwise;
+            return defaultValue;
         }
         try {
             return GoDuration.parse(text);

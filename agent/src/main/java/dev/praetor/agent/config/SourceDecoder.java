@@ -98,17 +98,20 @@ final class SourceDecoder {
             if (plural != null && raw instanceof HclBlocks blocks && blocks.size() > 1) {
                 repeated.put(
                         plural,
-                        value(new KeyTable.Key(key.name(), Kind.OBJECTS, key.section()), raw, below(path, key.name())));
+                        value(
+                                new KeyTable.Key(key.name(), Kind.OBJECTS, key.section()),
+                                raw,
+                                childPath(path, key.name())));
                 continue;
             }
-            Object value = value(key, raw, below(path, key.name()));
+            Object value = value(key, raw, childPath(path, key.name()));
             if (value != null) {
                 out.put(key.name(), value);
             }
         }
         repeated.forEach((plural, blocks) -> {
             if (blocks instanceof List<?> list) {
-                List<Object> all = new ArrayList<>(out.get(plural) instanceof List<?> given ? given : List.of());
+                List<Object> all = new ArrayList<>(out.get(plural) instanceof List<?> existing ? existing : List.of());
                 all.addAll(list);
                 out.put(plural, all);
             }
@@ -117,32 +120,32 @@ final class SourceDecoder {
     }
 
     private void unknown(String section, String path, String name) {
-        String written = below(path, name);
-        unknown.add("invalid config key " + written);
-        String meant = KeyAdvice.suggestion(section, name, table.names(section));
-        if (meant != null) {
-            advice.add(written + ": use " + meant);
+        String keyPath = childPath(path, name);
+        unknown.add("invalid config key " + keyPath);
+        String suggestion = KeyAdvice.suggestion(section, name, table.names(section));
+        if (suggestion != null) {
+            advice.add(keyPath + ": use " + suggestion);
         }
     }
 
     /** Errors use a key's current name. Only unknown keys appear as written. */
-    private static String below(String path, String name) {
+    private static String childPath(String path, String name) {
         return path.isEmpty() ? name : path + "." + name;
     }
 
     private @Nullable Object value(KeyTable.Key key, Object raw, String path) {
         return switch (key.kind()) {
-            case ANY -> free(raw, path, FreeFormValues::map);
-            case BOOL -> scalar(raw) instanceof Boolean flag ? flag : wrong(path, "bool", scalar(raw));
-            case STRING, DURATION -> string(single(raw), path);
+            case ANY -> freeForm(raw, path, FreeFormValues::map);
+            case BOOL -> scalar(raw) instanceof Boolean flag ? flag : typeError(path, "bool", scalar(raw));
+            case STRING, DURATION -> string(unwrap(raw), path);
             case INT -> integer(scalar(raw), path);
             case UINT -> unsigned(scalar(raw), path);
             case FLOAT -> decimal(scalar(raw), path);
             case STRINGS -> strings(raw, path);
-            case MAP -> texts(raw, path);
+            case MAP -> stringMap(raw, path);
             case LISTS -> lists(raw, path);
-            case ANYTHINGS -> freeList(raw, path, FreeFormValues::map);
-            case ENTRIES -> freeList(raw, path, fields -> fields);
+            case ANYTHINGS -> freeFormList(raw, path, FreeFormValues::map);
+            case ENTRIES -> freeFormList(raw, path, fields -> fields);
             case OBJECT -> nested(key, raw, path);
             case OBJECTS -> objects(key, raw, path);
             case OBJECT_MAP -> objectMap(key, raw, path);
@@ -150,25 +153,25 @@ final class SourceDecoder {
     }
 
     /** Unwraps a single-element list where no list is expected. */
-    private static Object single(Object raw) {
+    private static Object unwrap(Object raw) {
         Object only = raw instanceof List<?> list && list.size() == 1 ? list.getFirst() : raw;
         return only == null ? raw : only;
     }
 
     /** A scalar may be wrapped in two single-element lists. */
     private static Object scalar(Object raw) {
-        return single(single(raw));
+        return unwrap(unwrap(raw));
     }
 
     private @Nullable Object nested(KeyTable.Key key, Object raw, String path) {
-        if (single(raw) instanceof Map<?, ?> fields) {
+        if (unwrap(raw) instanceof Map<?, ?> fields) {
             return object(fields, key.section(), path);
         }
         String plural = PLURALS.get(key.name());
         if (plural != null && raw instanceof List<?>) {
             advice.add(path + ": use " + plural + " for a list");
         }
-        return notMap(path, single(raw));
+        return notMap(path, unwrap(raw));
     }
 
     private @Nullable Object notMap(String path, Object raw) {
@@ -195,8 +198,8 @@ final class SourceDecoder {
     }
 
     private @Nullable Object objectMap(KeyTable.Key key, Object raw, String path) {
-        if (!(single(raw) instanceof Map<?, ?> fields)) {
-            return notMap(path, single(raw));
+        if (!(unwrap(raw) instanceof Map<?, ?> fields)) {
+            return notMap(path, unwrap(raw));
         }
         Map<String, Object> out = new LinkedHashMap<>();
         for (Map.Entry<?, ?> field : fields.entrySet()) {
@@ -210,47 +213,47 @@ final class SourceDecoder {
     }
 
     private @Nullable Object string(Object raw, String path) {
-        Object only = single(raw);
-        return only instanceof String text ? text : wrong(path, "string", only);
+        Object only = unwrap(raw);
+        return only instanceof String text ? text : typeError(path, "string", only);
     }
 
     private @Nullable Object integer(Object raw, String path) {
         Number number = FreeFormValues.number(raw);
-        return number == null ? wrong(path, "int", raw) : (Object) number.longValue();
+        return number == null ? typeError(path, "int", raw) : (Object) number.longValue();
     }
 
     private @Nullable Object decimal(Object raw, String path) {
         Number number = FreeFormValues.number(raw);
-        return number == null ? wrong(path, "float64", raw) : (Object) number.doubleValue();
+        return number == null ? typeError(path, "float64", raw) : (Object) number.doubleValue();
     }
 
     private @Nullable Object unsigned(Object raw, String path) {
         Number number = FreeFormValues.number(raw);
         if (number == null) {
-            return wrong(path, "uint64", raw);
+            return typeError(path, "uint64", raw);
         }
         if (number.doubleValue() < 0) {
-            String shown =
+            String formatted =
                     number instanceof Long ? number.toString() : String.format(Locale.ROOT, "%f", number.doubleValue());
-            wrongTypes.add("cannot parse '" + path + "', " + shown + " overflows uint");
+            wrongTypes.add("cannot parse '" + path + "', " + formatted + " overflows uint");
             return null;
         }
         return number.longValue();
     }
 
     /** Decodes a free-form object. */
-    private @Nullable Object free(Object raw, String path, UnaryOperator<Map<?, ?>> form) {
-        return single(raw) instanceof Map<?, ?> fields ? form.apply(fields) : notMap(path, single(raw));
+    private @Nullable Object freeForm(Object raw, String path, UnaryOperator<Map<?, ?>> convert) {
+        return unwrap(raw) instanceof Map<?, ?> fields ? convert.apply(fields) : notMap(path, unwrap(raw));
     }
 
-    private @Nullable Object freeList(Object raw, String path, UnaryOperator<Map<?, ?>> form) {
+    private @Nullable Object freeFormList(Object raw, String path, UnaryOperator<Map<?, ?>> convert) {
         if (!(raw instanceof List<?> items)) {
             return notList(path, raw);
         }
         List<Object> out = new ArrayList<>();
         for (int i = 0; i < items.size(); i++) {
             Object item = items.get(i);
-            Object decoded = item == null ? null : free(item, path + "[" + i + "]", form);
+            Object decoded = item == null ? null : freeForm(item, path + "[" + i + "]", convert);
             if (decoded != null) {
                 out.add(decoded);
             }
@@ -273,9 +276,9 @@ final class SourceDecoder {
         return out;
     }
 
-    private @Nullable Object texts(Object raw, String path) {
-        if (!(single(raw) instanceof Map<?, ?> fields)) {
-            return notMap(path, single(raw));
+    private @Nullable Object stringMap(Object raw, String path) {
+        if (!(unwrap(raw) instanceof Map<?, ?> fields)) {
+            return notMap(path, unwrap(raw));
         }
         Map<String, Object> out = new LinkedHashMap<>();
         for (Map.Entry<?, ?> field : fields.entrySet()) {
@@ -289,8 +292,8 @@ final class SourceDecoder {
     }
 
     private @Nullable Object lists(Object raw, String path) {
-        if (!(single(raw) instanceof Map<?, ?> fields)) {
-            return notMap(path, single(raw));
+        if (!(unwrap(raw) instanceof Map<?, ?> fields)) {
+            return notMap(path, unwrap(raw));
         }
         Map<String, Object> out = new LinkedHashMap<>();
         for (Map.Entry<?, ?> field : fields.entrySet()) {
@@ -308,9 +311,9 @@ final class SourceDecoder {
         return null;
     }
 
-    private @Nullable Object wrong(String path, String expected, Object raw) {
+    private @Nullable Object typeError(String path, String expected, Object raw) {
         wrongTypes.add("'" + path + "' expected type '" + expected + "', got unconvertible type '"
-                + FreeFormValues.type(raw) + "', value: '" + FreeFormValues.shown(raw) + "'");
+                + FreeFormValues.type(raw) + "', value: '" + FreeFormValues.format(raw) + "'");
         return null;
     }
 }

@@ -33,24 +33,24 @@ final class SourceFiles {
 
     /** Reads a file, or the files of a directory in order. */
     List<Map<String, Object>> read(String path) throws ConfigException {
-        Path given = Path.of(path);
+        Path location = Path.of(path);
         if (path.isEmpty()) {
             throw new ConfigException("config: Open failed on . open : no such file or directory");
         }
         try {
-            if (Files.isDirectory(given)) {
-                return readDirectory(given);
+            if (Files.isDirectory(location)) {
+                return readDirectory(location);
             }
-            Files.newInputStream(given).close();
+            Files.newInputStream(location).close();
         } catch (IOException e) {
             throw new ConfigException(
                     "config: Open failed on " + path + ". open " + path + ": " + FileErrors.reason(e));
         }
-        if (!recognized(path)) {
+        if (!isRecognized(path)) {
             throw new ConfigException(
                     "file " + path + " has unknown extension; must be .hcl or .json, or config format must be set");
         }
-        return List.of(readFile(given, path));
+        return List.of(readFile(location, path));
     }
 
     private List<Map<String, Object>> readDirectory(Path directory) throws ConfigException, IOException {
@@ -65,7 +65,7 @@ final class SourceFiles {
             if (Files.isDirectory(file)) {
                 continue;
             }
-            if (!recognized(file.toString())) {
+            if (!isRecognized(file.toString())) {
                 warnings.add(
                         "skipping file " + file + ", extension must be .hcl or .json, or config format must be set");
                 continue;
@@ -75,7 +75,7 @@ final class SourceFiles {
         return sources;
     }
 
-    private boolean recognized(String name) {
+    private boolean isRecognized(String name) {
         return !format.isEmpty() || hasExtension(name, ".json") || hasExtension(name, ".hcl");
     }
 
@@ -105,7 +105,7 @@ final class SourceFiles {
         try {
             tree = json ? text.length == 0 ? null : JsonTree.parse(text, repeated) : Hcl.parseData(text, repeated);
         } catch (JsonSyntaxException e) {
-            throw new ConfigException("failed to parse " + name + ": " + e.located());
+            throw new ConfigException("failed to parse " + name + ": " + e.messageWithPosition());
         } catch (HclException e) {
             throw new ConfigException("failed to parse " + name + ": " + e.text());
         }

@@ -87,7 +87,7 @@ final class TlsBuilder {
                 text(name, "key_file"),
                 version,
                 suitesOf(name, version),
-                grpc && onlyFlat() ? false : flag(name, "verify_incoming"),
+                grpc && onlyDeprecatedVerifyIncoming() ? false : flag(name, "verify_incoming"),
                 !grpc && (hostname || flag(name, "verify_outgoing")),
                 hostname,
                 grpc && settings.flag("tls.grpc.use_auto_cert", false));
@@ -96,7 +96,7 @@ final class TlsBuilder {
     /**
      * Returns whether {@code verify_incoming} is set only by its deprecated top-level key, which never applied to gRPC.
      */
-    private boolean onlyFlat() {
+    private boolean onlyDeprecatedVerifyIncoming() {
         return settings.has("verify_incoming") && !settings.has("tls.grpc.verify_incoming");
     }
 
@@ -113,17 +113,17 @@ final class TlsBuilder {
         return version == null ? TlsVersion.TLS_1_2 : version;
     }
 
-    private TlsVersion version(String section, TlsVersion otherwise) {
+    private TlsVersion version(String section, TlsVersion fallback) {
         String key = section + ".tls_min_version";
-        String given = settings.text(key, "");
-        if (given.isEmpty()) {
-            return otherwise;
+        String configured = settings.text(key, "");
+        if (configured.isEmpty()) {
+            return fallback;
         }
-        TlsVersion version = TlsVersion.of(given);
+        TlsVersion version = TlsVersion.of(configured);
         if (version == null) {
-            collected.add(key + ": invalid TLS version: no matching TLS version found for " + given
-                    + ", please specify one of " + TlsVersion.words());
-            return otherwise;
+            collected.add(key + ": invalid TLS version: no matching TLS version found for " + configured
+                    + ", please specify one of " + TlsVersion.configNames());
+            return fallback;
         }
         return version;
     }
@@ -136,24 +136,24 @@ final class TlsBuilder {
         return inherited.isEmpty() || version == TlsVersion.TLS_1_3 ? List.of() : split(inherited);
     }
 
-    private List<String> suites(String section, TlsVersion otherwise) {
+    private List<String> suites(String section, TlsVersion fallback) {
         String key = section + ".tls_cipher_suites";
-        String given = settings.text(key, "");
-        if (given.isEmpty()) {
+        String configured = settings.text(key, "");
+        if (configured.isEmpty()) {
             return List.of();
         }
-        TlsVersion version = TlsVersion.of(settings.text(section + ".tls_min_version", otherwise.word()));
+        TlsVersion version = TlsVersion.of(settings.text(section + ".tls_min_version", fallback.configName()));
         if (version == TlsVersion.TLS_1_3) {
             collected.add(key + ": TLS 1.3 cipher suites are not configurable");
             return List.of();
         }
-        List<String> unknown = new ArrayList<>(split(given));
+        List<String> unknown = new ArrayList<>(split(configured));
         unknown.removeAll(SUITES);
         if (!unknown.isEmpty()) {
             collected.add(key + ": invalid TLS cipher suites: no matching Consul Agent TLS cipher suite found for "
                     + String.join(",", unknown));
         }
-        return split(given);
+        return split(configured);
     }
 
     private static List<String> split(String suites) {

@@ -13,23 +13,23 @@ public enum TlsVersion {
     TLS_1_2("TLSv1_2", "TLSv1.2", "tls12"),
     TLS_1_3("TLSv1_3", "TLSv1.3", "tls13");
 
-    private final String word;
+    private final String configName;
     private final String protocol;
-    private final String old;
+    private final String oldName;
 
-    TlsVersion(String word, String protocol, String old) {
-        this.word = word;
+    TlsVersion(String configName, String protocol, String oldName) {
+        this.configName = configName;
         this.protocol = protocol;
-        this.old = old;
+        this.oldName = oldName;
     }
 
     /** Returns the config name, such as {@code TLSv1_2}. */
-    public String word() {
-        return word;
+    public String configName() {
+        return configName;
     }
 
     /** Returns the JDK names of this version and all later versions. */
-    public List<String> protocolsFromHere() {
+    public List<String> enabledProtocols() {
         return Arrays.stream(values())
                 .filter(each -> each != TLS_AUTO && each.protocol.compareTo(protocol) >= 0)
                 .map(each -> each.protocol)
@@ -37,25 +37,26 @@ public enum TlsVersion {
     }
 
     /** Returns the version with the given name, or {@code null}. */
-    static @Nullable TlsVersion of(String word) {
+    static @Nullable TlsVersion of(String configName) {
         return Arrays.stream(values())
-                .filter(each -> each.word.equals(word))
+                .filter(each -> each.configName.equals(configName))
                 .findFirst()
                 .orElse(null);
     }
 
     /** Returns the version with the given deprecated name, such as {@code tls12}, or {@code null}. */
-    static @Nullable TlsVersion ofOldName(String word) {
+    static @Nullable TlsVersion ofOldName(String configName) {
         return Arrays.stream(values())
-                .filter(each -> !each.old.isEmpty() && each.old.equals(word))
+                .filter(each -> !each.oldName.isEmpty() && each.oldName.equals(configName))
                 .findFirst()
                 .orElse(null);
     }
 
     /** Lists all names, for error messages. */
-    static String words() {
+    static String configNames() {
         return "["
                 + String.join(
-                        ", ", Arrays.stream(values()).map(TlsVersion::word).toList()) + "]";
+                        ", ",
+                        Arrays.stream(values()).map(TlsVersion::configName).toList()) + "]";
     }
 }

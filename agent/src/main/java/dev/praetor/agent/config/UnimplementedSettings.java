@@ -21,11 +21,11 @@ final class UnimplementedSettings {
     private UnimplementedSettings() {}
 
     /** Returns one message per setting, in resource order. */
-    static List<String> named(Settings settings) {
+    static List<String> warnings(Settings settings) {
         List<String> lines = new ArrayList<>();
         for (String row : rows()) {
             String[] words = row.split(" ", 3);
-            if (asks(settings, words[0], words[1])) {
+            if (isRequested(settings, words[0], words[1])) {
                 lines.add(words[0] + " has no effect: " + words[2]);
             }
         }
@@ -41,9 +41,9 @@ final class UnimplementedSettings {
         return lines;
     }
 
-    private static boolean asks(Settings settings, String key, String when) {
+    private static boolean isRequested(Settings settings, String key, String condition) {
         Object value = settings.find(key);
-        return switch (when) {
+        return switch (condition) {
             case "true" -> Boolean.TRUE.equals(value);
             case "false" -> Boolean.FALSE.equals(value);
             case "positive" -> value instanceof Number number && number.doubleValue() > 0;

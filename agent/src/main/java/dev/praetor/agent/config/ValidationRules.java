@@ -24,33 +24,33 @@ final class ValidationRules {
     void check(RuntimeConfig config) throws ConfigException {
         NodeConfig node = config.node();
         NodeNameRules.warn(node, warnings);
-        name("datacenter", node.datacenter());
+        checkName("datacenter", node.datacenter());
         String directory = settings.text("data_dir", "");
         if (directory.isEmpty() && !dev) {
             throw new ConfigException("data_dir cannot be empty");
         }
         UiRules.check(config.ui());
         if (!directory.isEmpty()) {
-            directory(directory);
+            checkDataDirectory(directory);
         }
-        locality();
+        checkLocality();
         if (!settings.text("segment", "").isEmpty()
                 || !settings.objects("segments").isEmpty()) {
             throw new ConfigException("Network segments are not supported in this version of Consul");
         }
-        dns(config, node);
+        checkDns(config, node);
         new BootstrapRules(settings, dev, server).check(node, warnings);
         if (config.checkRules().outputMaxSize() < 1) {
             throw new ConfigException("check_output_max_size must be positive, to discard check output use the"
                     + " discard_check_output flag");
         }
-        notNegative("autopilot.max_trailing_logs", settings.number("autopilot.max_trailing_logs", 0));
-        name("primary_datacenter", node.primaryDatacenter());
+        checkNotNegative("autopilot.max_trailing_logs", settings.number("autopilot.max_trailing_logs", 0));
+        checkName("primary_datacenter", node.primaryDatacenter());
         if (config.ui().enabled() && !dev && !config.ui().directory().isEmpty()) {
             throw new ConfigException(UiRules.BOTH);
         }
-        notNegative("dns_config.udp_answer_limit", config.dns().udpAnswerLimit());
-        notNegative("dns_config.a_record_limit", config.dns().aRecordLimit());
+        checkNotNegative("dns_config.udp_answer_limit", config.dns().udpAnswerLimit());
+        checkNotNegative("dns_config.a_record_limit", config.dns().aRecordLimit());
         NodeMetaRules.check(node.meta());
         GoBase64.Decoded key = GoBase64.decode(settings.text("encrypt", ""));
         if (!key.error().isEmpty()) {
@@ -58,11 +58,11 @@ final class ValidationRules {
         }
         MeshRules.check(settings, node, server);
         if (server) {
-            logStore();
+            checkLogStore();
         }
     }
 
-    private static void name(String key, String value) throws ConfigException {
+    private static void checkName(String key, String value) throws ConfigException {
         if (value.isEmpty()) {
             throw new ConfigException(key + " cannot be empty");
         }
@@ -72,7 +72,7 @@ final class ValidationRules {
         }
     }
 
-    private static void directory(String directory) throws ConfigException {
+    private static void checkDataDirectory(String directory) throws ConfigException {
         Path path = Path.of(directory);
         if (Files.exists(path) && !Files.isDirectory(path)) {
             throw new ConfigException("data_dir " + GoQuote.quote(directory) + " is not a directory");
@@ -86,30 +86,30 @@ final class ValidationRules {
         }
     }
 
-    private void locality() throws ConfigException {
+    private void checkLocality() throws ConfigException {
         if (settings.text("locality.region", "").isEmpty()
                 && !settings.text("locality.zone", "").isEmpty()) {
             throw new ConfigException("locality is invalid: zone cannot be set without region");
         }
     }
 
-    private static void dns(RuntimeConfig config, NodeConfig node) throws ConfigException {
+    private static void checkDns(RuntimeConfig config, NodeConfig node) throws ConfigException {
         if (config.network().dns().stream().anyMatch(each -> each.startsWith("unix://"))) {
             throw new ConfigException("DNS address cannot be a unix socket");
         }
         if (config.dns().recursors().stream().anyMatch(Ip::isAny)) {
             throw new ConfigException("DNS recursor address cannot be 0.0.0.0, :: or [::]");
         }
-        DnsBuilder.checkAlternative(config.dns().altDomain(), node.datacenter());
+        DnsBuilder.checkAltDomain(config.dns().altDomain(), node.datacenter());
     }
 
-    private static void notNegative(String key, long value) throws ConfigException {
+    private static void checkNotNegative(String key, long value) throws ConfigException {
         if (value < 0) {
             throw new ConfigException(key + " cannot be " + value + ". Must be greater than or equal to zero");
         }
     }
 
-    private void logStore() throws ConfigException {
+    private void checkLogStore() throws ConfigException {
         String backend = settings.text("raft_logstore.backend", "");
         if (!List.of("", "default", "boltdb", "wal").contains(backend)) {
             throw new ConfigException("raft_logstore.backend must be one of 'boltdb' or 'wal'");

@@ -47,7 +47,7 @@ record RootsQuery(Router router, String datacenter, QueryTimes times, Time time)
         QueryOptions options = new QueryOptionsBuilder()
                 .allowStale(true)
                 .minQueryIndex(index)
-                .maxQueryTime(times.standard())
+                .maxQueryTime(times.defaultWait())
                 .build();
         DCSpecificRequest request = new DCSpecificRequest(datacenter, null, QuerySourceCodec.ZERO, "", options);
         return router.call(ConnectCaMethods.ROOTS, request, Caller.SELF).map(RpcResponse::value);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param wanAddresses {@code translate_wan_addrs}: whether to return WAN addresses for other datacenters; default
  *     false
  * @param domain default {@code consul.}
- * @param alternative the alternate domain, or {@code null}
+ * @param altDomain the alternate domain, or {@code null}
  * @param nodeTtl in seconds; default 0
  * @param serviceTtls default 0 for all services
  * @param onlyPassing whether to also exclude instances in the warning state; default false
@@ -31,7 +31,7 @@ public record DnsSettings(
         String datacenter,
         boolean wanAddresses,
         DnsName domain,
-        @Nullable DnsName alternative,
+        @Nullable DnsName altDomain,
         int nodeTtl,
         ServiceTtls serviceTtls,
         boolean onlyPassing,

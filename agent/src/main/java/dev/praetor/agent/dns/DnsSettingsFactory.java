@@ -19,11 +19,12 @@ public final class DnsSettingsFactory {
     /**
      * Builds the settings. Blocks while resolving recursor host names.
      *
-     * @param wideAddresses {@code translate_wan_addrs}
+     * @param translateWanAddresses {@code translate_wan_addrs}
      * @param domains supplies the domains, which are not reloadable
      * @throws ConfigException with Consul's message, if a recursor address is invalid
      */
-    public static DnsSettings config(DnsConfig config, DnsConfig domains, String datacenter, boolean wideAddresses)
+    public static DnsSettings from(
+            DnsConfig config, DnsConfig domains, String datacenter, boolean translateWanAddresses)
             throws ConfigException {
         Map<String, Integer> ttls = new TreeMap<>();
         config.serviceTtls().forEach((service, ttl) -> ttls.put(service, seconds(ttl)));
@@ -31,7 +32,7 @@ public final class DnsSettingsFactory {
         DnsConfig.Soa soa = config.soa();
         return new DnsSettings(
                 datacenter,
-                wideAddresses,
+                translateWanAddresses,
                 domain == null ? Objects.requireNonNull(DnsName.parse("consul.")) : domain,
                 domains.altDomain().isEmpty() ? null : DnsName.parse(domains.altDomain()),
                 seconds(config.nodeTtl()),

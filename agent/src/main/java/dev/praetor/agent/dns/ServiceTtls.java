@@ -30,9 +30,9 @@ public final class ServiceTtls {
     /** Returns a service's TTL in seconds. */
     public int of(String service) {
         String name = service.toLowerCase(Locale.ROOT);
-        Integer own = exact.get(name);
-        if (own != null) {
-            return own;
+        Integer exactTtl = exact.get(name);
+        if (exactTtl != null) {
+            return exactTtl;
         }
         if (prefixes.isEmpty()) {
             return 0;

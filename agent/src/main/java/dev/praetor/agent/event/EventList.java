@@ -28,17 +28,17 @@ record EventList(List<UserEvent> events) {
         if (events.contains(event)) {
             return this;
         }
-        List<UserEvent> more = new ArrayList<>(events.size() + 1);
-        more.addAll(events.size() < MAXIMUM ? events : events.subList(1, events.size()));
-        more.add(event);
-        return new EventList(more);
+        List<UserEvent> appended = new ArrayList<>(events.size() + 1);
+        appended.addAll(events.size() < MAXIMUM ? events : events.subList(1, events.size()));
+        appended.add(event);
+        return new EventList(appended);
     }
 
     /** Returns the events with visible names, or this list if all are visible. */
     EventList withNames(Predicate<String> visible) {
-        List<UserEvent> left =
+        List<UserEvent> filtered =
                 events.stream().filter(event -> visible.test(event.name())).toList();
-        return left.size() == events.size() ? this : new EventList(left);
+        return filtered.size() == events.size() ? this : new EventList(filtered);
     }
 
     /** Returns the events with the given name, or all events if it is empty. */

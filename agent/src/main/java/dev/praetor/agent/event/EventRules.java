@@ -44,7 +44,7 @@ public final class EventRules {
      * @param services the agent's services
      * @throws GoParseException if a filter is invalid, which cannot happen if the sender validated it
      */
-    static boolean concerns(UserEvent event, String nodeName, Collection<LocalService> services) {
+    static boolean matches(UserEvent event, String nodeName, Collection<LocalService> services) {
         if (!event.nodeFilter().isEmpty()
                 && !GoRegexp.compile(event.nodeFilter()).isFoundIn(nodeName)) {
             return false;

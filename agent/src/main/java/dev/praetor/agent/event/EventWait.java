@@ -17,28 +17,28 @@ final class EventWait {
     private final UserEvents events;
     private final String name;
     private final Predicate<String> visible;
-    private final @Unsigned long known;
-    private final PendingReply<UserEvents.Found> reply = new PendingReply<>(this::release);
+    private final @Unsigned long clientIndex;
+    private final PendingReply<UserEvents.QueryResult> reply = new PendingReply<>(this::release);
     private Timers.@Nullable Timeout timeout;
     private boolean ended;
 
     /**
      * @param visible selects the event names that the caller may see
-     * @param known the client's index
+     * @param clientIndex the client's index
      */
-    EventWait(UserEvents events, String name, Predicate<String> visible, @Unsigned long known) {
+    EventWait(UserEvents events, String name, Predicate<String> visible, @Unsigned long clientIndex) {
         this.events = events;
         this.name = name;
         this.visible = visible;
-        this.known = known;
+        this.clientIndex = clientIndex;
     }
 
     /** Starts waiting. Call once, after registering with {@link UserEvents}. */
-    Reply<UserEvents.Found> begin(Timers timers, Duration time) {
+    Reply<UserEvents.QueryResult> begin(Timers timers, Duration maxWait) {
         check();
         synchronized (this) {
             if (!ended) {
-                timeout = timers.schedule(time, this::end);
+                timeout = timers.schedule(maxWait, this::end);
             }
         }
         return reply;
@@ -46,7 +46,7 @@ final class EventWait {
 
     /** Called when an event of any name arrives. */
     void check() {
-        if (events.find(name, visible).index() != known) {
+        if (events.find(name, visible).index() != clientIndex) {
             end();
         }
     }
@@ -65,7 +65,7 @@ final class EventWait {
             ended = true;
             pending = timeout;
         }
-        events.forget(this);
+        events.removeWaiter(this);
         if (pending != null) {
             pending.cancel();
         }

@@ -60,24 +60,24 @@ public final class UserEvents implements EventReceiver {
      * @param index the blocking query index; may be any 64-bit value
      * @param hidden whether events were filtered out because the caller may not see them
      */
-    public record Found(@Unsigned long index, List<UserEvent> events, boolean hidden) {}
+    public record QueryResult(@Unsigned long index, List<UserEvent> events, boolean hidden) {}
 
     /**
      * Returns the events with the given name (all if empty), oldest first.
      *
      * @param visible selects the event names that the caller may see
      */
-    public Found find(String name, Predicate<String> visible) {
+    public QueryResult find(String name, Predicate<String> visible) {
         EventList all = list;
-        EventList shown = all.withNames(visible);
-        List<UserEvent> events = shown.named(name);
-        return new Found(
-                shown.index(name), events, events.size() < all.named(name).size());
+        EventList filtered = all.withNames(visible);
+        List<UserEvent> events = filtered.named(name);
+        return new QueryResult(
+                filtered.index(name), events, events.size() < all.named(name).size());
     }
 
-    /** Like {@link #find}, but waits until the index differs from {@code known} or the time elapses. */
-    public Reply<Found> await(String name, Predicate<String> visible, @Unsigned long known, Duration time) {
-        EventWait wait = new EventWait(this, name, visible, known);
+    /** Like {@link #find}, but waits until the index differs from {@code clientIndex} or the time elapses. */
+    public Reply<QueryResult> await(String name, Predicate<String> visible, @Unsigned long clientIndex, Duration time) {
+        EventWait wait = new EventWait(this, name, visible, clientIndex);
         waiting.add(wait);
         return wait.begin(timers, time);
     }
@@ -87,7 +87,7 @@ public final class UserEvents implements EventReceiver {
         return waiting.size();
     }
 
-    void forget(EventWait wait) {
+    void removeWaiter(EventWait wait) {
         waiting.remove(wait);
     }
 
@@ -102,7 +102,7 @@ public final class UserEvents implements EventReceiver {
             clock = time + 1;
         }
         if (name.startsWith(EventNames.USER_EVENT)) {
-            take(time, payload);
+            ingest(time, payload);
             return;
         }
         if (name.startsWith(EventNames.PREFIX) && !name.equals(EventNames.NEW_LEADER)) {
@@ -110,12 +110,11 @@ public final class UserEvents implements EventReceiver {
         }
     }
 
-    private void take(@Unsigned long time, byte[] payload) {
+    private void ingest(@Unsigned long time, byte[] payload) {
         UserEvent event;
         try {
-            event = UserEventEncoding.decode(payload).at(time);
-            if (!EventRules.concerns(
-                    event, nodeName, local.snapshot().services().values())) {
+            event = UserEventEncoding.decode(payload).withLTime(time);
+            if (!EventRules.matches(event, nodeName, local.snapshot().services().values())) {
                 return;
             }
         } catch (MsgpackException | GoParseException malformed) {

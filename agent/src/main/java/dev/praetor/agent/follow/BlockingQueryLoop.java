@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BlockingQueryLoop<R> implements AutoCloseable {
 
-    private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
-    private static final Duration LAST_RETRY = Duration.ofMinutes(1);
+    private static final Duration MIN_BACKOFF = Duration.ofSeconds(1);
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
     private static final Duration SUSPICIOUSLY_SHORT = Duration.ofSeconds(1);
 
     /**
@@ -43,7 +43,7 @@ public final class BlockingQueryLoop<R> implements AutoCloseable {
     }
 
     private final Subject<R> subject;
-    private final Duration between;
+    private final Duration minInterval;
     private final Listener<R> listener;
     private final Clock clock;
     private final Timers timers;
@@ -58,17 +58,17 @@ public final class BlockingQueryLoop<R> implements AutoCloseable {
     /**
      * Creates a loop that is idle until {@link #begin}.
      *
-     * @param between the minimum delay from a response to the next query
+     * @param minInterval the minimum delay from a response to the next query
      */
     public BlockingQueryLoop(
             Subject<R> subject,
-            Duration between,
+            Duration minInterval,
             Listener<R> listener,
             Clock clock,
             Timers timers,
             RandomGenerator random) {
         this.subject = subject;
-        this.between = between;
+        this.minInterval = minInterval;
         this.listener = listener;
         this.clock = clock;
         this.timers = timers;
@@ -105,26 +105,26 @@ public final class BlockingQueryLoop<R> implements AutoCloseable {
         });
     }
 
-    private void responded(R response, Duration took) {
-        long answered = subject.index().applyAsLong(response);
-        Duration pause;
+    private void responded(R response, Duration elapsed) {
+        long newIndex = subject.index().applyAsLong(response);
+        Duration delay;
         synchronized (this) {
             running = null;
             if (closed) {
                 return;
             }
-            boolean hasty = answered == index && took.compareTo(SUSPICIOUSLY_SHORT) < 0;
+            boolean returnedEarly = newIndex == index && elapsed.compareTo(SUSPICIOUSLY_SHORT) < 0;
             // The index goes backward after a restore. Reset it, or the next query could block indefinitely.
-            index = Long.compareUnsigned(answered, index) < 0 ? 0 : answered;
+            index = Long.compareUnsigned(newIndex, index) < 0 ? 0 : newIndex;
             failures = 0;
-            pause = hasty ? pause(1) : between;
+            delay = returnedEarly ? backoff(1) : minInterval;
         }
         listener.responded(response);
-        continueAfter(pause);
+        continueAfter(delay);
     }
 
     private void failed(Throwable cause) {
-        Duration pause;
+        Duration delay;
         synchronized (this) {
             running = null;
             if (closed) {
@@ -132,38 +132,38 @@ public final class BlockingQueryLoop<R> implements AutoCloseable {
             }
             index = 0;
             failures++;
-            pause = pause(failures);
+            delay = backoff(failures);
         }
         listener.failed(cause);
-        continueAfter(pause);
+        continueAfter(delay);
     }
 
-    private Duration pause(int attempts) {
-        long doubled = FIRST_RETRY.toNanos() << Math.clamp(attempts - 1L, 0, 10);
-        long pause = Math.min(doubled, LAST_RETRY.toNanos());
-        return Duration.ofNanos(pause + random.nextLong(pause / 2));
+    private Duration backoff(int attempts) {
+        long doubled = MIN_BACKOFF.toNanos() << Math.clamp(attempts - 1L, 0, 10);
+        long delay = Math.min(doubled, MAX_BACKOFF.toNanos());
+        return Duration.ofNanos(delay + random.nextLong(delay / 2));
     }
 
-    private synchronized void continueAfter(Duration pause) {
+    private synchronized void continueAfter(Duration delay) {
         if (!closed) {
-            next = timers.schedule(pause, this::begin);
+            next = timers.schedule(delay, this::begin);
         }
     }
 
     /** Stops watching and cancels the current query. Idempotent. */
     @Override
     public void close() {
-        Reply<R> open;
+        Reply<R> inFlight;
         synchronized (this) {
             closed = true;
-            open = running;
+            inFlight = running;
             running = null;
             if (next != null) {
                 next.cancel();
             }
         }
-        if (open != null) {
-            open.cancel();
+        if (inFlight != null) {
+            inFlight.cancel();
         }
     }
 }

@@ -30,7 +30,7 @@ public record DnsQuery(DnsServer dns) implements Method {
             return;
         }
         InetAddress client = request.origin().address().getAddress();
-        dns.answer(
+        dns.respond(
                 query.msg(),
                 protocol == DnsProto.TCP,
                 client == null ? InetAddress.getLoopbackAddress() : client,

@@ -112,7 +112,7 @@ public final class GrpcServer implements AutoCloseable {
                 handler.setHandshakeTimeoutMillis(handshakeTimeout.get().toMillis());
                 channel.pipeline().addLast(handler);
             }
-            service.get().take(channel, new CallOrigin(ListeningSockets.client(channel), false));
+            service.get().takeOver(channel, new CallOrigin(ListeningSockets.client(channel), false));
         }
     }
 }

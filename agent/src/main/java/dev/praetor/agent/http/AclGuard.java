@@ -52,8 +52,8 @@ public final class AclGuard {
     }
 
     /** Responds with 401 if ACLs are disabled. */
-    public Handler unlessOff(Handler handler) {
-        return isOff()
+    public Handler requireAclsEnabled(Handler handler) {
+        return aclsDisabled()
                 ? open(_ -> {
                     throw new HttpError(401, "ACL support disabled");
                 })
@@ -62,7 +62,7 @@ public final class AclGuard {
 
     /** Requires {@code agent:read} on this agent. */
     public Handler agentRead(Handler handler) {
-        return requiring(own -> own.require(Resource.AGENT, Access.READ, nodeName), handler);
+        return requiring(granted -> granted.require(Resource.AGENT, Access.READ, nodeName), handler);
     }
 
     /** Like {@link #agentRead}, for a streamed response. The stream ends when the token loses the permission. */
@@ -72,13 +72,13 @@ public final class AclGuard {
 
     private Response guarded(Response response, Request request, Timers timers) {
         Streaming source = response.stream();
-        if (source == null || isOff()) {
+        if (source == null || aclsDisabled()) {
             return response;
         }
         String secret = token.apply(request);
-        Supplier<Reply<Permissions>> authorize = () -> permissions.of(secret).map(now -> {
-            now.require(Resource.AGENT, Access.READ, nodeName);
-            return now;
+        Supplier<Reply<Permissions>> authorize = () -> permissions.of(secret).map(current -> {
+            current.require(Resource.AGENT, Access.READ, nodeName);
+            return current;
         });
         return new Response(
                 response.status(),
@@ -90,15 +90,15 @@ public final class AclGuard {
 
     /** Requires {@code agent:write} on this agent. */
     public Handler agentWrite(Handler handler) {
-        return requiring(own -> own.require(Resource.AGENT, Access.WRITE, nodeName), handler);
+        return requiring(granted -> granted.require(Resource.AGENT, Access.WRITE, nodeName), handler);
     }
 
     /** Requires {@code service:read} on the service in the path. The handler must reject a path without a service. */
     public Handler serviceRead(Handler handler) {
-        return by(request -> own -> {
+        return withPermissions(request -> granted -> {
             String service = request.argumentText();
             if (!service.isEmpty()) {
-                own.require(Resource.SERVICE, Access.READ, service);
+                granted.require(Resource.SERVICE, Access.READ, service);
             }
             return handler.handle(request);
         });
@@ -106,31 +106,31 @@ public final class AclGuard {
 
     /** Requires {@code acl:read}. */
     public Handler aclRead(Handler handler) {
-        return requiring(own -> own.require(Resource.ACL, Access.READ), handler);
+        return requiring(granted -> granted.require(Resource.ACL, Access.READ), handler);
     }
 
     /** Requires {@code operator:read}. */
     public Handler operatorRead(Handler handler) {
-        return requiring(own -> own.require(Resource.OPERATOR, Access.READ), handler);
+        return requiring(granted -> granted.require(Resource.OPERATOR, Access.READ), handler);
     }
 
     /** Requires {@code operator:write}. */
     public Handler operatorWrite(Handler handler) {
-        return requiring(own -> own.require(Resource.OPERATOR, Access.WRITE), handler);
+        return requiring(granted -> granted.require(Resource.OPERATOR, Access.WRITE), handler);
     }
 
     private Handler requiring(Consumer<Permissions> rule, Handler handler) {
-        return by(request -> own -> {
-            rule.accept(own);
+        return withPermissions(request -> granted -> {
+            rule.accept(granted);
             return handler.handle(request);
         });
     }
 
     /** Passes the permissions to a handler that checks them itself, based on the request. */
-    public Handler by(LocalHandler handler) {
+    public Handler withPermissions(LocalHandler handler) {
         return new Guarded(request -> {
             Function<Permissions, Reply<Response>> response = handler.handle(request);
-            return isOff()
+            return aclsDisabled()
                     ? response.apply(Permissions.UNLIMITED)
                     : permissions(request).then(response);
         });
@@ -143,12 +143,14 @@ public final class AclGuard {
 
     /** Whether the request's token has the given access to an unnamed resource. An unknown token has none. */
     public Reply<Boolean> permits(Request request, Resource resource, Access access) {
-        return permissions(request).map(own -> own.allows(resource, access, "")).otherwise(_ -> Reply.of(false));
+        return permissions(request)
+                .map(granted -> granted.allows(resource, access, ""))
+                .otherwise(_ -> Reply.of(false));
     }
 
     /** Whether ACLs are disabled. */
     @SuppressWarnings("ReferenceEquality") // the constant is a sentinel
-    public boolean isOff() {
+    public boolean aclsDisabled() {
         return permissions == LocalPermissions.OFF;
     }
 }

@@ -39,14 +39,14 @@ public record AddressRange(InetAddress network, int prefixLength) {
     }
 
     public boolean contains(InetAddress address) {
-        byte[] ours = network.getAddress();
-        byte[] theirs = address.getAddress();
-        if (ours.length != theirs.length) {
+        byte[] networkBytes = network.getAddress();
+        byte[] addressBytes = address.getAddress();
+        if (networkBytes.length != addressBytes.length) {
             return false;
         }
         for (int bit = 0; bit < prefixLength; bit += 8) {
             int mask = prefixLength - bit >= 8 ? 0xff : 0xff << (8 - (prefixLength - bit)) & 0xff;
-            if ((ours[bit / 8] & mask) != (theirs[bit / 8] & mask)) {
+            if ((networkBytes[bit / 8] & mask) != (addressBytes[bit / 8] & mask)) {
                 return false;
             }
         }

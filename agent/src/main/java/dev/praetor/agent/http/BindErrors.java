@@ -9,19 +9,19 @@ public final class BindErrors {
 
     /** Returns the cause without context, such as {@code address already in use}. */
     public static String reason(IOException e) {
-        String text = String.valueOf(e.getMessage());
-        if (text.contains("in use")) {
+        String message = String.valueOf(e.getMessage());
+        if (message.contains("in use")) {
             return "address already in use";
         }
-        if (text.contains("Cannot assign requested address")) {
+        if (message.contains("Cannot assign requested address")) {
             return "cannot assign requested address";
         }
-        if (text.contains("No such file or directory")) {
+        if (message.contains("No such file or directory")) {
             return "no such file or directory";
         }
-        if (text.contains("too long") || text.contains("Invalid argument")) {
+        if (message.contains("too long") || message.contains("Invalid argument")) {
             return "invalid argument";
         }
-        return text.contains("Permission denied") ? "permission denied" : text;
+        return message.contains("Permission denied") ? "permission denied" : message;
     }
 }

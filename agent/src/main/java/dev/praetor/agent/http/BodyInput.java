@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
 final class BodyInput extends InputStream {
 
     /** The socket is no longer read once this many bytes are buffered. */
-    private static final int FULL = 1 << 20;
+    private static final int MAX_BUFFERED_BYTES = 1 << 20;
 
     private final Runnable resume;
-    private final ArrayDeque<byte[]> pieces = new ArrayDeque<>();
-    private int at;
-    private int waiting;
+    private final ArrayDeque<byte[]> chunks = new ArrayDeque<>();
+    private int position;
+    private int bufferedBytes;
     private boolean ended;
     private boolean paused;
-    private @Nullable String problem;
+    private @Nullable String failure;
 
     /**
      * @param resume called on the reading thread when there is room again after {@link #hasRoom} returned false
@@ -30,17 +30,17 @@ final class BodyInput extends InputStream {
     }
 
     /** Adds a chunk. Called on the event loop. */
-    synchronized void add(byte[] piece) {
-        if (problem == null) {
-            pieces.add(piece);
-            waiting += piece.length;
+    synchronized void add(byte[] chunk) {
+        if (failure == null) {
+            chunks.add(chunk);
+            bufferedBytes += chunk.length;
             notifyAll();
         }
     }
 
     /** Whether more chunks may be added. If not, {@code resume} is called later. */
     synchronized boolean hasRoom() {
-        paused = waiting >= FULL;
+        paused = bufferedBytes >= MAX_BUFFERED_BYTES;
         return !paused;
     }
 
@@ -52,10 +52,10 @@ final class BodyInput extends InputStream {
 
     /** Makes all further reads fail, unless the body is already complete. */
     synchronized void fail(String reason) {
-        if (!ended && problem == null) {
-            problem = reason;
-            pieces.clear();
-            waiting = 0;
+        if (!ended && failure == null) {
+            failure = reason;
+            chunks.clear();
+            bufferedBytes = 0;
             notifyAll();
         }
     }
@@ -71,20 +71,20 @@ final class BodyInput extends InputStream {
         int count;
         boolean resumes;
         synchronized (this) {
-            awaitPiece();
-            byte[] piece = pieces.peek();
-            if (piece == null) {
+            awaitChunk();
+            byte[] chunk = chunks.peek();
+            if (chunk == null) {
                 return -1;
             }
-            count = Math.min(length, piece.length - at);
-            System.arraycopy(piece, at, target, offset, count);
-            at += count;
-            waiting -= count;
-            if (at == piece.length) {
-                pieces.remove();
-                at = 0;
+            count = Math.min(length, chunk.length - position);
+            System.arraycopy(chunk, position, target, offset, count);
+            position += count;
+            bufferedBytes -= count;
+            if (position == chunk.length) {
+                chunks.remove();
+                position = 0;
             }
-            resumes = paused && waiting <= FULL / 2;
+            resumes = paused && bufferedBytes <= MAX_BUFFERED_BYTES / 2;
             if (resumes) {
                 paused = false;
             }
@@ -95,8 +95,8 @@ final class BodyInput extends InputStream {
         return count;
     }
 
-    private synchronized void awaitPiece() throws IOException {
-        while (pieces.isEmpty() && !ended && problem == null) {
+    private synchronized void awaitChunk() throws IOException {
+        while (chunks.isEmpty() && !ended && failure == null) {
             try {
                 wait();
             } catch (InterruptedException stopped) {
@@ -104,8 +104,8 @@ final class BodyInput extends InputStream {
                 throw new IOException("interrupted", stopped);
             }
         }
-        if (problem != null) {
-            throw new IOException(problem);
+        if (failure != null) {
+            throw new IOException(failure);
         }
     }
 

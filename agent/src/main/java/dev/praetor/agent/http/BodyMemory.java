@@ -38,7 +38,7 @@ final class BodyMemory {
     /** One connection's share of the budget. Confined to its event loop. */
     final class Share {
         private final InetSocketAddress client;
-        private long taken;
+        private long reserved;
 
         private Share(InetSocketAddress client) {
             this.client = client;
@@ -49,21 +49,21 @@ final class BodyMemory {
          * the total limit.
          */
         boolean hold(long bytes) {
-            long more = bytes / STEP * STEP - taken;
-            if (more > 0 && !budget.take(more)) {
+            long delta = bytes / STEP * STEP - reserved;
+            if (delta > 0 && !budget.tryReserve(delta)) {
                 logRejection(client);
                 return false;
             }
-            if (more < 0) {
-                budget.release(-more);
+            if (delta < 0) {
+                budget.release(-delta);
             }
-            taken += more;
+            reserved += delta;
             return true;
         }
 
         /** Whether the connection holds more than a small request needs. */
         boolean isLarge() {
-            return taken > 0;
+            return reserved > 0;
         }
     }
 
@@ -71,7 +71,7 @@ final class BodyMemory {
     final class Reservation implements LongConsumer {
 
         private final InetSocketAddress client;
-        private long taken;
+        private long reserved;
         private boolean released;
 
         private Reservation(InetSocketAddress client) {
@@ -84,19 +84,19 @@ final class BodyMemory {
             if (released) {
                 return;
             }
-            if (!budget.take(bytes)) {
+            if (!budget.tryReserve(bytes)) {
                 logRejection(client);
                 throw MemoryLimitException.exhausted(rejection());
             }
-            taken += bytes;
+            reserved += bytes;
         }
 
         /** Returns the memory; later reservations are ignored. Idempotent. */
         synchronized void release() {
             released = true;
-            if (taken > 0) {
-                budget.release(taken);
-                taken = 0;
+            if (reserved > 0) {
+                budget.release(reserved);
+                reserved = 0;
             }
         }
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel, which channelInactive sees
 final class BodySender {
-    private static final int PIECE = 64 * 1024;
+    private static final int CHUNK_BYTES = 64 * 1024;
 
     private final byte[] body;
     private final @Nullable ByteBuf shared;
@@ -34,7 +34,7 @@ final class BodySender {
             return true;
         }
         while (sent < body.length && channel.isWritable()) {
-            int length = Math.min(PIECE, body.length - sent);
+            int length = Math.min(CHUNK_BYTES, body.length - sent);
             channel.write(channel.alloc().directBuffer(length).writeBytes(body, sent, length), channel.voidPromise());
             sent += length;
         }

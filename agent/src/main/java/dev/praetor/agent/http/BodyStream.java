@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel, which channelInactive sees
 final class BodyStream implements Streaming.Output {
     /** The maximum number of queued chunks, the same as in Consul's monitor. */
-    private static final int MAX_WAITING = 512;
+    private static final int MAX_QUEUED_CHUNKS = 512;
 
     /** The maximum number of queued bytes. A single chunk may be larger. */
-    private static final int MAX_WAITING_BYTES = 512 * 1024;
+    private static final int MAX_QUEUED_BYTES = 512 * 1024;
 
     /** The maximum number of queued chunks when the source blocks on the client. */
     private static final int MAX_PUT = 8;
@@ -34,11 +34,11 @@ final class BodyStream implements Streaming.Output {
     private final Channel channel;
     private final boolean chunked;
     private final Runnable wake;
-    private final Queue<byte[]> waiting = new ConcurrentLinkedQueue<>();
+    private final Queue<byte[]> queue = new ConcurrentLinkedQueue<>();
     private final AtomicInteger count = new AtomicInteger();
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicBoolean scheduled = new AtomicBoolean();
-    private final Semaphore room = new Semaphore(MAX_PUT);
+    private final Semaphore permits = new Semaphore(MAX_PUT);
     private volatile boolean metered;
     private volatile boolean broken;
     private volatile boolean ended;
@@ -67,35 +67,35 @@ final class BodyStream implements Streaming.Output {
     }
 
     @Override
-    public boolean offer(byte[] piece) {
-        if (ended || piece.length == 0) {
+    public boolean offer(byte[] chunk) {
+        if (ended || chunk.length == 0) {
             return !ended;
         }
         long before = bytes.get();
-        if (before > 0 && before + piece.length > MAX_WAITING_BYTES) {
+        if (before > 0 && before + chunk.length > MAX_QUEUED_BYTES) {
             return false;
         }
-        if (count.incrementAndGet() > MAX_WAITING) {
+        if (count.incrementAndGet() > MAX_QUEUED_CHUNKS) {
             count.decrementAndGet();
             return false;
         }
-        bytes.addAndGet(piece.length);
-        waiting.add(piece);
+        bytes.addAndGet(chunk.length);
+        queue.add(chunk);
         schedule();
         return true;
     }
 
     @Override
-    public boolean put(byte[] piece) throws InterruptedException {
+    public boolean put(byte[] chunk) throws InterruptedException {
         metered = true;
-        room.acquire();
+        permits.acquire();
         if (ended) {
             return false;
         }
-        if (piece.length > 0) {
+        if (chunk.length > 0) {
             count.incrementAndGet();
-            bytes.addAndGet(piece.length);
-            waiting.add(piece);
+            bytes.addAndGet(chunk.length);
+            queue.add(chunk);
             schedule();
         }
         return true;
@@ -137,30 +137,30 @@ final class BodyStream implements Streaming.Output {
     boolean send() {
         while (channel.isWritable()) {
             boolean last = ended;
-            byte[] piece = waiting.poll();
-            if (piece == null) {
+            byte[] chunk = queue.poll();
+            if (chunk == null) {
                 if (last && chunked) {
                     channel.write(Unpooled.wrappedBuffer(LAST_CHUNK), channel.voidPromise());
                 }
                 return last;
             }
             count.decrementAndGet();
-            bytes.addAndGet(-piece.length);
+            bytes.addAndGet(-chunk.length);
             if (metered) {
-                room.release();
+                permits.release();
             }
-            channel.write(framed(piece), channel.voidPromise());
+            channel.write(framed(chunk), channel.voidPromise());
         }
         return false;
     }
 
-    private ByteBuf framed(byte[] piece) {
+    private ByteBuf framed(byte[] chunk) {
         if (!chunked) {
-            return Unpooled.wrappedBuffer(piece);
+            return Unpooled.wrappedBuffer(chunk);
         }
-        ByteBuf out = channel.alloc().directBuffer(piece.length + 16);
-        out.writeCharSequence(Integer.toHexString(piece.length), StandardCharsets.US_ASCII);
-        return out.writeBytes(LINE_END).writeBytes(piece).writeBytes(LINE_END);
+        ByteBuf out = channel.alloc().directBuffer(chunk.length + 16);
+        out.writeCharSequence(Integer.toHexString(chunk.length), StandardCharsets.US_ASCII);
+        return out.writeBytes(LINE_END).writeBytes(chunk).writeBytes(LINE_END);
     }
 
     /** Stops sending and stops the source. Idempotent. */
@@ -170,8 +170,8 @@ final class BodyStream implements Streaming.Output {
         }
         stopped = true;
         ended = true;
-        waiting.clear();
-        room.release(MAX_PUT);
+        queue.clear();
+        permits.release(MAX_PUT);
         if (stop != null) {
             stop.run();
         }

@@ -17,7 +17,7 @@ public final class CachedReads {
     private CachedReads() {}
 
     /** Queries the cache or a server. Responses that go through the cache get an {@code X-Cache} header. */
-    public static <Q, R> Reply<Response> response(
+    public static <Q, R> Reply<Response> serve(
             Api api,
             CacheRequest<Q, R> request,
             QueryOptions options,
@@ -31,7 +31,7 @@ public final class CachedReads {
         return api.cache()
                 .read(request, options)
                 .map(cached -> response.apply(api.translating()
-                                .translated(request.method(), request.request().apply(options), cached.response()))
+                                .translate(request.method(), request.request().apply(options), cached.response()))
                         .with(headers(cached)));
     }
 

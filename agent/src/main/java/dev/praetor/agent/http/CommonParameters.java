@@ -41,11 +41,11 @@ public final class CommonParameters {
 
     /** Returns the requested datacenter, or the agent's own by default. */
     public String datacenter(Request request) {
-        String named = request.parameters().text("datacenter");
-        if (named.isEmpty()) {
-            named = request.parameters().text("dc");
+        String requested = request.parameters().text("datacenter");
+        if (requested.isEmpty()) {
+            requested = request.parameters().text("dc");
         }
-        return named.isEmpty() ? api.datacenter() : named;
+        return requested.isEmpty() ? api.datacenter() : requested;
     }
 
     /** Returns the request's token: the first of the query parameter, header, bearer token and agent default. */

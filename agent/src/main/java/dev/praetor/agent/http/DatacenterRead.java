@@ -11,21 +11,23 @@ import java.util.function.Function;
  * Reads a datacenter-wide value, such as the status of its servers. The request names no object and does not block, and
  * the response has no index header.
  *
- * @param form builds the response
+ * @param toResponse builds the response
  */
 public record DatacenterRead<R>(
-        Api api, CommonParameters common, Method<DCSpecificRequest, R> method, Function<R, Response> form)
+        Api api, CommonParameters common, Method<DCSpecificRequest, R> method, Function<R, Response> toResponse)
         implements Handler {
 
-    public DatacenterRead(Api api, Method<DCSpecificRequest, R> method, Function<R, Response> form) {
-        this(api, api.parameters(), method, form);
+    public DatacenterRead(Api api, Method<DCSpecificRequest, R> method, Function<R, Response> toResponse) {
+        this(api, api.parameters(), method, toResponse);
     }
 
     @Override
     public Reply<Response> handle(Request request) {
         QueryOptions options = common.options(request);
-        DCSpecificRequest call =
+        DCSpecificRequest rpcRequest =
                 new DCSpecificRequest(common.datacenter(request), null, QuerySourceCodec.ZERO, "", options);
-        return api.router().call(method, call, common.caller(request)).map(response -> form.apply(response.value()));
+        return api.router()
+                .call(method, rpcRequest, common.caller(request))
+                .map(response -> toResponse.apply(response.value()));
     }
 }

@@ -24,7 +24,7 @@ final class Dispatcher {
             "Consul Agent: UI disabled. To enable, set ui_config.enabled=true in the agent configuration and restart.";
 
     /** The maximum number of bytes to indent or compress on an event loop. */
-    private static final int QUICK_BYTES = 16 * 1024;
+    private static final int MAX_INLINE_BYTES = 16 * 1024;
 
     private static final byte[] EMPTY_OBJECT = {'{', '}'};
 
@@ -68,13 +68,13 @@ final class Dispatcher {
         String redirect = redirect(target, match, cleaned, route != null);
         if (redirect != null) {
             String query = target.query().isEmpty() ? "" : "?" + target.query();
-            return new RoutingDecision.Answered(Redirect.temporary(head.method(), redirect + query));
+            return new RoutingDecision.Immediate(Redirect.temporary(head.method(), redirect + query));
         }
         return route == null ? outside(head, match) : endpoint(head, route, remote);
     }
 
     private static RoutingDecision bare(int status) {
-        return new RoutingDecision.Answered(
+        return new RoutingDecision.Immediate(
                 new EncodedResponse(status, null, List.of(), new byte[0], false, EncodedResponse.Scope.BARE));
     }
 
@@ -102,14 +102,14 @@ final class Dispatcher {
             String home = routes.home();
             return home == null
                     ? outside(200, UI_DISABLED)
-                    : new RoutingDecision.Answered(Redirect.permanent(head.method(), home));
+                    : new RoutingDecision.Immediate(Redirect.permanent(head.method(), home));
         }
         return outside(404, latin(head.target().path()).contains("/v1/") ? NO_ENDPOINT : NO_PATH);
     }
 
-    private static RoutingDecision outside(int status, String text) {
-        return new RoutingDecision.Answered(
-                EncodedResponse.of(Response.text(status, text), EncodedResponse.Scope.OUTSIDE));
+    private static RoutingDecision outside(int status, String message) {
+        return new RoutingDecision.Immediate(
+                EncodedResponse.of(Response.text(status, message), EncodedResponse.Scope.OUTSIDE));
     }
 
     private RoutingDecision endpoint(RequestHead head, Route route, InetSocketAddress remote) {
@@ -129,12 +129,12 @@ final class Dispatcher {
             return rejected(Response.text(403, "Endpoint is blocked by agent configuration"));
         }
         if (method.equals("OPTIONS")) {
-            Response allowed = route.ending() == null ? Response.empty() : Response.json(EMPTY_OBJECT);
+            Response allowed = route.suffix() == null ? Response.empty() : Response.json(EMPTY_OBJECT);
             return rejected(allowed.with("Allow", route.allow()));
         }
         if (!route.methods().contains(method)) {
             return rejected(
-                    Response.text(405, "method " + method + " not allowed").with("Allow", route.allowInstead()));
+                    Response.text(405, "method " + method + " not allowed").with("Allow", route.allowForRejection()));
         }
         boolean writes = !method.equals("GET") && !method.equals("HEAD");
         if (writes && !settings.get().allowWriteFrom().isEmpty()) {
@@ -149,7 +149,7 @@ final class Dispatcher {
     }
 
     private static RoutingDecision rejected(Response response) {
-        return new RoutingDecision.Answered(EncodedResponse.of(response, EncodedResponse.Scope.ENDPOINT));
+        return new RoutingDecision.Immediate(EncodedResponse.of(response, EncodedResponse.Scope.ENDPOINT));
     }
 
     private boolean isBlocked(String path) {
@@ -176,7 +176,7 @@ final class Dispatcher {
     }
 
     /** Converts a handler's outcome to a response, indented and compressed if the client asked for that. */
-    EncodedResponse response(HttpRequest request, Outcome<Response> outcome) {
+    EncodedResponse toResponse(HttpRequest request, Outcome<Response> outcome) {
         try {
             return encode(
                     request,
@@ -203,9 +203,9 @@ final class Dispatcher {
      * Whether encoding the response would block an event loop for too long, because a shared body must be encoded or a
      * large body must be indented or compressed.
      *
-     * @param own whether the current loop is the connection's, whose handlers already encode large results elsewhere
+     * @param onConnectionLoop whether the current loop is the connection's, whose handlers already encode large results elsewhere
      */
-    boolean isLong(HttpRequest request, Outcome<Response> outcome, boolean own) {
+    boolean isSlowToEncode(HttpRequest request, Outcome<Response> outcome, boolean onConnectionLoop) {
         if (!(outcome instanceof Outcome.Success<Response>(Response response)) || response.stream() != null) {
             return false;
         }
@@ -215,12 +215,12 @@ final class Dispatcher {
         Body formatted = formatted(request, response);
         int length = formatted.knownLength();
         if (length >= 0) {
-            return length > QUICK_BYTES
+            return length > MAX_INLINE_BYTES
                     && isCompressed(request, length)
                     && compressed(formatted).knownLength() < 0;
         }
         int compact = response.body().knownLength();
-        return compact < 0 ? formatted.isShared() || !own : compact > QUICK_BYTES;
+        return compact < 0 ? formatted.isShared() || !onConnectionLoop : compact > MAX_INLINE_BYTES;
     }
 
     private EncodedResponse encode(HttpRequest request, Response response) {
@@ -229,9 +229,9 @@ final class Dispatcher {
             return EncodedResponse.of(response, scope);
         }
         Body body = formatted(request, response);
-        byte[] plain = body.bytes();
-        boolean compressed = isCompressed(request, plain.length);
-        byte[] bytes = compressed ? compressed(body).bytes() : plain;
+        byte[] uncompressed = body.bytes();
+        boolean compressed = isCompressed(request, uncompressed.length);
+        byte[] bytes = compressed ? compressed(body).bytes() : uncompressed;
         return new EncodedResponse(
                 response.status(), response.contentType(), response.headers(), bytes, compressed, scope);
     }
@@ -268,8 +268,8 @@ final class Dispatcher {
             return indented;
         }
         Headroom.PROCESS.require(indented.length, "the response");
-        byte[] more = Arrays.copyOf(indented, indented.length + 1);
-        more[indented.length] = '\n';
-        return more;
+        byte[] withNewline = Arrays.copyOf(indented, indented.length + 1);
+        withNewline[indented.length] = '\n';
+        return withNewline;
     }
 }

@@ -20,11 +20,11 @@ final class Exchange implements Consumer<Outcome<Response>> {
     private @Nullable Reply<Response> reply;
     private @Nullable EncodedResponse response;
 
-    Exchange(HttpConnection connection, LoopContext loop, HttpServerContext edge, HttpRequest request) {
+    Exchange(HttpConnection connection, LoopContext loop, HttpServerContext server, HttpRequest request) {
         this.connection = connection;
         this.loop = loop;
-        this.dispatcher = edge.dispatcher();
-        this.workers = edge.workers();
+        this.dispatcher = server.dispatcher();
+        this.workers = server.workers();
         this.request = request;
     }
 
@@ -33,7 +33,7 @@ final class Exchange implements Consumer<Outcome<Response>> {
     }
 
     void start() {
-        Reply<Response> started = request.isLong()
+        Reply<Response> started = request.isSlow()
                 ? workers.switchToWorker().then(now -> Dispatcher.invoke(request))
                 : Dispatcher.invoke(request);
         reply = started;
@@ -49,7 +49,7 @@ final class Exchange implements Consumer<Outcome<Response>> {
 
     @Override
     public void accept(Outcome<Response> outcome) {
-        if (Workers.isNeeded() && dispatcher.isLong(request, outcome, loop.isCurrent())) {
+        if (Workers.isNeeded() && dispatcher.isSlowToEncode(request, outcome, loop.isCurrent())) {
             workers.execute(() -> finish(outcome));
         } else {
             finish(outcome);
@@ -57,7 +57,7 @@ final class Exchange implements Consumer<Outcome<Response>> {
     }
 
     private void finish(Outcome<Response> outcome) {
-        response = dispatcher.response(request, outcome);
+        response = dispatcher.toResponse(request, outcome);
         if (response.stream() == null) {
             ended();
         }

@@ -135,8 +135,8 @@ final class HeadParser {
         return end;
     }
 
-    private boolean isBlank(int at) {
-        return at < bytes.length && (bytes[at] == ' ' || bytes[at] == '\t');
+    private boolean isBlank(int index) {
+        return index < bytes.length && (bytes[index] == ' ' || bytes[index] == '\t');
     }
 
     private boolean readHeader(int start, int end) {
@@ -168,11 +168,11 @@ final class HeadParser {
             }
         }
         headers.add(start, colon, valueStart, valueEnd);
-        return note(start, colon, valueStart, valueEnd);
+        return recordHeader(start, colon, valueStart, valueEnd);
     }
 
     /** Records the headers that affect message handling. Returns false if the value is malformed. */
-    private boolean note(int start, int end, int valueStart, int valueEnd) {
+    private boolean recordHeader(int start, int end, int valueStart, int valueEnd) {
         switch (end - start) {
             case 4 -> {
                 if (isNamed(start, "host")) {
@@ -271,11 +271,11 @@ final class HeadParser {
 
     /** Returns the end of the current line, excluding the line break. */
     private int lineEnd() {
-        int feed = position;
-        while (bytes[feed] != '\n') {
-            feed++;
+        int newline = position;
+        while (bytes[newline] != '\n') {
+            newline++;
         }
-        return feed > position && bytes[feed - 1] == '\r' ? feed - 1 : feed;
+        return newline > position && bytes[newline - 1] == '\r' ? newline - 1 : newline;
     }
 
     private int next(int lineEnd) {

@@ -23,14 +23,14 @@ final class Headers {
     }
 
     void add(int nameStart, int nameEnd, int valueStart, int valueEnd) {
-        int at = count * FIELDS;
-        if (at == offsets.length) {
-            offsets = Arrays.copyOf(offsets, at * 2);
+        int base = count * FIELDS;
+        if (base == offsets.length) {
+            offsets = Arrays.copyOf(offsets, base * 2);
         }
-        offsets[at] = nameStart;
-        offsets[at + 1] = nameEnd;
-        offsets[at + 2] = valueStart;
-        offsets[at + 3] = valueEnd;
+        offsets[base] = nameStart;
+        offsets[base + 1] = nameEnd;
+        offsets[base + 2] = valueStart;
+        offsets[base + 3] = valueEnd;
         count++;
     }
 

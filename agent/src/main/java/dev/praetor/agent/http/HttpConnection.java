@@ -26,7 +26,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger("agent.http");
 
     /** Reading pauses when more pipelined bytes than this are buffered. */
-    private static final int MAX_AHEAD = 64 * 1024;
+    private static final int MAX_PIPELINED_BYTES = 64 * 1024;
 
     /** The largest unread body that is discarded to keep the connection open. */
     private static final int MAX_DROPPED_BODY = 256 * 1024;
@@ -35,9 +35,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private static final int STEPS_PER_TURN = 64;
 
     private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] NOTHING = {};
+    private static final byte[] NO_BYTES = {};
 
-    private final HttpServerContext edge;
+    private final HttpServerContext server;
     private final LoopContext loop;
     private final Channel channel;
     private final InetSocketAddress remote;
@@ -45,7 +45,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private final ReceivedBytes input;
     private final ResponseSender sender;
     private final BodyMemory.Share memory;
-    private final ReadStallDetector arrivals;
+    private final ReadStallDetector stallDetector;
     /** The endpoint of the request whose body is being read. */
     private RoutingDecision.@Nullable Served served;
     /** The request in progress. */
@@ -54,16 +54,16 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private long headSize;
 
     /** The memory of that request's decoded body; {@code null} if it has no body. */
-    private BodyMemory.@Nullable Reservation decoded;
+    private BodyMemory.@Nullable Reservation decodeReservation;
 
     /** The request body being streamed to a handler. */
-    private @Nullable BodyInput feeding;
+    private @Nullable BodyInput streamedBody;
     /**
      * Whether the streamed request body was incomplete or malformed. If so, the connection closes after the response.
      */
     private boolean bodyBroken;
     /** Whether the client has closed its side. */
-    private boolean ended;
+    private boolean inputClosed;
     /** Whether input is discarded because the connection is about to close. */
     private boolean finished;
 
@@ -73,16 +73,16 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private boolean reading;
 
-    HttpConnection(HttpServerContext edge, LoopContext loop, Channel channel, InetSocketAddress remote) {
-        this.edge = edge;
+    HttpConnection(HttpServerContext server, LoopContext loop, Channel channel, InetSocketAddress remote) {
+        this.server = server;
         this.loop = loop;
         this.channel = channel;
         this.remote = remote;
-        this.parser = new RequestParser(edge.settings().get().maxHeaderBytes());
+        this.parser = new RequestParser(server.settings().get().maxHeaderBytes());
         this.input = new ReceivedBytes(channel.alloc());
-        this.sender = new ResponseSender(edge, loop, channel);
-        this.memory = edge.memory().share(remote);
-        this.arrivals = new ReadStallDetector(channel.eventLoop(), this::waitsForMore, this::timeOut);
+        this.sender = new ResponseSender(server, loop, channel);
+        this.memory = server.memory().share(remote);
+        this.stallDetector = new ReadStallDetector(channel.eventLoop(), this::awaitsLargeRequest, this::timeOut);
     }
 
     @Override
@@ -93,7 +93,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         reading = true;
-        arrivals.received(bytes.readableBytes());
+        stallDetector.received(bytes.readableBytes());
         input.add(bytes);
         process();
     }
@@ -116,11 +116,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         boolean inputEnded = event instanceof ChannelInputShutdownEvent || event instanceof SslCloseCompletionEvent;
-        if (inputEnded && !ended) {
-            ended = true;
+        if (inputEnded && !inputClosed) {
+            inputClosed = true;
             Exchange pending = exchange;
             boolean abandoned = sender.isStreaming()
-                    || (pending != null && pending.request().mayWait());
+                    || (pending != null && pending.request().mayBlock());
             if (finished || abandoned) {
                 channel.close();
                 return;
@@ -137,13 +137,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         Exchange pending = exchange;
         exchange = null;
         sender.stop();
-        abortFeeding("unexpected EOF");
+        abortStreamedBody("unexpected EOF");
         if (pending != null) {
             pending.cancel();
         }
         releaseDecoded();
         memory.hold(0);
-        edge.limits().release(remote);
+        server.limits().release(remote);
     }
 
     @Override
@@ -159,11 +159,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
         processing = true;
         try {
-            takeSteps();
-            if (ended && input.unread() == null) {
-                abortFeeding("unexpected EOF");
+            runParser();
+            if (inputClosed && input.unread() == null) {
+                abortStreamedBody("unexpected EOF");
             }
-            if (ended && isFree() && !yielded) {
+            if (inputClosed && isIdle() && !yielded) {
                 endInput();
             }
         } finally {
@@ -173,18 +173,18 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             input.release();
         }
         input.compact();
-        if (!memory.hold(held()) && exchange == null && !finished) {
-            rejectIncomplete(503, edge.memory().rejection());
+        if (!memory.hold(heldBytes()) && exchange == null && !finished) {
+            rejectIncomplete(503, server.memory().rejection());
         }
-        arrivals.afterRead();
-        boolean inTurn = isFree() && !yielded;
-        channel.config().setAutoRead(inTurn || input.count() <= MAX_AHEAD);
+        stallDetector.afterRead();
+        boolean readyForRequest = isIdle() && !yielded;
+        channel.config().setAutoRead(readyForRequest || input.count() <= MAX_PIPELINED_BYTES);
     }
 
-    private void takeSteps() {
+    private void runParser() {
         int steps = 0;
         ByteBuf bytes = input.unread();
-        while (bytes != null && !yielded && (isFree() || isFeeding()) && step(bytes)) {
+        while (bytes != null && !yielded && (isIdle() || isStreamingBody()) && step(bytes)) {
             steps++;
             if (steps == STEPS_PER_TURN) {
                 yielded = true;
@@ -202,23 +202,23 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Bytes that this connection keeps in memory for its requests. */
-    private long held() {
+    private long heldBytes() {
         Exchange pending = exchange;
         return (long) input.count()
-                + parser.held()
+                + parser.heldBytes()
                 + (pending == null ? 0 : pending.request().body().length)
                 + (pending != null || sender.isStreaming() ? headSize : 0);
     }
 
     private void releaseDecoded() {
-        if (decoded != null) {
-            decoded.release();
-            decoded = null;
+        if (decodeReservation != null) {
+            decodeReservation.release();
+            decodeReservation = null;
         }
     }
 
     /** Whether a large request is partly received. */
-    private boolean waitsForMore() {
+    private boolean awaitsLargeRequest() {
         return memory.isLarge() && exchange == null && !sender.isStreaming() && !finished;
     }
 
@@ -236,31 +236,31 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         } else {
             reject(Rejection.of(response));
         }
-        parser.forget();
+        parser.releaseRequest();
         input.release();
         memory.hold(0);
     }
 
-    private boolean isFree() {
+    private boolean isIdle() {
         return !finished && exchange == null && !sender.isBusy() && channel.isWritable();
     }
 
-    private boolean isFeeding() {
-        return feeding != null && feeding.hasRoom();
+    private boolean isStreamingBody() {
+        return streamedBody != null && streamedBody.hasRoom();
     }
 
     /** Resumes reading once the streamed request body has room again. Thread-safe. */
-    private void resumeFeeding() {
+    private void resumeStreamedBody() {
         channel.eventLoop().execute(() -> {
             process();
             sender.flush();
         });
     }
 
-    private void abortFeeding(String reason) {
-        if (feeding != null) {
-            feeding.fail(reason);
-            feeding = null;
+    private void abortStreamedBody(String reason) {
+        if (streamedBody != null) {
+            streamedBody.fail(reason);
+            streamedBody = null;
             bodyBroken = true;
         }
     }
@@ -285,28 +285,28 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             case HEAD -> begin(parser.head());
             case COMPLETE -> complete();
             case TOO_LARGE -> {
-                if (feeding == null) {
+                if (streamedBody == null) {
                     serveTooLarge(parser.received());
                 }
-                abortFeeding("http: request body too large");
+                abortStreamedBody("http: request body too large");
             }
             case REFUSED -> reject(parser.rejection());
             case BROKEN -> {
-                if (feeding == null) {
+                if (streamedBody == null) {
                     abort(parser.problem());
                 }
-                abortFeeding(parser.problem());
+                abortStreamedBody(parser.problem());
             }
         }
         return true;
     }
 
     private void begin(RequestHead head) {
-        switch (edge.dispatcher().decide(head, remote)) {
-            case RoutingDecision.Answered answered -> respondEarly(head, answered.response());
+        switch (server.dispatcher().decide(head, remote)) {
+            case RoutingDecision.Immediate done -> respondEarly(head, done.response());
             case RoutingDecision.Served endpoint -> {
                 served = endpoint;
-                expectBody(head, edge.bodyLimit(endpoint.route()));
+                expectBody(head, server.bodyLimit(endpoint.route()));
             }
         }
     }
@@ -324,7 +324,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private void expectBody(RequestHead head, long limit) {
         if (!head.hasBody()) {
-            serve(NOTHING, 0);
+            serve(NO_BYTES, 0);
         } else if (served().route().streamsBody()) {
             serveStreaming(head);
         } else if (head.contentLength() > limit) {
@@ -345,21 +345,21 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         sendContinue(head);
         RoutingDecision.Served endpoint = served();
         served = null;
-        BodyInput body = new BodyInput(this::resumeFeeding);
-        feeding = body;
-        parser.passBody(body::add);
-        start(new HttpRequest(head, endpoint.route(), endpoint.parameters(), NOTHING, 0, remote, body, _ -> {}));
+        BodyInput body = new BodyInput(this::resumeStreamedBody);
+        streamedBody = body;
+        parser.streamBody(body::add);
+        start(new HttpRequest(head, endpoint.route(), endpoint.parameters(), NO_BYTES, 0, remote, body, _ -> {}));
     }
 
     /** Handles the end of a body, which either goes to a handler or was discarded. */
     private void complete() {
-        BodyInput fed = feeding;
-        if (fed != null) {
-            feeding = null;
-            fed.end();
+        BodyInput completedBody = streamedBody;
+        if (completedBody != null) {
+            streamedBody = null;
+            completedBody.end();
         }
         if (served == null) {
-            parser.forget();
+            parser.releaseRequest();
             return;
         }
         byte[] body = parser.body();
@@ -370,10 +370,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private void serveTooLarge(long length) {
         Route route = served().route();
         if (route.bodyLimit() != Route.NO_LIMIT) {
-            serve(NOTHING, length);
+            serve(NO_BYTES, length);
             return;
         }
-        String text = "Request body(" + length + " bytes) too large, max size: " + edge.bodyLimit(route) + " bytes.";
+        String text = "Request body(" + length + " bytes) too large, max size: " + server.bodyLimit(route) + " bytes.";
         send(parser.head(), EncodedResponse.of(Response.text(413, text), EncodedResponse.Scope.ENDPOINT), false);
     }
 
@@ -389,8 +389,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         RoutingDecision.Served endpoint = served();
         served = null;
         BodyMemory.Reservation reservation =
-                body.length == 0 ? null : edge.memory().reservation(remote);
-        decoded = reservation;
+                body.length == 0 ? null : server.memory().reservation(remote);
+        decodeReservation = reservation;
         HttpRequest request = reservation == null
                 ? new HttpRequest(parser.head(), endpoint.route(), endpoint.parameters(), body, length, remote)
                 : new HttpRequest(
@@ -402,33 +402,33 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
                         remote,
                         null,
                         reservation);
-        parser.forget();
+        parser.releaseRequest();
         start(request);
     }
 
     private void start(HttpRequest request) {
         headSize = request.headSize();
         if (!memory.hold(headSize + request.body().length)) {
-            abortFeeding("rejected");
-            Response rejection = Response.text(503, edge.memory().rejection());
+            abortStreamedBody("rejected");
+            Response rejection = Response.text(503, server.memory().rejection());
             send(request.head(), EncodedResponse.of(rejection, EncodedResponse.Scope.ENDPOINT), false);
             return;
         }
-        Exchange started = new Exchange(this, loop, edge, request);
+        Exchange started = new Exchange(this, loop, server, request);
         exchange = started;
         started.start();
     }
 
     /** Sends the handler's response. */
-    void responded(Exchange answered, EncodedResponse response) {
-        if (exchange != answered) {
+    void responded(Exchange done, EncodedResponse response) {
+        if (exchange != done) {
             return;
         }
         exchange = null;
         releaseDecoded();
-        HttpRequest request = answered.request();
+        HttpRequest request = done.request();
         RequestHead head = request.head();
-        abortFeeding("answered");
+        abortStreamedBody("answered");
         boolean bodyRead = request.bodyLength() == request.body().length && !bodyBroken;
         Streaming source = response.stream();
         if (source == null) {
@@ -436,11 +436,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         } else if (head.method().equals("HEAD")) {
             send(head, response, head.keepAlive() && bodyRead);
             continueSending();
-            answered.ended();
+            done.ended();
         } else {
             boolean chunked = !head.http10();
             send(head, response, head.keepAlive() && bodyRead && chunked);
-            sender.stream(answered, source, chunked, this::wakeStream);
+            sender.stream(done, source, chunked, this::wakeStream);
             continueSending();
         }
         process();
@@ -486,6 +486,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void closeAfterSending() {
-        sender.close(!ended && (parser.isWithinRequest() || input.unread() != null));
+        sender.close(!inputClosed && (parser.isWithinRequest() || input.unread() != null));
     }
 }

@@ -24,13 +24,13 @@ record HttpRequest(
         @Nullable BodyInput stream,
         LongConsumer reserve)
         implements Request {
-    private static final int QUICK_BYTES = 16 * 1024;
+    private static final int MAX_INLINE_BYTES = 16 * 1024;
 
     /** The path and query are held as sent, decoded, in the RPC request and in the key of a watch. */
     private static final int TARGET_COPIES = 4;
 
     /** The estimated size of a query parameter without its text, in bytes. */
-    private static final int PARAMETER = 192;
+    private static final int PARAMETER_BYTES = 192;
 
     HttpRequest(
             RequestHead head,
@@ -53,7 +53,7 @@ record HttpRequest(
         return head.headers().size()
                 + (long) TARGET_COPIES
                         * (target.escapedPath().length() + target.query().length())
-                + (long) PARAMETER * parameters.count()
+                + (long) PARAMETER_BYTES * parameters.count()
                 + FilterSize.of(parameters.text("filter"));
     }
 
@@ -89,16 +89,16 @@ record HttpRequest(
     }
 
     /** Whether parsing the request, or filtering or sorting its result, may take too long for an event loop. */
-    boolean isLong() {
+    boolean isSlow() {
         RequestTarget target = head.target();
-        return route.isLong()
-                || body.length + target.escapedPath().length() + target.query().length() > QUICK_BYTES
+        return route.isSlow()
+                || body.length + target.escapedPath().length() + target.query().length() > MAX_INLINE_BYTES
                 || parameters.has("filter")
                 || parameters.has("near");
     }
 
     /** Whether the request may be a blocking query, whose response is useless once the client has closed its side. */
-    boolean mayWait() {
+    boolean mayBlock() {
         return parameters.has("index") || parameters.has("hash") || parameters.has("wait");
     }
 }

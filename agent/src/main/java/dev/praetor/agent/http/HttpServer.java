@@ -52,7 +52,7 @@ public final class HttpServer implements AutoCloseable {
      */
     private static final long MAX_UNSENT = 128 * 1024;
 
-    private final HttpServerContext edge;
+    private final HttpServerContext serverContext;
     private final EventLoopGroup group;
     private final Map<EventLoop, LoopContext> loops = new HashMap<>();
     private final ListeningSockets listeners;
@@ -76,7 +76,7 @@ public final class HttpServer implements AutoCloseable {
             Clock clock,
             int threads,
             BodyMemory memory) {
-        edge = new HttpServerContext(
+        serverContext = new HttpServerContext(
                 new Dispatcher(routes, settings, observer),
                 settings,
                 new ConnectionLimits(settings),
@@ -156,7 +156,7 @@ public final class HttpServer implements AutoCloseable {
         // A loop may shut down before it closes its connections, which would leave their clients waiting forever.
         connections.close().awaitUninterruptibly(CLOSE_MILLIS);
         group.shutdownGracefully(0, CLOSE_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
-        edge.workers().close();
+        serverContext.workers().close();
         loops.values().forEach(loop -> loop.sharedBody().release());
     }
 
@@ -177,15 +177,16 @@ public final class HttpServer implements AutoCloseable {
                 return;
             }
             InetSocketAddress remote = ListeningSockets.client(channel);
-            if (!edge.limits().acquire(remote)) {
+            if (!serverContext.limits().acquire(remote)) {
                 reject(channel);
                 return;
             }
             if (tls != null) {
                 channel.pipeline()
-                        .addLast(new TlsGate(tls.get(), edge.settings().get().handshakeTimeout()));
+                        .addLast(new TlsGate(
+                                tls.get(), serverContext.settings().get().handshakeTimeout()));
             }
-            channel.pipeline().addLast(new HttpConnection(edge, loop, channel, remote));
+            channel.pipeline().addLast(new HttpConnection(serverContext, loop, channel, remote));
             connections.add(channel);
         }
 

@@ -44,20 +44,20 @@ public final class InternalCalls {
         }
         RequestTarget target = new RequestTarget(decoded, RequestTarget.escapePath(decoded), query.toString());
         Route route = routes.find(target.matchPath());
-        QueryString understood = QueryString.parse(query.toString());
-        if (route == null || understood == null) {
+        QueryString parsed = QueryString.parse(query.toString());
+        if (route == null || parsed == null) {
             return Reply.of(Response.text(404, "Invalid URL path: not a recognized HTTP API endpoint\n"));
         }
         RequestHead head = new RequestHead("GET", target, headers(token), 0, false, false, false);
-        HttpRequest request = new HttpRequest(head, route, understood, new byte[0], 0, SELF);
-        Reply<Response> requested = Dispatcher.invoke(request);
-        PendingReply<Response> answered = new PendingReply<>(requested::cancel);
-        requested.whenDone(outcome -> answered.succeed(
+        HttpRequest request = new HttpRequest(head, route, parsed, new byte[0], 0, SELF);
+        Reply<Response> handlerReply = Dispatcher.invoke(request);
+        PendingReply<Response> reply = new PendingReply<>(handlerReply::cancel);
+        handlerReply.whenDone(outcome -> reply.succeed(
                 switch (outcome) {
                     case Outcome.Success<Response> success -> success.value();
                     case Outcome.Failure<Response> failure -> StatusMapping.response(failure.cause());
                 }));
-        return answered;
+        return reply;
     }
 
     private static Headers headers(String token) {

@@ -25,8 +25,8 @@ public final class JsonBody {
      *
      * @throws HttpError 400 with {@code prefix} and Go's error message
      */
-    public static <T> T strict(Request request, Codec<T> codec, String prefix, T onto) {
-        return read(request, codec, JsonMode.STRICT, prefix, onto);
+    public static <T> T strict(Request request, Codec<T> codec, String prefix, T defaults) {
+        return read(request, codec, JsonMode.STRICT, prefix, defaults);
     }
 
     /**
@@ -34,13 +34,13 @@ public final class JsonBody {
      *
      * @throws HttpError 400 with Go's error message
      */
-    public static <T> T lenient(Request request, Codec<T> codec, T onto) {
-        return read(request, codec, JsonMode.LENIENT, DECODE_FAILED, onto);
+    public static <T> T lenient(Request request, Codec<T> codec, T defaults) {
+        return read(request, codec, JsonMode.LENIENT, DECODE_FAILED, defaults);
     }
 
-    private static <T> T read(Request request, Codec<T> codec, JsonMode mode, String prefix, T onto) {
+    private static <T> T read(Request request, Codec<T> codec, JsonMode mode, String prefix, T defaults) {
         try {
-            return JsonReader.decode(request.body(), codec, mode, onto, request.decodeBudget());
+            return JsonReader.decode(request.body(), codec, mode, defaults, request.decodeBudget());
         } catch (JsonException cause) {
             throw new HttpError(400, prefix + cause.getMessage());
         }

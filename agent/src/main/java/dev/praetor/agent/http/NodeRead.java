@@ -24,8 +24,9 @@ public record NodeRead<R>(
         QueryOptions options = common.options(request);
         String node = request.requiredArgument("Missing node name");
         boolean merge = request.parameters().has("merge-central-config");
-        NodeSpecificRequest call = new NodeSpecificRequest(common.datacenter(request), node, "", merge, options);
-        return QueryMetaHeaders.onFailure(
-                api.router().call(method, call, common.caller(request)).map(answer -> response.apply(answer, options)));
+        NodeSpecificRequest rpcRequest = new NodeSpecificRequest(common.datacenter(request), node, "", merge, options);
+        return QueryMetaHeaders.onFailure(api.router()
+                .call(method, rpcRequest, common.caller(request))
+                .map(result -> response.apply(result, options)));
     }
 }

@@ -59,8 +59,8 @@ final class QueryString implements Parameters {
             return false;
         }
         int count = 0;
-        for (int at = 0; at < query.length(); at++) {
-            if (query.charAt(at) != '&' && (at == 0 || query.charAt(at - 1) == '&')) {
+        for (int i = 0; i < query.length(); i++) {
+            if (query.charAt(i) != '&' && (i == 0 || query.charAt(i - 1) == '&')) {
                 count++;
             }
         }

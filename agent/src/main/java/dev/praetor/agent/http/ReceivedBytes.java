@@ -18,8 +18,8 @@ final class ReceivedBytes {
     }
 
     /** Appends a buffer and takes ownership of it. */
-    void add(ByteBuf piece) {
-        bytes = bytes == null ? piece : ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(allocator, bytes, piece);
+    void add(ByteBuf chunk) {
+        bytes = bytes == null ? chunk : ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(allocator, bytes, chunk);
     }
 
     /** Returns the unread bytes, or {@code null} if there are none. */

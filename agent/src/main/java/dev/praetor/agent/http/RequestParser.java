@@ -25,7 +25,7 @@ final class RequestParser {
     /** The first byte of a TLS handshake (RFC 8446 section 5.1). No HTTP method starts with it. */
     private static final byte TLS_HANDSHAKE = 0x16;
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] NO_BYTES = {};
 
     /** The result of parsing the input so far. */
     enum Step {
@@ -64,9 +64,9 @@ final class RequestParser {
     private long limit;
     private boolean keep;
     /** Receives a body that is not collected; {@code null} to discard it. */
-    private @Nullable Consumer<byte[]> passed;
+    private @Nullable Consumer<byte[]> bodyReceiver;
 
-    private byte[] body = NOTHING;
+    private byte[] body = NO_BYTES;
     private int filled;
 
     RequestParser(int maxHeaderBytes) {
@@ -100,7 +100,7 @@ final class RequestParser {
     }
 
     /** Returns the size of the body buffer. */
-    int held() {
+    int heldBytes() {
         return body.length;
     }
 
@@ -120,9 +120,9 @@ final class RequestParser {
     }
 
     /** Streams the current request's body to a receiver, without a size limit. */
-    void passBody(Consumer<byte[]> receiver) {
+    void streamBody(Consumer<byte[]> receiver) {
         expectBody(Long.MAX_VALUE, false);
-        passed = receiver;
+        bodyReceiver = receiver;
     }
 
     /** Discards the current request's body, up to {@code maxBytes}. */
@@ -130,25 +130,25 @@ final class RequestParser {
         expectBody(maxBytes, false);
     }
 
-    private void expectBody(long maxBytes, boolean keepIt) {
+    private void expectBody(long maxBytes, boolean collect) {
         limit = maxBytes;
-        keep = keepIt;
+        keep = collect;
         received = 0;
         filled = 0;
-        passed = null;
+        bodyReceiver = null;
         long length = head().contentLength();
         remaining = Math.max(length, 0);
         state = length < 0 ? State.CHUNK_SIZE : State.FIXED_BODY;
-        body = NOTHING;
+        body = NO_BYTES;
         if (keep && length > 0 && length <= limit) {
             body = new byte[(int) Math.min(length, EAGER_BODY)];
         }
     }
 
     /** Releases the head and body of the current request. */
-    void forget() {
+    void releaseRequest() {
         head = null;
-        body = NOTHING;
+        body = NO_BYTES;
         filled = 0;
     }
 
@@ -208,15 +208,15 @@ final class RequestParser {
         int limitIndex = in.writerIndex();
         int from = Math.max(start, start + scanned - 2);
         while (true) {
-            int feed = in.indexOf(from, limitIndex, (byte) '\n');
-            if (feed < 0) {
+            int newline = in.indexOf(from, limitIndex, (byte) '\n');
+            if (newline < 0) {
                 return -1;
             }
-            int lineStart = feed > start && in.getByte(feed - 1) == '\r' ? feed - 1 : feed;
+            int lineStart = newline > start && in.getByte(newline - 1) == '\r' ? newline - 1 : newline;
             if (lineStart == start || in.getByte(lineStart - 1) == '\n') {
-                return feed + 1;
+                return newline + 1;
             }
-            from = feed + 1;
+            from = newline + 1;
         }
     }
 
@@ -224,7 +224,7 @@ final class RequestParser {
         if (remaining > limit) {
             return Step.TOO_LARGE;
         }
-        take(in);
+        consumeBody(in);
         return remaining > 0 ? Step.MORE : completed();
     }
 
@@ -235,7 +235,7 @@ final class RequestParser {
     }
 
     /** Consumes the available bytes of the current body or chunk. */
-    private void take(ByteBuf in) {
+    private void consumeBody(ByteBuf in) {
         int count = (int) Math.min(remaining, in.readableBytes());
         if (keep && count > 0) {
             int needed = filled + count;
@@ -245,10 +245,10 @@ final class RequestParser {
             }
             in.readBytes(body, filled, count);
             filled = needed;
-        } else if (passed != null && count > 0) {
-            byte[] piece = new byte[count];
-            in.readBytes(piece);
-            passed.accept(piece);
+        } else if (bodyReceiver != null && count > 0) {
+            byte[] chunk = new byte[count];
+            in.readBytes(chunk);
+            bodyReceiver.accept(chunk);
         } else {
             in.skipBytes(count);
         }
@@ -291,7 +291,7 @@ final class RequestParser {
     }
 
     private @Nullable Step readChunkData(ByteBuf in) {
-        take(in);
+        consumeBody(in);
         if (remaining > 0) {
             return Step.MORE;
         }
@@ -327,12 +327,12 @@ final class RequestParser {
 
     /** Reads a line without its line break, or returns {@code null} if it is incomplete. */
     private static @Nullable String readLine(ByteBuf in) {
-        int feed = in.indexOf(in.readerIndex(), in.writerIndex(), (byte) '\n');
-        if (feed < 0) {
+        int newline = in.indexOf(in.readerIndex(), in.writerIndex(), (byte) '\n');
+        if (newline < 0) {
             return null;
         }
-        ByteArrayOutputStream line = new ByteArrayOutputStream(feed - in.readerIndex());
-        while (in.readerIndex() < feed) {
+        ByteArrayOutputStream line = new ByteArrayOutputStream(newline - in.readerIndex());
+        while (in.readerIndex() < newline) {
             line.write(in.readByte());
         }
         in.skipBytes(1);

@@ -144,8 +144,8 @@ record RequestTarget(byte[] path, String escapedPath, String query) {
         return out.toString();
     }
 
-    private static void appendEscaped(StringBuilder out, char c, boolean asItIs) {
-        if (asItIs) {
+    private static void appendEscaped(StringBuilder out, char c, boolean literal) {
+        if (literal) {
             out.append(c);
             return;
         }

@@ -42,8 +42,8 @@ public record Response(
     }
 
     /** Returns a JSON response whose bytes are shared by all clients that get the same result. */
-    public static Response json(Encodings encodings, Object form, Supplier<byte[]> encoder) {
-        return new Response(200, JSON, List.of(), new Body(encodings, form, encoder));
+    public static Response json(Encodings encodings, Object key, Supplier<byte[]> encoder) {
+        return new Response(200, JSON, List.of(), new Body(encodings, key, encoder));
     }
 
     /** Returns the ID of a written object as {@code {"ID":"…"}}. */
@@ -75,12 +75,12 @@ public record Response(
         return with(List.of(new Header(name, value)));
     }
 
-    public Response with(List<Header> further) {
+    public Response with(List<Header> extra) {
         if (headers.isEmpty()) {
-            return new Response(status, contentType, further, body, stream);
+            return new Response(status, contentType, extra, body, stream);
         }
-        List<Header> more = new ArrayList<>(headers);
-        more.addAll(further);
-        return new Response(status, contentType, List.copyOf(more), body, stream);
+        List<Header> combined = new ArrayList<>(headers);
+        combined.addAll(extra);
+        return new Response(status, contentType, List.copyOf(combined), body, stream);
     }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel, which channelInactive sees
 final class ResponseSender {
-    private final HttpServerContext edge;
+    private final HttpServerContext server;
     private final LoopContext loop;
     private final Channel channel;
     /** The large body being sent. */
@@ -20,10 +20,10 @@ final class ResponseSender {
 
     private @Nullable Exchange streaming;
     /** Created the first time a write has to wait for the client. */
-    private @Nullable WriteStallDetector drainWatch;
+    private @Nullable WriteStallDetector stallDetector;
 
-    ResponseSender(HttpServerContext edge, LoopContext loop, Channel channel) {
-        this.edge = edge;
+    ResponseSender(HttpServerContext server, LoopContext loop, Channel channel) {
+        this.server = server;
         this.loop = loop;
         this.channel = channel;
     }
@@ -46,7 +46,7 @@ final class ResponseSender {
                                 head,
                                 response,
                                 keepAlive,
-                                edge.clock().wallMillis(),
+                                server.clock().wallMillis(),
                                 withBody),
                 channel.voidPromise());
         if (withBody && response.body().length > ResponseWriter.INLINE_BODY) {
@@ -86,24 +86,24 @@ final class ResponseSender {
 
     private void endStream() {
         BodyStream ending = stream;
-        Exchange of = streaming;
+        Exchange streamedExchange = streaming;
         stream = null;
         streaming = null;
         if (ending != null) {
             ending.stop();
         }
-        if (of != null) {
-            of.ended();
+        if (streamedExchange != null) {
+            streamedExchange.ended();
         }
     }
 
     void flush() {
         channel.flush();
-        if (drainWatch == null && WriteStallDetector.isNeeded(channel)) {
-            drainWatch = WriteStallDetector.of(channel);
+        if (stallDetector == null && WriteStallDetector.isNeeded(channel)) {
+            stallDetector = WriteStallDetector.of(channel);
         }
-        if (drainWatch != null) {
-            drainWatch.afterFlush();
+        if (stallDetector != null) {
+            stallDetector.afterFlush();
         }
     }
 

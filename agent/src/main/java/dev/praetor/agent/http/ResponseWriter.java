@@ -28,7 +28,7 @@ final class ResponseWriter {
     private @Nullable HttpSettings prepared;
     private List<Response.Header> configured = List.of();
     private String endpointHeaders = "";
-    private boolean ownDate = true;
+    private boolean addsDate = true;
     private long dateSecond = Long.MIN_VALUE;
     private String date = "";
 
@@ -44,7 +44,7 @@ final class ResponseWriter {
         }
         prepared = current;
         configured = current.responseHeaders();
-        ownDate = !isConfigured("Date");
+        addsDate = !isConfigured("Date");
         endpointHeaders = (isConfigured("Vary") ? "" : "Vary: Accept-Encoding\r\n") + POLICY + ": "
                 + current.defaultAclPolicy() + "\r\n"
                 + (current.translateWanAddresses() ? "X-Consul-Translate-Addresses: true\r\n" : "");
@@ -95,7 +95,7 @@ final class ResponseWriter {
         for (Response.Header header : response.headers()) {
             header(out, header.name(), header.value());
         }
-        if (ownDate || response.scope() == EncodedResponse.Scope.BARE) {
+        if (addsDate || response.scope() == EncodedResponse.Scope.BARE) {
             out.append(date(wallMillis));
         }
         if (response.stream() == null && response.status() != 304) {
@@ -125,9 +125,9 @@ final class ResponseWriter {
         if (name.equals(POLICY)) {
             return response.scope() == EncodedResponse.Scope.ENDPOINT;
         }
-        for (Response.Header own : response.headers()) {
+        for (Response.Header responseHeader : response.headers()) {
             // Consul appends X-Consul-Reason instead of replacing it.
-            if (own.name().equalsIgnoreCase(name) && !name.equals("X-Consul-Reason")) {
+            if (responseHeader.name().equalsIgnoreCase(name) && !name.equals("X-Consul-Reason")) {
                 return true;
             }
         }

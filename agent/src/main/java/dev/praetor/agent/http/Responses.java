@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 public final class Responses {
     public static final Response TRUE = json("true");
     public static final Response FALSE = json("false");
-    public static final Response NO_LIST = json("[]");
+    public static final Response EMPTY_LIST = json("[]");
 
     private Responses() {}
 

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  *     is allowed and a malformed query is treated as empty
  * @param bodyLimit the maximum body size in bytes, or {@link #NO_LIMIT} for the server's limit
  * @param streamsBody whether the handler is called before the body arrives and reads it as a stream
- * @param isLong whether the handler builds results of unbounded size and so must not run on an event loop
- * @param ending the path suffix after an object's name that selects this route; {@code null} for endpoints without such
+ * @param isSlow whether the handler builds results of unbounded size and so must not run on an event loop
+ * @param suffix the path suffix after an object's name that selects this route; {@code null} for endpoints without such
  *     actions
  */
 record Route(
@@ -23,8 +23,8 @@ record Route(
         long bodyLimit,
         EncodedResponse.Scope scope,
         boolean streamsBody,
-        boolean isLong,
-        @Nullable String ending) {
+        boolean isSlow,
+        @Nullable String suffix) {
     static final long NO_LIMIT = -1;
 
     Route {
@@ -38,8 +38,8 @@ record Route(
             long bodyLimit,
             EncodedResponse.Scope scope,
             boolean streamsBody,
-            boolean isLong) {
-        this(pattern, methods, handler, bodyLimit, scope, streamsBody, isLong, null);
+            boolean isSlow) {
+        this(pattern, methods, handler, bodyLimit, scope, streamsBody, isSlow, null);
     }
 
     boolean isPrefix() {
@@ -52,13 +52,13 @@ record Route(
     }
 
     /** Whether a path that matches the prefix selects this action instead of the object itself. */
-    boolean isEndOf(String path) {
-        return ending != null && !ending.isEmpty() && path.endsWith(ending);
+    boolean matchesSuffix(String path) {
+        return suffix != null && !suffix.isEmpty() && path.endsWith(suffix);
     }
 
     /** Returns the Allow header of a 405 response. Consul omits OPTIONS for endpoints with action suffixes. */
-    String allowInstead() {
-        return ending == null ? allow() : String.join(",", methods);
+    String allowForRejection() {
+        return suffix == null ? allow() : String.join(",", methods);
     }
 
     /** Returns the Allow header of an OPTIONS response. */

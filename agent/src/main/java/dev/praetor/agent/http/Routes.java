@@ -33,12 +33,12 @@ public final class Routes {
      * first.
      *
      * @param pattern a prefix
-     * @param ending a suffix such as {@code /execute}; empty for the object itself
+     * @param suffix a suffix such as {@code /execute}; empty for the object itself
      */
-    public Routes named(String pattern, String ending, List<String> methods, Handler handler) {
+    public Routes objectAction(String pattern, String suffix, List<String> methods, Handler handler) {
         Route route = new Route(
-                pattern, methods, handler, Route.NO_LIMIT, EncodedResponse.Scope.ENDPOINT, false, false, ending);
-        if (ending.isEmpty()) {
+                pattern, methods, handler, Route.NO_LIMIT, EncodedResponse.Scope.ENDPOINT, false, false, suffix);
+        if (suffix.isEmpty()) {
             return add(route);
         }
         actions.add(route);
@@ -80,7 +80,7 @@ public final class Routes {
      * Registers a web UI path. It accepts every method, gets only the configured headers, and is neither timed nor
      * logged. The handler receives no body and does its own compression.
      */
-    public Routes page(String pattern, Handler handler) {
+    public Routes uiRoute(String pattern, Handler handler) {
         return add(new Route(pattern, List.of(), handler, 0, EncodedResponse.Scope.OUTSIDE, false, false));
     }
 
@@ -118,7 +118,7 @@ public final class Routes {
                 slash = path.lastIndexOf('/', slash - 1)) {
             Route prefix = byPattern.get(path.substring(0, slash + 1));
             if (prefix != null) {
-                return prefix.ending() == null ? prefix : action(prefix, path);
+                return prefix.suffix() == null ? prefix : action(prefix, path);
             }
         }
         return null;
@@ -126,7 +126,7 @@ public final class Routes {
 
     private Route action(Route objectRoute, String path) {
         for (Route action : actions) {
-            if (action.pattern().equals(objectRoute.pattern()) && action.isEndOf(path)) {
+            if (action.pattern().equals(objectRoute.pattern()) && action.matchesSuffix(path)) {
                 return action;
             }
         }

@@ -31,12 +31,12 @@ final class SiteGuard {
         }
         String host = orEmpty(head.headers().first("Host"));
         String allowed = allowedOrigin(settings);
-        if (hosts != null && remote.getAddress() != null && !isKnown(name(host), hosts, allowed)) {
+        if (hosts != null && remote.getAddress() != null && !isAllowedHost(name(host), hosts, allowed)) {
             return "Access is restricted: a development agent on the loopback address accepts the host localhost, not"
                     + " \""
                     + host + "\". To allow that name, set " + SETTING + "\"http://" + host + "\" }.";
         }
-        if (origin.isEmpty() || isSame(origin, host, head.headers())) {
+        if (origin.isEmpty() || isSameSite(origin, host, head.headers())) {
             return null;
         }
         if (allowed.equals("*") || allowed.equalsIgnoreCase(origin)) {
@@ -60,7 +60,7 @@ final class SiteGuard {
         return "";
     }
 
-    private static boolean isSame(String origin, String host, Headers headers) {
+    private static boolean isSameSite(String origin, String host, Headers headers) {
         if (orEmpty(headers.first("Sec-Fetch-Site")).equals("same-origin")) {
             return true;
         }
@@ -74,7 +74,7 @@ final class SiteGuard {
                 || isLoopback(site) && isLoopback(name(host));
     }
 
-    private static boolean isKnown(String name, List<String> hosts, String allowed) {
+    private static boolean isAllowedHost(String name, List<String> hosts, String allowed) {
         // Only this machine's owner can make a name without a dot resolve here.
         if (name.indexOf('.') < 0 || isLoopback(name) || isAddress(name) || allowed.equals("*")) {
             return true;
@@ -104,8 +104,8 @@ final class SiteGuard {
     private static String name(String host) {
         int end = host.startsWith("[") ? host.indexOf(']') + 1 : host.indexOf(':');
         String name = end <= 0 ? host : host.substring(0, end);
-        String small = name.toLowerCase(Locale.ROOT);
-        return small.endsWith(".") ? small.substring(0, small.length() - 1) : small;
+        String lower = name.toLowerCase(Locale.ROOT);
+        return lower.endsWith(".") ? lower.substring(0, lower.length() - 1) : lower;
     }
 
     private static String orEmpty(@Nullable String value) {

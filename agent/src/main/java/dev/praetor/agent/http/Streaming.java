@@ -18,19 +18,19 @@ public interface Streaming {
         /**
          * Sends a chunk without blocking.
          *
-         * @param piece must not be modified afterwards
+         * @param chunk must not be modified afterwards
          * @return false if the chunk was dropped because the client is too slow or has disconnected
          */
-        boolean offer(byte[] piece);
+        boolean offer(byte[] chunk);
 
         /**
          * Sends a chunk, blocking until the client has read enough of the earlier ones. Use it when no data may be
          * dropped.
          *
-         * @param piece must not be modified afterwards
+         * @param chunk must not be modified afterwards
          * @return false if the client has disconnected
          */
-        boolean put(byte[] piece) throws InterruptedException;
+        boolean put(byte[] chunk) throws InterruptedException;
 
         /** Ends the response after the queued chunks. */
         void end();

@@ -37,7 +37,7 @@ final class TlsGate extends ChannelInboundHandlerAdapter {
 
     private final ServerTls tls;
     private final Duration timeout;
-    private @Nullable ByteBuf first;
+    private @Nullable ByteBuf buffered;
     private java.util.concurrent.@Nullable Future<?> deadline;
 
     TlsGate(ServerTls tls, Duration timeout) {
@@ -56,9 +56,9 @@ final class TlsGate extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf bytes = (ByteBuf) message;
-        ByteBuf before = first;
-        first = before == null ? bytes : Unpooled.wrappedBuffer(before, bytes);
-        decide(context, first);
+        ByteBuf before = buffered;
+        buffered = before == null ? bytes : Unpooled.wrappedBuffer(before, bytes);
+        decide(context, buffered);
     }
 
     private void decide(ChannelHandlerContext context, ByteBuf bytes) {
@@ -118,8 +118,8 @@ final class TlsGate extends ChannelInboundHandlerAdapter {
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
         cancel();
-        ByteBuf read = first;
-        first = null;
+        ByteBuf read = buffered;
+        buffered = null;
         if (read != null) {
             context.fireChannelRead(read);
             context.fireChannelReadComplete();
@@ -141,9 +141,9 @@ final class TlsGate extends ChannelInboundHandlerAdapter {
     }
 
     private void release() {
-        if (first != null) {
-            first.release();
-            first = null;
+        if (buffered != null) {
+            buffered.release();
+            buffered = null;
         }
     }
 }

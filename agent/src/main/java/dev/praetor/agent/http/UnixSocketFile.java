@@ -19,7 +19,7 @@ public record UnixSocketFile(String user, String group, String mode) {
     private static final String FAILED = "Failed setting up socket: ";
 
     /** Keeps the process's user, group and umask. */
-    public static final UnixSocketFile PLAIN = new UnixSocketFile("", "", "");
+    public static final UnixSocketFile DEFAULT = new UnixSocketFile("", "", "");
 
     /** Removes any existing file at the socket's path. */
     public static void clear(Path file) throws IOException {
@@ -35,7 +35,7 @@ public record UnixSocketFile(String user, String group, String mode) {
     /** Sets owner, group and mode. */
     public void apply(Path file) throws IOException {
         if (!user.isEmpty()) {
-            owner(file);
+            setOwner(file);
         }
         if (!group.isEmpty()) {
             set(file, "unix:gid", number(group, 10, "invalid group specified: " + group));
@@ -45,7 +45,7 @@ public record UnixSocketFile(String user, String group, String mode) {
         }
     }
 
-    private void owner(Path file) throws IOException {
+    private void setOwner(Path file) throws IOException {
         if (user.chars().allMatch(Character::isDigit)) {
             set(file, "unix:uid", Integer.parseInt(user));
             return;
@@ -61,11 +61,11 @@ public record UnixSocketFile(String user, String group, String mode) {
         }
     }
 
-    private static int number(String text, int radix, String problem) throws IOException {
+    private static int number(String text, int radix, String errorMessage) throws IOException {
         try {
             return Integer.parseInt(text, radix);
         } catch (NumberFormatException e) {
-            throw new IOException(FAILED + problem, e);
+            throw new IOException(FAILED + errorMessage, e);
         }
     }
 

@@ -26,31 +26,31 @@ final class WriteStallDetector extends ChannelOutboundHandlerAdapter {
 
     private WriteStallDetector(Channel channel) {
         this.channel = channel;
-        this.queued = waiting(channel);
+        this.queued = pendingBytes(channel);
     }
 
     /** Whether the channel has pending writes. */
     static boolean isNeeded(Channel channel) {
-        return waiting(channel) > 0;
+        return pendingBytes(channel) > 0;
     }
 
     /** Creates a detector and adds it to the channel's pipeline. */
     static WriteStallDetector of(Channel channel) {
-        WriteStallDetector watch = new WriteStallDetector(channel);
-        channel.pipeline().addFirst(watch);
-        return watch;
+        WriteStallDetector detector = new WriteStallDetector(channel);
+        channel.pipeline().addFirst(detector);
+        return detector;
     }
 
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-        long before = waiting(channel);
+        long before = pendingBytes(channel);
         context.write(message, promise);
-        queued += waiting(channel) - before;
+        queued += pendingBytes(channel) - before;
     }
 
     /** Starts watching if bytes are still pending after a flush. */
     void afterFlush() {
-        if (!active && waiting(channel) > 0) {
+        if (!active && pendingBytes(channel) > 0) {
             active = true;
             checkLater(sent());
         }
@@ -61,7 +61,7 @@ final class WriteStallDetector extends ChannelOutboundHandlerAdapter {
     }
 
     private void check(long sentBefore) {
-        if (waiting(channel) == 0) {
+        if (pendingBytes(channel) == 0) {
             active = false;
         } else if (sent() == sentBefore) {
             channel.close();
@@ -73,10 +73,10 @@ final class WriteStallDetector extends ChannelOutboundHandlerAdapter {
     /** Returns a counter that grows with every byte written to the socket. */
     private long sent() {
         ChannelOutboundBuffer buffer = channel.unsafe().outboundBuffer();
-        return queued - waiting(channel) + (buffer == null ? 0 : buffer.currentProgress());
+        return queued - pendingBytes(channel) + (buffer == null ? 0 : buffer.currentProgress());
     }
 
-    private static long waiting(Channel channel) {
+    private static long pendingBytes(Channel channel) {
         ChannelOutboundBuffer buffer = channel.unsafe().outboundBuffer();
         return buffer == null ? 0 : buffer.totalPendingWriteBytes();
     }

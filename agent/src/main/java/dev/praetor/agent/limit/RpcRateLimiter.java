@@ -64,7 +64,7 @@ public final class RpcRateLimiter {
         }
         boolean writes = rateClass == RateClass.WRITE;
         Buckets current = current(limits);
-        if ((writes ? current.writes() : current.reads()).take(clock.nanoTime())) {
+        if ((writes ? current.writes() : current.reads()).tryAcquire(clock.nanoTime())) {
             return null;
         }
         boolean enforced = limits.mode() == RequestLimits.Mode.ENFORCING;

@@ -23,7 +23,7 @@ final class TokenBucket {
     }
 
     /** Takes a token, or returns false if the bucket is empty. */
-    synchronized boolean take(long nanoTime) {
+    synchronized boolean tryAcquire(long nanoTime) {
         if (Double.isInfinite(rate)) {
             return true;
         }

@@ -67,8 +67,8 @@ public final class CheckDefinitionFormat {
     }
 
     private static boolean h2PingUseTls(Probe probe) {
-        Boolean given = probe.h2PingUseTLS();
-        return given == null ? !probe.h2Ping().isEmpty() : given;
+        Boolean configured = probe.h2PingUseTLS();
+        return configured == null ? !probe.h2Ping().isEmpty() : configured;
     }
 
     private static int failuresBeforeWarning(Probe probe) {

@@ -15,14 +15,14 @@ public enum CheckKind {
     /** Created by an operator, and critical for as long as it exists. */
     MAINTENANCE("maintenance");
 
-    private final String word;
+    private final String apiName;
 
-    CheckKind(String word) {
-        this.word = word;
+    CheckKind(String apiName) {
+        this.apiName = apiName;
     }
 
-    public String word() {
-        return word;
+    public String apiName() {
+        return apiName;
     }
 
     /** Returns the type that runs. If a definition sets several, the first in this order wins (semantics.md 5.6). */
@@ -58,7 +58,7 @@ public enum CheckKind {
     }
 
     /** Returns the type that the API reports. Here gRPC takes precedence, whichever type runs. */
-    public static CheckKind shown(Probe probe) {
+    public static CheckKind reported(Probe probe) {
         return probe.grpc().isEmpty() ? running(probe) : GRPC;
     }
 

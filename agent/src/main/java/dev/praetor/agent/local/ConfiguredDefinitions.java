@@ -23,7 +23,7 @@ public final class ConfiguredDefinitions {
     private static final Set<String> OPAQUE = Set.of("meta", "header", "config", "arguments");
 
     /** Maps with user-defined keys and struct values. */
-    private static final Set<String> NAMED = Set.of("tagged_addresses");
+    private static final Set<String> STRUCT_MAPS = Set.of("tagged_addresses");
 
     private ConfiguredDefinitions() {}
 
@@ -33,11 +33,11 @@ public final class ConfiguredDefinitions {
      * @throws ConfiguredDefinitionException if the definition is malformed
      */
     public static ServiceDefinition service(Map<String, ?> tree) {
-        return decode(normalized(tree), ServiceDefinitionCodec.INSTANCE);
+        return decode(normalize(tree), ServiceDefinitionCodec.INSTANCE);
     }
 
     @SuppressWarnings("unchecked") // decoded sources have string keys
-    private static Map<String, @Nullable Object> normalized(Map<String, ?> tree) {
+    private static Map<String, @Nullable Object> normalize(Map<String, ?> tree) {
         Map<String, @Nullable Object> service = new LinkedHashMap<>(tree);
         service.remove("check");
         List<Map<String, Object>> checks = checksOf(tree);
@@ -50,7 +50,7 @@ public final class ConfiguredDefinitions {
         if (tree.get("connect") instanceof Map<?, ?> connect
                 && connect.get("sidecar_service") instanceof Map<?, ?> sidecar) {
             Map<Object, Object> changed = new LinkedHashMap<>(connect);
-            changed.put("sidecar_service", normalized((Map<String, ?>) sidecar));
+            changed.put("sidecar_service", normalize((Map<String, ?>) sidecar));
             service.put("connect", changed);
         }
         return service;
@@ -87,7 +87,7 @@ public final class ConfiguredDefinitions {
 
     private static <T> T decode(Map<String, ?> tree, Codec<T> codec) {
         JsonWriter out = new JsonWriter();
-        out.any(renamed(tree));
+        out.any(renameKeys(tree));
         try {
             return JsonReader.decode(out.toByteArray(), codec, JsonMode.STRICT);
         } catch (JsonException cause) {
@@ -106,19 +106,19 @@ public final class ConfiguredDefinitions {
     }
 
     /** Converts struct keys to Go field names, except for case, which the decoder ignores. */
-    private static @Nullable Object renamed(@Nullable Object tree) {
+    private static @Nullable Object renameKeys(@Nullable Object tree) {
         return switch (tree) {
             case Map<?, ?> map -> {
                 Map<String, @Nullable Object> changed = new LinkedHashMap<>();
                 map.forEach((key, value) -> {
                     String name = String.valueOf(key);
-                    changed.put(name.replace("_", ""), below(name, value));
+                    changed.put(name.replace("_", ""), convertValue(name, value));
                 });
                 yield changed;
             }
             case List<?> list -> {
                 List<@Nullable Object> changed = new ArrayList<>();
-                list.forEach(item -> changed.add(renamed(item)));
+                list.forEach(item -> changed.add(renameKeys(item)));
                 yield changed;
             }
             case JsonNumber number -> number(number.text());
@@ -127,39 +127,39 @@ public final class ConfiguredDefinitions {
     }
 
     private static Object number(String text) {
-        boolean whole = text.chars().allMatch(character -> character == '-' || Character.isDigit(character));
-        if (whole && text.length() < 19) {
+        boolean integral = text.chars().allMatch(character -> character == '-' || Character.isDigit(character));
+        if (integral && text.length() < 19) {
             return Long.valueOf(text);
         }
         return Double.valueOf(text);
     }
 
-    private static @Nullable Object below(String key, @Nullable Object value) {
+    private static @Nullable Object convertValue(String key, @Nullable Object value) {
         if (OPAQUE.contains(key)) {
-            return plain(value);
+            return convertOpaque(value);
         }
-        if (NAMED.contains(key) && value instanceof Map<?, ?> map) {
+        if (STRUCT_MAPS.contains(key) && value instanceof Map<?, ?> map) {
             Map<Object, @Nullable Object> changed = new LinkedHashMap<>();
-            map.forEach((name, item) -> changed.put(name, renamed(item)));
+            map.forEach((name, item) -> changed.put(name, renameKeys(item)));
             return changed;
         }
-        return renamed(value);
+        return renameKeys(value);
     }
 
     /** Converts values but leaves the keys unchanged. */
-    private static @Nullable Object plain(@Nullable Object tree) {
+    private static @Nullable Object convertOpaque(@Nullable Object tree) {
         return switch (tree) {
             case Map<?, ?> map -> {
                 Map<String, @Nullable Object> changed = new LinkedHashMap<>();
-                map.forEach((key, value) -> changed.put(String.valueOf(key), plain(value)));
+                map.forEach((key, value) -> changed.put(String.valueOf(key), convertOpaque(value)));
                 yield changed;
             }
             case List<?> list -> {
                 List<@Nullable Object> changed = new ArrayList<>();
-                list.forEach(item -> changed.add(plain(item)));
+                list.forEach(item -> changed.add(convertOpaque(item)));
                 yield changed;
             }
-            case null, default -> renamed(tree);
+            case null, default -> renameKeys(tree);
         };
     }
 }

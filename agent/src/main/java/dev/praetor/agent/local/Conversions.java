@@ -68,17 +68,17 @@ public final class Conversions {
     }
 
     private static @Nullable Map<String, ServiceAddress> taggedAddresses(ServiceDefinition definition) {
-        Map<String, ServiceAddress> given = definition.taggedAddresses();
+        Map<String, ServiceAddress> configured = definition.taggedAddresses();
         String family = family(definition.address());
         if (family == null) {
-            return given;
+            return configured;
         }
         Map<String, ServiceAddress> all = new TreeMap<>();
-        ServiceAddress own = new ServiceAddress(definition.address(), definition.port());
-        all.put("lan_" + family, own);
-        all.put("wan_" + family, own);
-        if (given != null) {
-            all.putAll(given);
+        ServiceAddress serviceAddress = new ServiceAddress(definition.address(), definition.port());
+        all.put("lan_" + family, serviceAddress);
+        all.put("wan_" + family, serviceAddress);
+        if (configured != null) {
+            all.putAll(configured);
         }
         return all;
     }
@@ -94,13 +94,13 @@ public final class Conversions {
     /**
      * Converts a check that is defined inside a service.
      *
-     * @param place its one-based position among the service's checks
+     * @param position its one-based position among the service's checks
      * @param count the number of checks in the service
      */
-    public static HealthCheck serviceCheck(String node, NodeService service, CheckType type, int place, int count) {
+    public static HealthCheck serviceCheck(String node, NodeService service, CheckType type, int position, int count) {
         return base(node, type)
-                .type(CheckKind.shown(type.probe()).word())
-                .checkId(serviceCheckId(service.id(), type, place, count))
+                .type(CheckKind.reported(type.probe()).apiName())
+                .checkId(serviceCheckId(service.id(), type, position, count))
                 .name(type.name().isEmpty() ? "Service '" + service.service() + "' check" : type.name())
                 .serviceId(service.id())
                 .serviceName(service.service())
@@ -118,8 +118,8 @@ public final class Conversions {
                 .toList();
     }
 
-    private static String serviceCheckId(String serviceId, CheckType type, int place, int count) {
-        return type.checkId().isEmpty() ? "service:" + serviceId + (count > 1 ? ":" + place : "") : type.checkId();
+    private static String serviceCheckId(String serviceId, CheckType type, int position, int count) {
+        return type.checkId().isEmpty() ? "service:" + serviceId + (count > 1 ? ":" + position : "") : type.checkId();
     }
 
     /**
@@ -130,7 +130,10 @@ public final class Conversions {
     public static HealthCheck check(
             String node, CheckDefinition definition, @Nullable NodeService service, Origin origin) {
         HealthCheckBuilder builder = base(node, definition.type())
-                .type(origin == Origin.API ? CheckKind.shown(definition.probe()).word() : "")
+                .type(
+                        origin == Origin.API
+                                ? CheckKind.reported(definition.probe()).apiName()
+                                : "")
                 .checkId(definition.effectiveId())
                 .name(definition.name())
                 .interval(GoDuration.format(definition.probe().interval()))

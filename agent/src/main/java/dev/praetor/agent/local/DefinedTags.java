@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public record DefinedTags(@Nullable List<String> tags) {
 
     /** Returns whether the tags are equal, treating {@code null} as empty. */
-    public boolean are(@Nullable List<String> others) {
+    public boolean matches(@Nullable List<String> others) {
         return (tags == null ? List.of() : tags).equals(others == null ? List.of() : others);
     }
 }

@@ -89,7 +89,7 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
                                 check.check(),
                                 check.type(),
                                 check.token(),
-                                check.origin().word()),
+                                check.origin().persistedName()),
                         PersistedCheckCodec.INSTANCE);
             case StoreChange.DropCheck(String id) -> {
                 drop(checks, id);

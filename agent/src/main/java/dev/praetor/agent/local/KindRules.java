@@ -31,17 +31,17 @@ public final class KindRules {
         boolean reachable = definition.port() != 0 || !definition.socketPath().isEmpty();
         ConnectDefinition connect = definition.connect();
         boolean connectNative = connect != null && connect.connectNative();
-        ConnectProxyConfig given = definition.proxy();
-        ConnectProxyConfig proxy = given == null ? ConnectProxyConfigCodec.ZERO : given;
+        ConnectProxyConfig defined = definition.proxy();
+        ConnectProxyConfig proxy = defined == null ? ConnectProxyConfigCodec.ZERO : defined;
         switch (definition.kind()) {
-            case "connect-proxy" -> proxy(proxy, reachable, connectNative, violations);
+            case "connect-proxy" -> checkProxy(proxy, reachable, connectNative, violations);
             case "mesh-gateway", "terminating-gateway" -> {
                 if (definition.port() == 0) {
                     violations.add("Port must be non-zero for a " + definition.kind());
                 }
-                gateway(definition.kind(), connect, proxy, violations);
+                checkGateway(definition.kind(), connect, proxy, violations);
             }
-            case "ingress-gateway", "api-gateway" -> gateway(definition.kind(), connect, proxy, violations);
+            case "ingress-gateway", "api-gateway" -> checkGateway(definition.kind(), connect, proxy, violations);
             default -> {}
         }
         if (connectNative && !reachable) {
@@ -50,7 +50,7 @@ public final class KindRules {
         return violations;
     }
 
-    private static void gateway(
+    private static void checkGateway(
             String kind, @Nullable ConnectDefinition connect, ConnectProxyConfig proxy, List<String> violations) {
         if (connect != null && connect.sidecarService() != null) {
             violations.add("A " + kind + " cannot have a sidecar service defined");
@@ -77,7 +77,7 @@ public final class KindRules {
         misplaced.forEach(field -> violations.add("The Proxy." + field + " configuration is invalid for a " + kind));
     }
 
-    private static void proxy(
+    private static void checkProxy(
             ConnectProxyConfig proxy, boolean reachable, boolean connectNative, List<String> violations) {
         if (!reachable) {
             violations.add("Port or SocketPath must be set for a connect-proxy");
@@ -91,14 +91,14 @@ public final class KindRules {
             violations.add("A Proxy cannot also be Connect Native, only typical services");
         }
         Set<String> destinations = new HashSet<>();
-        Set<String> places = new HashSet<>();
+        Set<String> bindAddresses = new HashSet<>();
         for (Upstream upstream : upstreams(proxy)) {
-            String violation = violation(upstream, destinations, places);
+            String violation = violation(upstream, destinations, bindAddresses);
             if (violation != null) {
                 violations.add(violation);
             }
         }
-        exposed(proxy, violations);
+        checkExposePaths(proxy, violations);
     }
 
     private static List<Upstream> upstreams(ConnectProxyConfig proxy) {
@@ -107,7 +107,7 @@ public final class KindRules {
     }
 
     /** Returns an upstream's first error. The sets hold the destinations and bind addresses of earlier upstreams. */
-    private static @Nullable String violation(Upstream upstream, Set<String> destinations, Set<String> places) {
+    private static @Nullable String violation(Upstream upstream, Set<String> destinations, Set<String> bindAddresses) {
         if (upstream.destinationName().isEmpty()) {
             return "upstream destination name cannot be empty";
         }
@@ -143,15 +143,15 @@ public final class KindRules {
             return "upstreams cannot contain duplicates of " + destination;
         }
         String address = upstream.localBindAddress().isEmpty() ? "127.0.0.1" : upstream.localBindAddress();
-        String place = socket ? upstream.localBindSocketPath() : address + ":" + upstream.localBindPort();
-        if (!places.add(place)) {
-            return "upstreams cannot contain duplicates by local bind address and port or unix path; \"" + place
+        String bindAddress = socket ? upstream.localBindSocketPath() : address + ":" + upstream.localBindPort();
+        if (!bindAddresses.add(bindAddress)) {
+            return "upstreams cannot contain duplicates by local bind address and port or unix path; \"" + bindAddress
                     + "\" is specified twice";
         }
         return null;
     }
 
-    private static void exposed(ConnectProxyConfig proxy, List<String> violations) {
+    private static void checkExposePaths(ConnectProxyConfig proxy, List<String> violations) {
         List<ExposePath> paths = proxy.expose().paths();
         Set<Integer> ports = new HashSet<>();
         for (ExposePath path : paths == null ? List.<ExposePath>of() : paths) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param service the catalog representation, without indexes
  * @param token the token for catalog registration; empty for the agent's default
- * @param given the tags of its definition, which differ from those of {@code service} if they were changed in the
+ * @param definedTags the tags of its definition, which differ from those of {@code service} if they were changed in the
  *     catalog under {@code EnableTagOverride}
  * @param definedProxy the proxy settings of its definition, without central configuration
  */
@@ -21,7 +21,7 @@ public record LocalService(
         NodeService service,
         String token,
         Origin origin,
-        DefinedTags given,
+        DefinedTags definedTags,
         ConnectProxyConfig definedProxy,
         CentralStatus central) {
 
@@ -37,7 +37,7 @@ public record LocalService(
     /** The service as it was defined. */
     public NodeService definition() {
         return NodeServiceBuilder.from(service)
-                .tags(given.tags())
+                .tags(definedTags.tags())
                 .proxy(definedProxy)
                 .build();
     }
@@ -54,12 +54,17 @@ public record LocalService(
 
     private LocalService withProxy(ConnectProxyConfig proxy, CentralStatus status) {
         return new LocalService(
-                NodeServiceBuilder.from(service).proxy(proxy).build(), token, origin, given, definedProxy, status);
+                NodeServiceBuilder.from(service).proxy(proxy).build(),
+                token,
+                origin,
+                definedTags,
+                definedProxy,
+                status);
     }
 
     /** Returns a copy with the catalog's tags. */
     public LocalService withTags(@Nullable List<String> tags) {
-        return new LocalService(tagged(tags), token, origin, given, definedProxy, central);
+        return new LocalService(tagged(tags), token, origin, definedTags, definedProxy, central);
     }
 
     private NodeService tagged(@Nullable List<String> tags) {
@@ -86,10 +91,13 @@ public record LocalService(
     }
 
     private LocalService keepingTags(LocalService before) {
-        if (!before.service.enableTagOverride() || !service.enableTagOverride() || !before.given.are(given.tags())) {
+        if (!before.service.enableTagOverride()
+                || !service.enableTagOverride()
+                || !before.definedTags.matches(definedTags.tags())) {
             return this;
         }
-        return new LocalService(tagged(before.service.tags()), token, origin, before.given, definedProxy, central);
+        return new LocalService(
+                tagged(before.service.tags()), token, origin, before.definedTags, definedProxy, central);
     }
 
     @Override

@@ -40,16 +40,16 @@ public final class LocalState {
     /** Applies an update atomically. Returns false if the function returned the same snapshot. */
     @SuppressWarnings("ReferenceEquality") // the same instance means that nothing changed
     public boolean update(UnaryOperator<LocalSnapshot> change) {
-        LocalChange created;
+        LocalChange applied;
         synchronized (this) {
             LocalSnapshot next = change.apply(snapshot);
             if (next == snapshot) {
                 return false;
             }
             snapshot = next.published();
-            created = next.change();
+            applied = next.change();
         }
-        listeners.forEach(listener -> Tasks.run("local_state_listener", () -> listener.changed(created)));
+        listeners.forEach(listener -> Tasks.run("local_state_listener", () -> listener.changed(applied)));
         return true;
     }
 }

@@ -37,13 +37,13 @@ public final class Maintenance {
                 .build();
     }
 
-    private static HealthCheckBuilder base(String node, String reason, String what) {
-        String defaultReason = "Maintenance mode is enabled for this " + what
+    private static HealthCheckBuilder base(String node, String reason, String subject) {
+        String defaultReason = "Maintenance mode is enabled for this " + subject
                 + ", but no reason was provided. This is a default message.";
         return new HealthCheckBuilder()
                 .node(node)
                 .notes(reason.isEmpty() ? defaultReason : reason)
                 .status("critical")
-                .type(CheckKind.MAINTENANCE.word());
+                .type(CheckKind.MAINTENANCE.apiName());
     }
 }

@@ -7,18 +7,18 @@ public enum Origin {
     /** The HTTP API. Persisted until deregistered. */
     API("remote");
 
-    private final String word;
+    private final String persistedName;
 
-    Origin(String word) {
-        this.word = word;
+    Origin(String persistedName) {
+        this.persistedName = persistedName;
     }
 
     /** Returns the name used in persisted files. */
-    public String word() {
-        return word;
+    public String persistedName() {
+        return persistedName;
     }
 
-    public static Origin of(String word) {
-        return word.equals(CONFIG.word) ? CONFIG : API;
+    public static Origin of(String persistedName) {
+        return persistedName.equals(CONFIG.persistedName) ? CONFIG : API;
     }
 }

@@ -17,7 +17,7 @@ public record PersistedService(
         return new PersistedService(
                 local.token(),
                 local.definition(),
-                local.origin().word(),
+                local.origin().persistedName(),
                 local.service().locallyRegisteredAsSidecar());
     }
 

@@ -68,10 +68,10 @@ record Reconfiguration(LocalSnapshot next, List<LocalCheck> changed, List<String
 
         Reconfiguration compute() {
             LocalSnapshot next = before;
-            Set<String> gone = new TreeSet<>();
+            Set<String> removedServices = new TreeSet<>();
             for (LocalService service : before.services().values()) {
                 if (service.origin() == Origin.CONFIG && !services.containsKey(service.id())) {
-                    gone.add(service.id());
+                    removedServices.add(service.id());
                     next = next.withoutService(service.id());
                 }
             }
@@ -84,7 +84,7 @@ record Reconfiguration(LocalSnapshot next, List<LocalCheck> changed, List<String
             }
             for (LocalCheck check : before.checks().values()) {
                 boolean dropped = check.origin() == Origin.CONFIG
-                        || gone.contains(check.check().serviceId());
+                        || removedServices.contains(check.check().serviceId());
                 if (dropped && !checks.containsKey(check.id())) {
                     next = next.withoutCheck(check.id());
                     stopped.add(check.id());
@@ -104,17 +104,17 @@ record Reconfiguration(LocalSnapshot next, List<LocalCheck> changed, List<String
             return new Reconfiguration(next, changed, stopped, stored);
         }
 
-        private static boolean isSame(LocalService existing, LocalService expected) {
-            return existing.origin() == expected.origin()
-                    && existing.token().equals(expected.token())
-                    && existing.definition().equals(expected.definition());
+        private static boolean isSame(LocalService existing, LocalService desired) {
+            return existing.origin() == desired.origin()
+                    && existing.token().equals(desired.token())
+                    && existing.definition().equals(desired.definition());
         }
 
-        private static boolean isSame(LocalCheck existing, LocalCheck expected) {
-            return existing.origin() == expected.origin()
-                    && existing.token().equals(expected.token())
-                    && existing.type().equals(expected.type())
-                    && withoutResult(existing.check()).equals(withoutResult(expected.check()));
+        private static boolean isSame(LocalCheck existing, LocalCheck desired) {
+            return existing.origin() == desired.origin()
+                    && existing.token().equals(desired.token())
+                    && existing.type().equals(desired.type())
+                    && withoutResult(existing.check()).equals(withoutResult(desired.check()));
         }
 
         private static HealthCheck withoutResult(HealthCheck check) {

@@ -118,21 +118,21 @@ public final class Registrar {
     private void add(Registration registration, boolean replaceExistingChecks, List<StoreChange> changes) {
         LocalService local = registration.service();
         List<LocalCheck> checks = registration.checks();
-        List<String> gone =
-                replaceExistingChecks ? notAmong(checks, state.snapshot().checksOf(local.id())) : List.of();
+        List<String> removedChecks =
+                replaceExistingChecks ? idsNotIn(checks, state.snapshot().checksOf(local.id())) : List.of();
         state.update(snapshot -> {
             LocalSnapshot next = snapshot.with(local.replacing(snapshot.service(local.id())));
-            for (String id : gone) {
+            for (String id : removedChecks) {
                 next = next.withoutCheck(id);
             }
             for (LocalCheck check : checks) {
-                next = withKeptResult(next, check);
+                next = withPreviousResult(next, check);
             }
             return next;
         });
         times.registered(local.id());
         put(local, changes);
-        gone.forEach(id -> stop(id, changes));
+        removedChecks.forEach(id -> stop(id, changes));
         checks.forEach(check -> start(check.id(), changes));
     }
 
@@ -158,7 +158,7 @@ public final class Registrar {
             reject(runners.rejection(type, origin));
             HealthCheck check = Conversions.check(node.name(), definition, service, origin);
             LocalCheck local = new LocalCheck(check, type, token, origin, null);
-            state.update(snapshot -> withKeptResult(snapshot, local));
+            state.update(snapshot -> withPreviousResult(snapshot, local));
             start(local.id(), changes);
         }
         return finish(changes);
@@ -292,7 +292,7 @@ public final class Registrar {
                 return change.next();
             });
             Reconfiguration change = computed.getLast();
-            noteTimes(before, change.next());
+            recordTimes(before, change.next());
             change.stopped().forEach(runners::stop);
             change.changed().forEach(runners::start);
             changes.addAll(change.stored());
@@ -301,7 +301,7 @@ public final class Registrar {
     }
 
     @SuppressWarnings("ReferenceEquality") // a service that did not change stays the same object
-    private void noteTimes(LocalSnapshot before, LocalSnapshot next) {
+    private void recordTimes(LocalSnapshot before, LocalSnapshot next) {
         before.services().keySet().stream()
                 .filter(id -> next.service(id) == null)
                 .forEach(times::removed);
@@ -333,10 +333,10 @@ public final class Registrar {
     /** Restores persisted definitions. Configured definitions take precedence. Call once, before serving clients. */
     public synchronized void restore(StoredDefinitions stored, long wallSeconds) {
         Restoration restoration = new Restoration(stored, sidecars, wallSeconds);
-        state.update(restoration::into);
+        state.update(restoration::applyTo);
         stored.registeredMillis().forEach(times::restored);
         for (LocalCheck check : restoration.restoredChecks()) {
-            if (check.check().type().equals(CheckKind.MAINTENANCE.word())) {
+            if (check.check().type().equals(CheckKind.MAINTENANCE.apiName())) {
                 continue;
             }
             CheckState resumed = restoration.stateOf(check.id());
@@ -349,14 +349,14 @@ public final class Registrar {
         store.write(restoration.outdated()).whenDone(outcome -> {});
     }
 
-    private static LocalSnapshot withKeptResult(LocalSnapshot snapshot, LocalCheck check) {
+    private static LocalSnapshot withPreviousResult(LocalSnapshot snapshot, LocalCheck check) {
         return snapshot.with(check.replacing(snapshot.check(check.id())));
     }
 
-    private static List<String> notAmong(List<LocalCheck> expected, List<LocalCheck> existing) {
+    private static List<String> idsNotIn(List<LocalCheck> desired, List<LocalCheck> existing) {
         Set<String> ids = new LinkedHashSet<>();
         existing.forEach(check -> ids.add(check.id()));
-        expected.forEach(check -> ids.remove(check.id()));
+        desired.forEach(check -> ids.remove(check.id()));
         return List.copyOf(ids);
     }
 

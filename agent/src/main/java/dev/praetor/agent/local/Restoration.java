@@ -29,7 +29,7 @@ final class Restoration {
         }
     }
 
-    LocalSnapshot into(LocalSnapshot configured) {
+    LocalSnapshot applyTo(LocalSnapshot configured) {
         restored.clear();
         outdated.clear();
         LocalSnapshot next = configured;
@@ -47,14 +47,14 @@ final class Restoration {
                 outdated.add(new StoreChange.DropCheck(check.id()));
                 continue;
             }
-            LocalCheck started = begun(check).exposedAt(0);
+            LocalCheck started = withInitialStatus(check).exposedAt(0);
             restored.add(started);
             next = next.with(started);
         }
         return next;
     }
 
-    private LocalCheck begun(LocalCheck check) {
+    private LocalCheck withInitialStatus(LocalCheck check) {
         CheckState state = valid.get(check.id());
         if (state == null) {
             return check.with("critical", "", null);

@@ -43,16 +43,16 @@ public final class ServiceRules {
         if (meta != null) {
             return "Invalid Service Meta: " + meta;
         }
-        List<String> kind = new ArrayList<>(KindRules.violations(definition));
+        List<String> kindErrors = new ArrayList<>(KindRules.violations(definition));
         ServiceDefinition sidecar = definition.sidecar();
         if (sidecar != null && !sidecar.id().isEmpty()) {
-            kind.add("A SidecarService cannot specify an ID as this is managed by the agent");
+            kindErrors.add("A SidecarService cannot specify an ID as this is managed by the agent");
         }
         if (sidecar != null && sidecar.sidecar() != null) {
-            kind.add("A SidecarService cannot have a nested SidecarService");
+            kindErrors.add("A SidecarService cannot have a nested SidecarService");
         }
-        if (!kind.isEmpty()) {
-            return "Validation failed: " + combined(kind);
+        if (!kindErrors.isEmpty()) {
+            return "Validation failed: " + combined(kindErrors);
         }
         String checks = checksViolation(definition.allChecks(), "Invalid check: ");
         return checks != null || sidecar == null
@@ -62,18 +62,18 @@ public final class ServiceRules {
 
     /** Validates the result of {@link Sidecars#of}. Returns the complete error message, or {@code null}. */
     public static @Nullable String sidecarViolation(ServiceDefinition sidecar) {
-        String field = Stream.of(
+        String fieldError = Stream.of(
                         firstViolation(sidecar),
                         weightsViolation(sidecar.weights()),
                         MetadataRules.violation(sidecar.meta()))
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
-        if (field != null) {
-            return "Invalid SidecarService: " + field;
+        if (fieldError != null) {
+            return "Invalid SidecarService: " + fieldError;
         }
-        List<String> kind = KindRules.violations(sidecar);
-        return kind.isEmpty() ? null : "Failed Validation: " + combined(kind);
+        List<String> kindErrors = KindRules.violations(sidecar);
+        return kindErrors.isEmpty() ? null : "Failed Validation: " + combined(kindErrors);
     }
 
     private static @Nullable String weightsViolation(@Nullable Weights weights) {
@@ -109,11 +109,11 @@ public final class ServiceRules {
 
     /** Formats several errors as Consul does. */
     static String combined(List<String> errors) {
-        StringBuilder text = new StringBuilder();
-        text.append(errors.size()).append(errors.size() == 1 ? " error occurred:" : " errors occurred:");
+        StringBuilder message = new StringBuilder();
+        message.append(errors.size()).append(errors.size() == 1 ? " error occurred:" : " errors occurred:");
         for (String error : errors) {
-            text.append("\n\t* ").append(error);
+            message.append("\n\t* ").append(error);
         }
-        return text.append("\n\n").toString();
+        return message.append("\n\n").toString();
     }
 }

@@ -98,7 +98,7 @@ public final class AgentProcess {
         Thread.setDefaultUncaughtExceptionHandler((_, failure) -> Tasks.failed("uncaught", failure));
         CompilerPriority.lower();
         config.warnings().forEach(log::warn);
-        config.unbuilt().forEach(log::warn);
+        config.unimplemented().forEach(log::warn);
         int code = AgentTls.enrolls(config)
                 ? enrollAndServe(config, nodeId, tls, logs)
                 : serve(config, nodeId, tls, logs, _ -> {});
@@ -126,13 +126,13 @@ public final class AgentProcess {
     private String nodeId(RuntimeConfig config) throws StartException {
         String configured = config.node().id();
         if (!configured.isEmpty()) {
-            NodeId.checked(configured);
+            NodeId.validate(configured);
         }
-        String created = config.node().idOfHost()
+        String generated = config.node().useHostId()
                 ? HostId.ofThisMachine()
                 : UUID.randomUUID().toString();
         if (config.node().dataDirectory() == null) {
-            return configured.isEmpty() ? created : configured;
+            return configured.isEmpty() ? generated : configured;
         }
         DataDirectory directory = DataDirectory.open(config.node().dataDirectory());
         if (config.node().server()) {
@@ -141,7 +141,7 @@ public final class AgentProcess {
                     config.consensus().rejoinAgeMaximum(),
                     GoDuration.format(config.consensus().rejoinAgeMaximum()));
         }
-        return directory.nodeId(configured, created);
+        return directory.nodeId(configured, generated);
     }
 
     /** Waits for a certificate and, with {@code auto_config}, for the rest of the configuration. */
@@ -150,7 +150,7 @@ public final class AgentProcess {
             enrollment.enroll();
             clusterSettings = enrollment.configFile();
             RuntimeConfig config = load();
-            tls.become(AgentTls.load(config));
+            tls.replaceWith(AgentTls.load(config));
             return serve(config, nodeId, tls, logs, agent -> agent.renew(enrollment));
         } catch (StartException | TlsException | RpcException e) {
             log.atError().addKeyValue("error", e.getMessage()).log("Error starting agent");
@@ -161,32 +161,32 @@ public final class AgentProcess {
     }
 
     private int serve(RuntimeConfig config, String nodeId, AgentTls tls, Logs logs, Consumer<Agent> started) {
-        CompletableFuture<ShutdownMode> ending = new CompletableFuture<>();
+        CompletableFuture<ShutdownMode> shutdown = new CompletableFuture<>();
         ServiceManager manager = ServiceManager.of(System.getenv());
         Reloads reloads = new Reloads(this::load, logs, manager, config.autoReload());
-        HostContext controls = HostContext.ofMachine(
+        HostContext host = HostContext.ofMachine(
                 () -> Thread.startVirtualThread(manager::ready),
-                () -> ending.complete(ShutdownMode.left()),
+                () -> shutdown.complete(ShutdownMode.left()),
                 reloads,
-                FatalExit.of(ending, AgentProcess::halt),
+                FatalExit.of(shutdown, AgentProcess::halt),
                 LogSystem.current());
-        Signals signals = Signals.install(config.shutdown(), ending, reloads::onSignal);
+        Signals signals = Signals.install(config.shutdown(), shutdown, reloads::onSignal);
         try (HeapGuard _ = HeapGuard.start(AgentProcess::halt)) {
             StartRules.check(config);
             PidFile pidFile = PidFile.write(config.logging().pidFile());
-            Agent agent = Agent.start(config, nodeId, tls, controls);
+            Agent agent = Agent.start(config, nodeId, tls, host);
             started.accept(agent);
             reloads.begin(agent);
             signals.started(() -> {
                 errors.print(agent.metricsText());
                 errors.flush();
             });
-            ShutdownMode how = await(ending, config);
+            ShutdownMode mode = await(shutdown, config);
             manager.stopping();
-            boolean done = !how.graceful() || leave(agent);
-            ParallelTasks.run(agent::close, () -> noteLastSeen(config));
+            boolean done = !mode.graceful() || leave(agent);
+            ParallelTasks.run(agent::close, () -> updateLastSeen(config));
             pidFile.remove();
-            return done ? how.code() : 1;
+            return done ? mode.code() : 1;
         } catch (StartException e) {
             log.atError().addKeyValue("error", e.text()).log("Error starting agent");
             return 1;
@@ -202,12 +202,12 @@ public final class AgentProcess {
     }
 
     /** Waits for shutdown, updating the server's last-seen time every hour. */
-    private static ShutdownMode await(CompletableFuture<ShutdownMode> ending, RuntimeConfig config) {
+    private static ShutdownMode await(CompletableFuture<ShutdownMode> shutdown, RuntimeConfig config) {
         while (true) {
             try {
-                return ending.get(1, TimeUnit.HOURS);
+                return shutdown.get(1, TimeUnit.HOURS);
             } catch (TimeoutException e) {
-                noteLastSeen(config);
+                updateLastSeen(config);
             } catch (InterruptedException | ExecutionException e) {
                 Thread.currentThread().interrupt();
                 return ShutdownMode.now(1);
@@ -215,13 +215,13 @@ public final class AgentProcess {
         }
     }
 
-    private static void noteLastSeen(RuntimeConfig config) {
+    private static void updateLastSeen(RuntimeConfig config) {
         Path directory = config.node().dataDirectory();
         if (directory == null) {
             return;
         }
         try {
-            DataDirectory.open(directory).noteLastSeen(System.currentTimeMillis() / 1000);
+            DataDirectory.open(directory).updateLastSeen(System.currentTimeMillis() / 1000);
         } catch (StartException | IOException e) {
             log.atError().addKeyValue("error", e.getMessage()).log("failed to update server metadata");
         }

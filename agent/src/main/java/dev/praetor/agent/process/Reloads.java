@@ -49,7 +49,7 @@ final class Reloads implements Reload.Action {
         this.logs = logs;
         this.manager = manager;
         this.autoReload = watched;
-        this.files = watchOf(watched);
+        this.files = newFileWatch(watched);
     }
 
     /** Enables reloads once the agent is running. */
@@ -58,7 +58,7 @@ final class Reloads implements Reload.Action {
         watchFiles();
     }
 
-    private FileWatch watchOf(AutoReload watched) {
+    private FileWatch newFileWatch(AutoReload watched) {
         return new FileWatch(() -> FileFingerprints.of(watched.enabled() ? watched.files() : List.of()));
     }
 
@@ -91,7 +91,7 @@ final class Reloads implements Reload.Action {
     private void autoReload(AutoReload changed) {
         if (!changed.equals(autoReload)) {
             autoReload = changed;
-            files = watchOf(changed);
+            files = newFileWatch(changed);
             watchFiles();
         }
     }
@@ -106,7 +106,7 @@ final class Reloads implements Reload.Action {
         try {
             RuntimeConfig changed = loader.load();
             changed.warnings().forEach(log::warn);
-            changed.unbuilt().forEach(log::warn);
+            changed.unimplemented().forEach(log::warn);
             running.reload(changed);
             autoReload(changed.autoReload());
             awaitingRestart = RestartSettings.changed(running.startupConfig(), changed);
@@ -115,7 +115,7 @@ final class Reloads implements Reload.Action {
                         .addKeyValue("settings", String.join(", ", awaitingRestart))
                         .log("Changed settings take effect only after a restart");
             }
-            level(changed.logging().level());
+            setLogLevel(changed.logging().level());
         } catch (StartException e) {
             throw new IllegalArgumentException(e.text(), e);
         } finally {
@@ -129,7 +129,7 @@ final class Reloads implements Reload.Action {
     }
 
     /** Sets the log level. An invalid level is ignored with a warning. */
-    private void level(String name) {
+    private void setLogLevel(String name) {
         try {
             logs.level(name);
         } catch (StartException e) {

@@ -14,15 +14,15 @@ final class CommandLine implements Handler {
 
     private static final Path FILE = Path.of("/proc/self/cmdline");
 
-    private final ProfileExecutor work;
+    private final ProfileExecutor executor;
 
-    CommandLine(ProfileExecutor work) {
-        this.work = work;
+    CommandLine(ProfileExecutor executor) {
+        this.executor = executor;
     }
 
     @Override
     public Reply<Response> handle(Request request) {
-        return work.now(() -> Pages.text(read()));
+        return executor.now(() -> Pages.text(read()));
     }
 
     private static String read() throws IOException {

@@ -13,29 +13,28 @@ final class CpuProfile implements Handler {
 
     private static final long DEFAULT_SECONDS = 30;
 
-    private final ProfileExecutor work;
+    private final ProfileExecutor executor;
     private final Clock clock;
     private final AtomicBoolean busy = new AtomicBoolean();
 
-    CpuProfile(ProfileExecutor work, Clock clock) {
-        this.work = work;
+    CpuProfile(ProfileExecutor executor, Clock clock) {
+        this.executor = executor;
         this.clock = clock;
     }
 
     @Override
     public Reply<Response> handle(Request request) {
         long requested = Pages.number(request, "seconds");
-        Duration time = Duration.ofSeconds(requested == 0 ? DEFAULT_SECONDS : requested);
+        Duration duration = Duration.ofSeconds(requested == 0 ? DEFAULT_SECONDS : requested);
         if (!busy.compareAndSet(false, true)) {
             return Reply.of(Pages.error(500, "Could not enable CPU profiling: cpu profiling already in use"));
         }
         return RunningProfile.begin(
-                work,
-                time,
-                () -> RecordedEventType.PROCESSOR.start(),
+                executor,
+                duration,
+                () -> RecordedEventType.CPU.start(),
                 recording -> Pages.file(
-                        "profile",
-                        RecordedEventType.PROCESSOR.profile(recording).encode(clock.wallMillis(), time)),
+                        "profile", RecordedEventType.CPU.profile(recording).encode(clock.wallMillis(), duration)),
                 () -> busy.set(false));
     }
 }

@@ -20,7 +20,7 @@ final class HeapProfile {
      * Returns one sample per class, with the class name as the function. Runs a stop-the-world garbage collection
      * first.
      */
-    static Profile take(ProfileKind kind) {
+    static Profile capture(ProfileKind kind) {
         Profile profile = new Profile(kind);
         histogram().lines().forEach(line -> {
             Matcher row = ROW.matcher(line);
@@ -35,7 +35,7 @@ final class HeapProfile {
 
     /** Returns the profile in the legacy text format: totals, then objects and bytes per class. */
     static String text() {
-        Profile profile = take(ProfileKind.HEAP);
+        Profile profile = capture(ProfileKind.HEAP);
         long objects = 0;
         long bytes = 0;
         StringBuilder rows = new StringBuilder();

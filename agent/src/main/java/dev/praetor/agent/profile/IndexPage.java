@@ -35,12 +35,12 @@ final class IndexPage {
             <p>Profiles of this process. Add debug=1 for text output.</p>
             <table>
             """);
-        PROFILES.forEach((name, about) -> out.append("<tr><td><a href='")
+        PROFILES.forEach((name, description) -> out.append("<tr><td><a href='")
                 .append(name)
                 .append("?debug=1'>")
                 .append(name)
                 .append("</a></td><td>")
-                .append(about)
+                .append(description)
                 .append("</td></tr>\n"));
         out.append("</table>\n<a href=\"goroutine?debug=2\">all threads</a>\n</body>\n</html>\n");
         return out.toString();

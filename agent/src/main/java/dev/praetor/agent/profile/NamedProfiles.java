@@ -37,24 +37,26 @@ final class NamedProfiles implements Handler {
             case "heap" ->
                 debug > 0
                         ? text(request, HeapProfile::text)
-                        : recorded(
+                        : recordedProfile(
                                 request,
                                 name,
-                                () -> HeapProfile.take(ProfileKind.HEAP),
+                                () -> HeapProfile.capture(ProfileKind.HEAP),
                                 () -> RecordedEventType.ALLOCATIONS);
             case "allocs" ->
                 debug > 0
                         ? text(request, HeapProfile::text)
-                        : recorded(
+                        : recordedProfile(
                                 request,
                                 name,
-                                () -> HeapProfile.take(ProfileKind.ALLOCATIONS),
+                                () -> HeapProfile.capture(ProfileKind.ALLOCATIONS),
                                 () -> RecordedEventType.ALLOCATIONS);
             case "block" -> contention(request, name, BLOCK, debug);
             case "mutex" -> contention(request, name, MUTEX, debug);
             case "goroutine" ->
-                debug >= 2 ? text(request, ThreadProfile::dump) : counted(request, name, ThreadProfile::stacks, debug);
-            case "threadcreate" -> counted(request, name, ThreadProfile::creations, debug);
+                debug >= 2
+                        ? text(request, ThreadProfile::dump)
+                        : countProfile(request, name, ThreadProfile::stacks, debug);
+            case "threadcreate" -> countProfile(request, name, ThreadProfile::creations, debug);
             default -> Reply.of(Pages.error(404, "Unknown profile"));
         };
     }
@@ -62,7 +64,7 @@ final class NamedProfiles implements Handler {
     private Reply<Response> contention(Request request, String name, String text, long debug) {
         return debug > 0
                 ? text(request, () -> text)
-                : recorded(
+                : recordedProfile(
                         request, name, () -> new Profile(ProfileKind.CONTENTION), () -> RecordedEventType.CONTENTION);
     }
 
@@ -72,21 +74,21 @@ final class NamedProfiles implements Handler {
     }
 
     /** Returns a current profile or, with {@code seconds}, a recording that starts now. */
-    private Reply<Response> recorded(
-            Request request, String name, Supplier<Profile> instant, Supplier<RecordedEventType> recorded) {
+    private Reply<Response> recordedProfile(
+            Request request, String name, Supplier<Profile> snapshot, Supplier<RecordedEventType> eventType) {
         if (isPointInTime(request)) {
-            return executor.now(() -> file(name, instant.get(), Duration.ZERO));
+            return executor.now(() -> file(name, snapshot.get(), Duration.ZERO));
         }
         Response rejection = rejection(request);
         if (rejection != null) {
             return Reply.of(rejection);
         }
-        Duration time = Duration.ofSeconds(Pages.number(request, "seconds"));
+        Duration duration = Duration.ofSeconds(Pages.number(request, "seconds"));
         return RunningProfile.begin(
                 executor,
-                time,
-                () -> recorded.get().start(),
-                recording -> file(name + "-delta", recorded.get().profile(recording), time),
+                duration,
+                () -> eventType.get().start(),
+                recording -> file(name + "-delta", eventType.get().profile(recording), duration),
                 () -> {});
     }
 
@@ -94,23 +96,23 @@ final class NamedProfiles implements Handler {
      * Returns a profile of counts. With {@code seconds} it is taken at the end of the period, because threads rarely
      * change.
      */
-    private Reply<Response> counted(Request request, String name, Supplier<Profile> instant, long debug) {
+    private Reply<Response> countProfile(Request request, String name, Supplier<Profile> snapshot, long debug) {
         if (debug > 0) {
-            return text(request, () -> ThreadProfile.text(name, instant.get()));
+            return text(request, () -> ThreadProfile.text(name, snapshot.get()));
         }
         if (isPointInTime(request)) {
-            return executor.now(() -> file(name, instant.get(), Duration.ZERO));
+            return executor.now(() -> file(name, snapshot.get(), Duration.ZERO));
         }
         Response rejection = rejection(request);
         if (rejection != null) {
             return Reply.of(rejection);
         }
-        Duration time = Duration.ofSeconds(Pages.number(request, "seconds"));
-        return executor.after(time, () -> file(name + "-delta", instant.get(), time));
+        Duration duration = Duration.ofSeconds(Pages.number(request, "seconds"));
+        return executor.after(duration, () -> file(name + "-delta", snapshot.get(), duration));
     }
 
-    private Response file(String name, Profile profile, Duration time) {
-        return Pages.file(name, profile.encode(clock.wallMillis(), time));
+    private Response file(String name, Profile profile, Duration duration) {
+        return Pages.file(name, profile.encode(clock.wallMillis(), duration));
     }
 
     private static boolean isPointInTime(Request request) {

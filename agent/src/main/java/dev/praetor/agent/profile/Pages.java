@@ -42,7 +42,7 @@ final class Pages {
     static long number(Request request, String name) {
         try {
             return Math.clamp(Long.parseLong(request.parameters().text(name)), 0, MAXIMUM_SECONDS);
-        } catch (NumberFormatException none) {
+        } catch (NumberFormatException e) {
             return 0;
         }
     }

@@ -59,9 +59,9 @@ final class Profile {
      * Returns the gzipped profile.
      *
      * @param wallMillis the collection time
-     * @param time the duration; zero for a point-in-time profile
+     * @param duration the duration; zero for a point-in-time profile
      */
-    byte[] encode(long wallMillis, Duration time) {
+    byte[] encode(long wallMillis, Duration duration) {
         Protobuf out = new Protobuf();
         kind.types().forEach(type -> out.message(SAMPLE_TYPE, type(type)));
         samples.forEach((stack, values) -> out.message(
@@ -78,18 +78,18 @@ final class Profile {
                         .number(2, 1)
                         .number(3, id)
                         .message(4, new Protobuf().number(1, function(frame)).number(2, frame.line()))));
-        Map<String, Frame> named = new LinkedHashMap<>();
-        locations.keySet().forEach(frame -> named.putIfAbsent(frame.function(), frame));
-        named.forEach((name, frame) -> out.message(
+        Map<String, Frame> framesByFunction = new LinkedHashMap<>();
+        locations.keySet().forEach(frame -> framesByFunction.putIfAbsent(frame.function(), frame));
+        framesByFunction.forEach((name, frame) -> out.message(
                 FUNCTION,
                 new Protobuf()
                         .number(1, function(frame))
                         .number(2, string(name))
                         .number(3, string(name))
                         .number(4, string(frame.file()))));
-        out.number(TIME_NANOS, wallMillis * 1_000_000).number(DURATION_NANOS, time.toNanos());
+        out.number(TIME_NANOS, wallMillis * 1_000_000).number(DURATION_NANOS, duration.toNanos());
         out.message(PERIOD_TYPE, type(kind.periodType())).number(PERIOD, kind.period());
-        out.number(DEFAULT_SAMPLE_TYPE, string(kind.preferred()));
+        out.number(DEFAULT_SAMPLE_TYPE, string(kind.defaultType()));
         strings.keySet().forEach(text -> out.text(STRING_TABLE, text));
         return gzip(out.toByteArray());
     }

@@ -23,10 +23,10 @@ record ProfileExecutor(Executor blocking, Timers timers) {
     }
 
     /** Builds a response after a delay, unless the client disconnects first. */
-    Reply<Response> after(Duration time, Callable<Response> work) {
+    Reply<Response> after(Duration delay, Callable<Response> work) {
         AtomicReference<Timers.@Nullable Timeout> timeout = new AtomicReference<>();
         PendingReply<Response> reply = new PendingReply<>(() -> cancel(timeout.get()));
-        timeout.set(timers.schedule(time, () -> blocking.execute(() -> complete(reply, work))));
+        timeout.set(timers.schedule(delay, () -> blocking.execute(() -> complete(reply, work))));
         return reply;
     }
 

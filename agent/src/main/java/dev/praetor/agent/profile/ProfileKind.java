@@ -8,9 +8,9 @@ import java.util.List;
  * @param types the types of a sample's values
  * @param periodType the type of the sampling period
  * @param period the sampling period
- * @param preferred the type shown by default
+ * @param defaultType the type shown by default
  */
-record ProfileKind(List<Type> types, Type periodType, long period, String preferred) {
+record ProfileKind(List<Type> types, Type periodType, long period, String defaultType) {
 
     /** A value type and its unit, such as {@code samples} and {@code count}. */
     record Type(String name, String unit) {}
@@ -18,7 +18,7 @@ record ProfileKind(List<Type> types, Type periodType, long period, String prefer
     private static final Type SPACE = new Type("space", "bytes");
 
     /** CPU samples, at the flight recorder's highest rate. */
-    static final ProfileKind PROCESSOR = new ProfileKind(
+    static final ProfileKind CPU = new ProfileKind(
             List.of(new Type("samples", "count"), new Type("cpu", "nanoseconds")),
             new Type("cpu", "nanoseconds"),
             10_000_000,

@@ -34,18 +34,18 @@ public final class ProfileRoutes {
      */
     public static void register(
             Routes routes, BooleanSupplier enabled, AclGuard guard, Executor blocking, Timers timers, Clock clock) {
-        ProfileExecutor work = new ProfileExecutor(blocking, timers);
-        add(routes, enabled, guard, "", new NamedProfiles(work, clock));
-        add(routes, enabled, guard, "cmdline", new CommandLine(work));
-        add(routes, enabled, guard, "profile", new CpuProfile(work, clock));
+        ProfileExecutor executor = new ProfileExecutor(blocking, timers);
+        add(routes, enabled, guard, "", new NamedProfiles(executor, clock));
+        add(routes, enabled, guard, "cmdline", new CommandLine(executor));
+        add(routes, enabled, guard, "profile", new CpuProfile(executor, clock));
         add(routes, enabled, guard, "symbol", request -> Reply.of(Pages.text("num_symbols: 1\n")));
-        add(routes, enabled, guard, "trace", new Trace(work));
+        add(routes, enabled, guard, "trace", new Trace(executor));
     }
 
     private static void add(Routes routes, BooleanSupplier enabled, AclGuard guard, String name, Handler handler) {
         routes.debug(
                 ROOT + name,
-                guard.isOff()
+                guard.aclsDisabled()
                         ? request -> enabled.getAsBoolean() ? handler.handle(request) : Reply.of(rejection(404, null))
                         : request -> guard.permits(request, Resource.OPERATOR, Access.READ)
                                 .then(permitted ->

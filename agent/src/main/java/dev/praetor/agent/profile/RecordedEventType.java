@@ -21,11 +21,11 @@ import jdk.jfr.consumer.RecordedStackTrace;
 record RecordedEventType(ProfileKind kind, String event, Duration period, ToLongFunction<RecordedEvent> weight) {
 
     /** Samples of running threads. */
-    static final RecordedEventType PROCESSOR = new RecordedEventType(
-            ProfileKind.PROCESSOR,
+    static final RecordedEventType CPU = new RecordedEventType(
+            ProfileKind.CPU,
             "jdk.ExecutionSample",
-            Duration.ofNanos(ProfileKind.PROCESSOR.period()),
-            each -> ProfileKind.PROCESSOR.period());
+            Duration.ofNanos(ProfileKind.CPU.period()),
+            each -> ProfileKind.CPU.period());
 
     /** Allocation samples, weighted in bytes. */
     static final RecordedEventType ALLOCATIONS = new RecordedEventType(
@@ -50,10 +50,10 @@ record RecordedEventType(ProfileKind kind, String event, Duration period, ToLong
     }
 
     /** Returns the values of one event. Values that are not recorded are 0. */
-    private long[] values(long weighed) {
+    private long[] values(long eventWeight) {
         long[] values = new long[kind.types().size()];
         values[0] = 1;
-        values[1] = weighed;
+        values[1] = eventWeight;
         return values;
     }
 

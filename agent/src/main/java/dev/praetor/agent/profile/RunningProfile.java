@@ -20,35 +20,43 @@ final class RunningProfile {
         Response of(FlightRecording recording) throws Exception;
     }
 
-    private final ProfileExecutor work;
-    private final Duration time;
+    private final ProfileExecutor executor;
+    private final Duration duration;
     private final Supplier<FlightRecording> begin;
     private final Result result;
-    private final Runnable ended;
+    private final Runnable onDone;
     private final PendingReply<Response> reply = new PendingReply<>(this::cancel);
     private @Nullable FlightRecording recording;
     private Timers.@Nullable Timeout timeout;
     private boolean claimed;
 
     private RunningProfile(
-            ProfileExecutor work, Duration time, Supplier<FlightRecording> begin, Result result, Runnable ended) {
-        this.work = work;
-        this.time = time;
+            ProfileExecutor executor,
+            Duration duration,
+            Supplier<FlightRecording> begin,
+            Result result,
+            Runnable onDone) {
+        this.executor = executor;
+        this.duration = duration;
         this.begin = begin;
         this.result = result;
-        this.ended = ended;
+        this.onDone = onDone;
     }
 
     /**
      * Starts a profile.
      *
      * @param begin starts the recording; may block
-     * @param ended called once, when another profile may start
+     * @param onDone called once, when another profile may start
      */
     static Reply<Response> begin(
-            ProfileExecutor work, Duration time, Supplier<FlightRecording> begin, Result result, Runnable ended) {
-        RunningProfile running = new RunningProfile(work, time, begin, result, ended);
-        work.blocking().execute(running::start);
+            ProfileExecutor executor,
+            Duration duration,
+            Supplier<FlightRecording> begin,
+            Result result,
+            Runnable onDone) {
+        RunningProfile running = new RunningProfile(executor, duration, begin, result, onDone);
+        executor.blocking().execute(running::start);
         return running.reply;
     }
 
@@ -60,11 +68,11 @@ final class RunningProfile {
             recording = begin.get();
         } catch (RuntimeException e) {
             claimed = true;
-            ended.run();
+            onDone.run();
             reply.fail(e);
             return;
         }
-        timeout = work.timers().schedule(time, () -> work.blocking().execute(this::finish));
+        timeout = executor.timers().schedule(duration, () -> executor.blocking().execute(this::finish));
     }
 
     private synchronized boolean claim() {
@@ -81,7 +89,7 @@ final class RunningProfile {
         try {
             ProfileExecutor.complete(reply, () -> result.of(done));
         } finally {
-            ended.run();
+            onDone.run();
         }
     }
 
@@ -90,10 +98,10 @@ final class RunningProfile {
     }
 
     private void cancel() {
-        work.blocking().execute(() -> {
+        executor.blocking().execute(() -> {
             if (claim()) {
                 abandon();
-                ended.run();
+                onDone.run();
             }
         });
     }

@@ -16,28 +16,32 @@ final class Trace implements Handler {
 
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private final ProfileExecutor work;
+    private final ProfileExecutor executor;
     private final AtomicBoolean busy = new AtomicBoolean();
 
-    Trace(ProfileExecutor work) {
-        this.work = work;
+    Trace(ProfileExecutor executor) {
+        this.executor = executor;
     }
 
     @Override
     public Reply<Response> handle(Request request) {
-        Duration time = time(request.parameters().text("seconds"));
+        Duration duration = parseDuration(request.parameters().text("seconds"));
         if (!busy.compareAndSet(false, true)) {
             return Reply.of(Pages.error(500, "Could not enable tracing: execution tracer already enabled"));
         }
         return RunningProfile.begin(
-                work, time, Trace::start, recording -> Pages.file("trace", recording.finish()), () -> busy.set(false));
+                executor,
+                duration,
+                Trace::start,
+                recording -> Pages.file("trace", recording.finish()),
+                () -> busy.set(false));
     }
 
-    private static Duration time(String seconds) {
+    private static Duration parseDuration(String seconds) {
         double requested;
         try {
             requested = Double.parseDouble(seconds);
-        } catch (NumberFormatException none) {
+        } catch (NumberFormatException e) {
             requested = 0;
         }
         double bounded = requested > 0 ? Math.min(requested, Pages.MAXIMUM_SECONDS) : 1;

@@ -71,7 +71,7 @@ public final class Banner {
     }
 
     private static String version(TlsConfig.Listener listener) {
-        return ", Min Version: " + listener.minimumVersion().word();
+        return ", Min Version: " + listener.minimumVersion().configName();
     }
 
     private static void line(StringBuilder out, String key, String value) {

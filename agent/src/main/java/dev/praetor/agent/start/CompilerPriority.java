@@ -44,11 +44,11 @@ public final class CompilerPriority {
         try {
             List<String> threads = compilerThreads();
             if (!threads.isEmpty()) {
-                renice(threads, Math.min(ownNice() + steps, MAX_NICE));
+                renice(threads, Math.min(processNice() + steps, MAX_NICE));
             }
         } catch (IOException failure) {
             log.atDebug().addKeyValue("error", failure.getMessage()).log("Could not lower the compiler priority");
-        } catch (InterruptedException ended) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -73,12 +73,12 @@ public final class CompilerPriority {
     private static boolean isCompiler(Path thread) {
         try {
             return Files.readString(thread.resolve("stat")).contains(NAME);
-        } catch (IOException ended) {
+        } catch (IOException e) {
             return false;
         }
     }
 
-    private static int ownNice() throws IOException {
+    private static int processNice() throws IOException {
         String stat = Files.readString(PROCESS.resolve("stat"));
         return Integer.parseInt(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[NICE_FIELD]);
     }

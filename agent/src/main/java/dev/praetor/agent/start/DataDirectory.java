@@ -49,9 +49,9 @@ public final class DataDirectory {
     }
 
     /** Returns the configured node ID, or else the persisted ID, or else the generated ID. Persists the result. */
-    public String nodeId(String configured, String created) throws StartException {
+    public String nodeId(String configured, String generated) throws StartException {
         return new NodeIdFile(directory.resolve("node-id"), Files.isDirectory(directory.resolve("consensus")))
-                .resolve(configured, created);
+                .resolve(configured, generated);
     }
 
     /**
@@ -69,7 +69,7 @@ public final class DataDirectory {
                         + " kept running without this server, move its data directory aside and let it join as a new"
                         + " server");
             }
-            noteLastSeen(nowSeconds);
+            updateLastSeen(nowSeconds);
         } catch (IOException e) {
             throw new StartException("error reading server metadata: " + file + ": " + FileErrors.reason(e));
         }
@@ -89,7 +89,7 @@ public final class DataDirectory {
     }
 
     /** Updates the server's last-seen time. */
-    public void noteLastSeen(long nowSeconds) throws IOException {
+    public void updateLastSeen(long nowSeconds) throws IOException {
         write(directory.resolve("server_metadata.json"), "{\"last_seen_unix\":" + nowSeconds + "}");
     }
 

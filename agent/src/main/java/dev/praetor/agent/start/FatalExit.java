@@ -13,19 +13,19 @@ import org.slf4j.LoggerFactory;
 /**
  * Shuts the agent down after a fatal error, with {@link FatalErrorHandler#EXIT_STATUS}. Thread-safe.
  *
- * @param ending completed to begin the shutdown
- * @param later runs a task once an orderly shutdown has had enough time
+ * @param shutdown completed to begin the shutdown
+ * @param delayedExecutor runs a task once an orderly shutdown has had enough time
  * @param halt stops the process at once, with the same status
  */
-public record FatalExit(CompletableFuture<ShutdownMode> ending, Executor later, Runnable halt)
+public record FatalExit(CompletableFuture<ShutdownMode> shutdown, Executor delayedExecutor, Runnable halt)
         implements FatalErrorHandler {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
     private static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(30);
 
-    public static FatalExit of(CompletableFuture<ShutdownMode> ending, Runnable halt) {
+    public static FatalExit of(CompletableFuture<ShutdownMode> shutdown, Runnable halt) {
         return new FatalExit(
-                ending,
+                shutdown,
                 task -> CompletableFuture.delayedExecutor(SHUTDOWN_LIMIT.toSeconds(), TimeUnit.SECONDS)
                         .execute(task),
                 halt);
@@ -35,13 +35,13 @@ public record FatalExit(CompletableFuture<ShutdownMode> ending, Executor later, 
     public void fatal(String message, @Nullable Throwable cause) {
         if (cause instanceof JoinExhaustedException) {
             log.error(message);
-            ending.complete(ShutdownMode.now(1));
+            shutdown.complete(ShutdownMode.now(1));
             return;
         }
         log.atError().setCause(cause).log(message);
-        if (ending.complete(ShutdownMode.now(EXIT_STATUS))) {
+        if (shutdown.complete(ShutdownMode.now(EXIT_STATUS))) {
             // The shutdown may wait forever for the disk or thread that failed.
-            later.execute(halt);
+            delayedExecutor.execute(halt);
         }
     }
 }

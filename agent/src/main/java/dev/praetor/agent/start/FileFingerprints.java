@@ -13,26 +13,26 @@ import java.util.stream.Stream;
  * File fingerprints for change detection: modification time, size and identity. Follows symbolic links, because
  * Kubernetes updates mounted files by swapping links. A directory is represented by its files. Immutable.
  */
-public record FileFingerprints(Map<Path, String> marks) {
+public record FileFingerprints(Map<Path, String> fingerprints) {
 
     /** Fingerprints files and directories, including missing ones. */
     public static FileFingerprints of(List<Path> paths) {
-        Map<Path, String> marks = new TreeMap<>();
+        Map<Path, String> fingerprints = new TreeMap<>();
         for (Path path : paths) {
             if (!Files.isDirectory(path)) {
-                marks.put(path, mark(path));
+                fingerprints.put(path, fingerprint(path));
                 continue;
             }
             try (Stream<Path> files = Files.list(path)) {
-                files.forEach(file -> marks.put(file, mark(file)));
+                files.forEach(file -> fingerprints.put(file, fingerprint(file)));
             } catch (IOException e) {
-                marks.put(path, "unreadable");
+                fingerprints.put(path, "unreadable");
             }
         }
-        return new FileFingerprints(marks);
+        return new FileFingerprints(fingerprints);
     }
 
-    private static String mark(Path file) {
+    private static String fingerprint(Path file) {
         try {
             BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
             return attributes.isDirectory()

@@ -8,20 +8,20 @@ import java.util.function.Supplier;
  */
 public final class FileWatch {
 
-    private final Supplier<FileFingerprints> check;
+    private final Supplier<FileFingerprints> fingerprints;
     private FileFingerprints known;
     private FileFingerprints last;
 
     /** Records the initial state of the files. */
-    public FileWatch(Supplier<FileFingerprints> check) {
-        this.check = check;
-        this.known = check.get();
+    public FileWatch(Supplier<FileFingerprints> fingerprints) {
+        this.fingerprints = fingerprints;
+        this.known = fingerprints.get();
         this.last = known;
     }
 
     /** Polls the files and returns whether there is a new, settled change. */
     public boolean changed() {
-        FileFingerprints now = check.get();
+        FileFingerprints now = fingerprints.get();
         boolean settled = now.equals(last);
         last = now;
         if (!settled || now.equals(known)) {

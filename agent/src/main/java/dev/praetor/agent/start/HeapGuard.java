@@ -32,13 +32,13 @@ public final class HeapGuard implements AutoCloseable {
     /**
      * Starts monitoring.
      *
-     * @param end terminates the process immediately, after the reason was logged
+     * @param halt terminates the process immediately, after the reason was logged
      */
-    public static HeapGuard start(Runnable end) {
-        return new HeapGuard(Thread.ofVirtual().name("heap").start(() -> keep(end)));
+    public static HeapGuard start(Runnable halt) {
+        return new HeapGuard(Thread.ofVirtual().name("heap").start(() -> monitor(halt)));
     }
 
-    private static void keep(Runnable end) {
+    private static void monitor(Runnable halt) {
         HeapRule rule = new HeapRule();
         HeapWatch watch = new HeapWatch(millis());
         while (true) {
@@ -51,32 +51,32 @@ public final class HeapGuard implements AutoCloseable {
                 System.gc();
                 rule.collected(used());
             }
-            evaluate(watch, end);
+            evaluate(watch, halt);
         }
     }
 
-    private static void evaluate(HeapWatch watch, Runnable end) {
+    private static void evaluate(HeapWatch watch, Runnable halt) {
         long limit = Runtime.getRuntime().maxMemory();
         // The memory and GC beans cost several megabytes, so load them only when the heap is filling up.
-        boolean roomy = used() < limit / 2;
-        long data = roomy ? 0 : data();
-        switch (watch.check(data, limit, roomy ? 0 : collecting(), millis())) {
+        boolean belowHalf = used() < limit / 2;
+        long liveBytes = belowHalf ? 0 : liveBytes();
+        switch (watch.check(liveBytes, limit, belowHalf ? 0 : gcMillis(), millis())) {
             case FINE -> {
                 // Nothing to report.
             }
             case WARN ->
                 log.atWarn()
-                        .addKeyValue("data_mb", data >> 20)
+                        .addKeyValue("data_mb", liveBytes >> 20)
                         .addKeyValue("limit_mb", limit >> 20)
                         .addKeyValue("remedy", REMEDY)
                         .log("heap usage is above 75%");
             case END -> {
                 log.atError()
-                        .addKeyValue("data_mb", data >> 20)
+                        .addKeyValue("data_mb", liveBytes >> 20)
                         .addKeyValue("limit_mb", limit >> 20)
                         .addKeyValue("remedy", REMEDY)
                         .log("the heap is full; exiting");
-                end.run();
+                halt.run();
             }
         }
     }
@@ -91,16 +91,16 @@ public final class HeapGuard implements AutoCloseable {
     }
 
     /** Returns the heap usage after the last collections. */
-    private static long data() {
+    private static long liveBytes() {
         long sum = 0;
         for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
-            MemoryUsage left = pool.getType() == MemoryType.HEAP ? pool.getCollectionUsage() : null;
-            sum += left == null ? 0 : left.getUsed();
+            MemoryUsage usage = pool.getType() == MemoryType.HEAP ? pool.getCollectionUsage() : null;
+            sum += usage == null ? 0 : usage.getUsed();
         }
         return sum;
     }
 
-    private static long collecting() {
+    private static long gcMillis() {
         return ManagementFactory.getGarbageCollectorMXBeans().stream()
                 .mapToLong(GarbageCollectorMXBean::getCollectionTime)
                 .sum();

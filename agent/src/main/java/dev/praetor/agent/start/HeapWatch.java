@@ -20,37 +20,37 @@ final class HeapWatch {
     }
 
     private boolean warned;
-    private int lost;
-    private long lastNow;
-    private long lastCollecting;
+    private int thrashingSamples;
+    private long lastSampleMillis;
+    private long lastGcMillis;
 
     /**
      * @param now the monotonic time in milliseconds
      */
     HeapWatch(long now) {
-        lastNow = now;
+        lastSampleMillis = now;
     }
 
     /**
      * Evaluates a sample.
      *
-     * @param data the live data in bytes
+     * @param liveBytes the live data in bytes
      * @param limit the maximum heap size in bytes
-     * @param collecting the total GC time in milliseconds
+     * @param gcMillis the total GC time in milliseconds
      * @param now the monotonic time in milliseconds
      */
-    Verdict check(long data, long limit, long collecting, long now) {
-        boolean busy = (collecting - lastCollecting) * 10 >= (now - lastNow) * 9;
-        lost = busy && data >= limit / 10 * 9 ? lost + 1 : 0;
-        lastCollecting = collecting;
-        lastNow = now;
-        if (lost >= EXHAUSTED_CHECKS) {
+    Verdict check(long liveBytes, long limit, long gcMillis, long now) {
+        boolean busy = (gcMillis - lastGcMillis) * 10 >= (now - lastSampleMillis) * 9;
+        thrashingSamples = busy && liveBytes >= limit / 10 * 9 ? thrashingSamples + 1 : 0;
+        lastGcMillis = gcMillis;
+        lastSampleMillis = now;
+        if (thrashingSamples >= EXHAUSTED_CHECKS) {
             return Verdict.END;
         }
-        if (data < limit / 3 * 2) {
+        if (liveBytes < limit / 3 * 2) {
             warned = false;
         }
-        if (warned || data < limit / 4 * 3) {
+        if (warned || liveBytes < limit / 4 * 3) {
             return Verdict.FINE;
         }
         warned = true;

@@ -31,7 +31,7 @@ final class InheritedSignals {
     static boolean isIgnored(int signal) {
         try {
             return isIgnored(Files.readString(STATUS), signal);
-        } catch (IOException elsewhere) {
+        } catch (IOException e) {
             return false;
         }
     }

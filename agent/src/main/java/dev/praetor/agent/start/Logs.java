@@ -28,7 +28,7 @@ public final class Logs implements AutoCloseable {
     private record Output(LogFormat format, LogSink sink) {}
 
     private final List<Output> sinks = new ArrayList<>();
-    private final List<AutoCloseable> owned = new ArrayList<>();
+    private final List<AutoCloseable> resources = new ArrayList<>();
     private final List<LogSystem.Attachment> outputs = new ArrayList<>();
     private volatile Level level;
 
@@ -38,18 +38,18 @@ public final class Logs implements AutoCloseable {
 
     private void add(LogFormat format, LogSink sink, AutoCloseable owner) {
         sinks.add(new Output(format, sink));
-        owned.add(owner);
+        resources.add(owner);
     }
 
     /** Opens the outputs. Nothing is written before {@link #start}. */
     public static Logs open(LoggingConfig config, SyslogSettings syslog, OutputStream stream) throws StartException {
         Logs logs = new Logs(parse(config.level()));
         LogFormat format = config.json() ? LogFormat.JSON : LogFormat.TEXT;
-        StreamSink standard = new StreamSink(stream, "log");
-        logs.add(format, standard, standard);
+        StreamSink console = new StreamSink(stream, "log");
+        logs.add(format, console, console);
         if (syslog.enabled()) {
-            SyslogSink system = new SyslogSink(SyslogSink.SOCKETS, header(syslog));
-            logs.add(config.json() ? format : LogFormat.BARE_TEXT, system, system);
+            SyslogSink syslogSink = new SyslogSink(SyslogSink.SOCKETS, header(syslog));
+            logs.add(config.json() ? format : LogFormat.BARE_TEXT, syslogSink, syslogSink);
         }
         if (!config.file().isEmpty()) {
             try {
@@ -99,7 +99,7 @@ public final class Logs implements AutoCloseable {
     public void close() {
         sinks.forEach(each -> each.sink().flush());
         outputs.forEach(LogSystem.Attachment::close);
-        for (AutoCloseable each : owned) {
+        for (AutoCloseable each : resources) {
             try {
                 each.close();
             } catch (Exception e) {

@@ -11,7 +11,7 @@ public final class NodeId {
     private NodeId() {}
 
     /** Returns the ID if it is a valid UUID. */
-    public static String checked(String id) throws StartException {
+    public static String validate(String id) throws StartException {
         if (id.length() != LENGTH) {
             throw invalid("uuid string is wrong length");
         }

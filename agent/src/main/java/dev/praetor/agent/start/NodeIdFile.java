@@ -47,13 +47,13 @@ record NodeIdFile(Path path, boolean raftData) {
         }
         Matcher repeated = REPEATED.matcher(text);
         try {
-            return NodeId.checked(repeated.matches() ? repeated.group(1) : text);
+            return NodeId.validate(repeated.matches() ? repeated.group(1) : text);
         } catch (StartException invalid) {
-            throw new StartException(invalid.text() + ": " + path + "; " + fix());
+            throw new StartException(invalid.text() + ": " + path + "; " + remedy());
         }
     }
 
-    private String fix() {
+    private String remedy() {
         return raftData
                 ? "write this server's ID into the file (\"operator raft list-peers\" on another server shows it), or"
                         + " delete the file and start again: the log then lists the IDs in the Raft configuration"

@@ -11,13 +11,13 @@ public final class Signals {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
 
-    private final CompletableFuture<ShutdownMode> ending;
+    private final CompletableFuture<ShutdownMode> shutdownRequest;
     private final Runnable reload;
     /** {@code null} until the agent runs. */
     private volatile @Nullable Runnable printMetrics;
 
-    private Signals(CompletableFuture<ShutdownMode> ending, Runnable reload) {
-        this.ending = ending;
+    private Signals(CompletableFuture<ShutdownMode> shutdownRequest, Runnable reload) {
+        this.shutdownRequest = shutdownRequest;
         this.reload = reload;
     }
 
@@ -26,17 +26,18 @@ public final class Signals {
      *
      * @param reload runs on SIGHUP once the agent is running
      */
-    public static Signals install(ShutdownConfig shutdown, CompletableFuture<ShutdownMode> ending, Runnable reload) {
-        Signals signals = new Signals(ending, reload);
-        ProcessSignal.handle("INT", () -> signals.end("interrupt", !shutdown.skipLeaveOnInterrupt()));
-        ProcessSignal.handle("TERM", () -> signals.end("terminated", shutdown.leaveOnTerminate()));
-        ProcessSignal.handle("HUP", signals::hangup);
-        ProcessSignal.handle("USR1", signals::metrics);
+    public static Signals install(
+            ShutdownConfig shutdown, CompletableFuture<ShutdownMode> shutdownRequest, Runnable reload) {
+        Signals signals = new Signals(shutdownRequest, reload);
+        ProcessSignal.handle("INT", () -> signals.onShutdownSignal("interrupt", !shutdown.skipLeaveOnInterrupt()));
+        ProcessSignal.handle("TERM", () -> signals.onShutdownSignal("terminated", shutdown.leaveOnTerminate()));
+        ProcessSignal.handle("HUP", signals::onHangup);
+        ProcessSignal.handle("USR1", signals::dumpMetrics);
         return signals;
     }
 
-    private void end(String name, boolean graceful) {
-        if (ending.isDone()) {
+    private void onShutdownSignal(String name, boolean graceful) {
+        if (shutdownRequest.isDone()) {
             log.atInfo().addKeyValue("signal", name).log("Caught second signal, Exiting");
             Runtime.getRuntime().halt(1);
             return;
@@ -45,10 +46,10 @@ public final class Signals {
         if (!graceful) {
             log.info("Graceful shutdown disabled. Exiting");
         }
-        ending.complete(graceful ? ShutdownMode.leave() : ShutdownMode.now(1));
+        shutdownRequest.complete(graceful ? ShutdownMode.leave() : ShutdownMode.now(1));
     }
 
-    private void hangup() {
+    private void onHangup() {
         if (printMetrics == null) {
             log.atError()
                     .addKeyValue("signal", "hangup")
@@ -60,7 +61,7 @@ public final class Signals {
         reload.run();
     }
 
-    private void metrics() {
+    private void dumpMetrics() {
         Runnable print = printMetrics;
         if (print != null) {
             print.run();
@@ -76,7 +77,7 @@ public final class Signals {
         if (InheritedSignals.isIgnored(InheritedSignals.HANGUP)) {
             Thread.startVirtualThread(() -> {
                 InheritedSignals.restore(InheritedSignals.HANGUP);
-                ProcessSignal.handle("HUP", this::hangup);
+                ProcessSignal.handle("HUP", this::onHangup);
             });
         }
     }

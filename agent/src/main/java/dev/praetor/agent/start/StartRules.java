@@ -25,7 +25,7 @@ public final class StartRules {
     public static void check(RuntimeConfig config) throws StartException {
         checkSettings(config);
         if (config.node().server()) {
-            assignable("Failed to start Consul server: ", config.network());
+            checkBindAddress("Failed to start Consul server: ", config.network());
         }
     }
 
@@ -36,36 +36,37 @@ public final class StartRules {
         if (!encrypt.isEmpty() && !KEY_SIZES.contains(GoBase64.decode(encrypt).bytes().length)) {
             throw new StartException("Failed to configure keyring: key size must be 16, 24 or 32 bytes");
         }
-        String failed = "Failed to start Consul " + config.node().role() + ": ";
-        protocol(failed, settings.integer("protocol", 2));
-        policy(failed, "default", settings.text("acl.default_policy", "allow"), List.of("allow", "deny"));
-        policy(
-                failed,
+        String errorPrefix = "Failed to start Consul " + config.node().role() + ": ";
+        checkProtocol(errorPrefix, settings.integer("protocol", 2));
+        checkPolicy(errorPrefix, "default", settings.text("acl.default_policy", "allow"), List.of("allow", "deny"));
+        checkPolicy(
+                errorPrefix,
                 "down",
                 settings.text("acl.down_policy", "extend-cache"),
                 List.of("allow", "deny", "extend-cache", "async-cache"));
     }
 
-    private static void protocol(String failed, int version) throws StartException {
+    private static void checkProtocol(String errorPrefix, int version) throws StartException {
         if (version < 2 || version > 3) {
-            throw new StartException(failed + "Protocol version '" + version + "' too " + (version < 2 ? "low" : "high")
-                    + ". Must be in range: [2, 3]");
+            throw new StartException(errorPrefix + "Protocol version '" + version + "' too "
+                    + (version < 2 ? "low" : "high") + ". Must be in range: [2, 3]");
         }
     }
 
-    private static void policy(String failed, String name, String policy, List<String> known) throws StartException {
+    private static void checkPolicy(String errorPrefix, String name, String policy, List<String> known)
+            throws StartException {
         if (!known.contains(policy)) {
-            throw new StartException(failed + "Unsupported " + name + " ACL policy: " + policy);
+            throw new StartException(errorPrefix + "Unsupported " + name + " ACL policy: " + policy);
         }
     }
 
     /** Verifies that the address belongs to this machine by binding a free port. */
-    private static void assignable(String failed, NetworkConfig network) throws StartException {
-        try (ServerSocket trial = new ServerSocket()) {
-            trial.bind(new InetSocketAddress(GoAddress.of(network.bind()), 0));
+    private static void checkBindAddress(String errorPrefix, NetworkConfig network) throws StartException {
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.bind(new InetSocketAddress(GoAddress.of(network.bind()), 0));
         } catch (IOException e) {
             if (String.valueOf(e.getMessage()).contains("Cannot assign requested address")) {
-                throw new StartException(failed + "Failed to start RPC layer: listen tcp "
+                throw new StartException(errorPrefix + "Failed to start RPC layer: listen tcp "
                         + GoHostPort.join(network.bind(), network.ports().server())
                         + ": bind: cannot assign requested address");
             }

@@ -43,7 +43,7 @@ public final class StartupDryRun {
             Logs.header(config.syslog());
         }
         if (!config.node().id().isEmpty()) {
-            NodeId.checked(config.node().id());
+            NodeId.validate(config.node().id());
         }
         try {
             AgentTls.load(config);
@@ -52,7 +52,7 @@ public final class StartupDryRun {
         }
         StartRules.checkSettings(config);
         for (Map<String, Object> each : config.services()) {
-            service(ConfiguredDefinitions.service(each));
+            checkService(ConfiguredDefinitions.service(each));
         }
         for (Map<String, Object> each : config.checks()) {
             check(ConfiguredDefinitions.check(each));
@@ -66,15 +66,15 @@ public final class StartupDryRun {
         }
     }
 
-    private void service(ServiceDefinition service) throws StartException {
-        String failed = "Failed to register service " + GoQuote.quote(service.name()) + ": ";
+    private void checkService(ServiceDefinition service) throws StartException {
+        String errorPrefix = "Failed to register service " + GoQuote.quote(service.name()) + ": ";
         if (service.name().isEmpty()) {
-            throw new StartException(failed + "Service name missing");
+            throw new StartException(errorPrefix + "Service name missing");
         }
         for (CheckType each : service.allChecks()) {
             String rejection = rejection(each);
             if (rejection != null) {
-                throw new StartException(failed + rejection);
+                throw new StartException(errorPrefix + rejection);
             }
         }
     }

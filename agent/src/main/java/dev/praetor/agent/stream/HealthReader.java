@@ -23,26 +23,26 @@ final class HealthReader {
 
     private final ServiceSpecificRequest request;
     private final Matching matching;
-    private final LongFunction<Reply<RpcResponse<IndexedCheckServiceNodes>>> otherwise;
+    private final LongFunction<Reply<RpcResponse<IndexedCheckServiceNodes>>> fallbackQuery;
     private final PendingReply<RpcResponse<IndexedCheckServiceNodes>> reply;
     private final Consumer<HealthReader> onCancel;
     private Timers.@Nullable Timeout deadline;
-    private @Nullable Reply<RpcResponse<IndexedCheckServiceNodes>> requested;
+    private @Nullable Reply<RpcResponse<IndexedCheckServiceNodes>> fallbackReply;
     private boolean done;
     private boolean cancelled;
 
     /**
-     * @param otherwise sends an ordinary query that blocks on the given index for the reader's remaining time
+     * @param fallbackQuery sends an ordinary query that blocks on the given index for the reader's remaining time
      * @param onCancel called when the query is canceled
      */
     HealthReader(
             ServiceSpecificRequest request,
             Matching matching,
-            LongFunction<Reply<RpcResponse<IndexedCheckServiceNodes>>> otherwise,
+            LongFunction<Reply<RpcResponse<IndexedCheckServiceNodes>>> fallbackQuery,
             Consumer<HealthReader> onCancel) {
         this.request = request;
         this.matching = matching;
-        this.otherwise = otherwise;
+        this.fallbackQuery = fallbackQuery;
         this.onCancel = onCancel;
         this.reply = new PendingReply<>(this::cancel);
     }
@@ -56,7 +56,7 @@ final class HealthReader {
         return request.options().useCache();
     }
 
-    synchronized void until(Timers.Timeout timeout) {
+    synchronized void setDeadline(Timers.Timeout timeout) {
         if (done) {
             timeout.cancel();
         } else {
@@ -94,23 +94,23 @@ final class HealthReader {
 
     /** Continues as an ordinary blocking query. */
     void fallBack() {
-        call(request.options().minQueryIndex());
+        queryServers(request.options().minQueryIndex());
     }
 
     /** Queries the servers without blocking, because the reader's last response may be outdated whatever its index is. */
     void refresh() {
-        call(0);
+        queryServers(0);
     }
 
-    private void call(@Unsigned long index) {
+    private void queryServers(@Unsigned long index) {
         finish();
-        Reply<RpcResponse<IndexedCheckServiceNodes>> other = otherwise.apply(index);
-        boolean late;
+        Reply<RpcResponse<IndexedCheckServiceNodes>> other = fallbackQuery.apply(index);
+        boolean alreadyCancelled;
         synchronized (this) {
-            requested = other;
-            late = cancelled;
+            fallbackReply = other;
+            alreadyCancelled = cancelled;
         }
-        if (late) {
+        if (alreadyCancelled) {
             other.cancel();
         } else {
             other.whenDone(reply::complete);
@@ -129,7 +129,7 @@ final class HealthReader {
         Reply<RpcResponse<IndexedCheckServiceNodes>> other;
         synchronized (this) {
             cancelled = true;
-            other = requested;
+            other = fallbackReply;
         }
         finish();
         if (other != null) {

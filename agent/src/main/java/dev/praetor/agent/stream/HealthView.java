@@ -42,13 +42,13 @@ final class HealthView {
             new Status(Code.RESOURCE_EXHAUSTED, "streamed services have reached their memory limit");
 
     /** This many streams in a row may end before their snapshot is complete. */
-    private static final int ATTEMPTS = 3;
+    private static final int MAX_ATTEMPTS = 3;
 
     /** An offline view retries after one second, then doubles the delay this many times. */
-    private static final int DOUBLINGS = 3;
+    private static final int MAX_BACKOFF_DOUBLINGS = 3;
 
     /** Decoded instances take about this many times the size of their events. */
-    private static final int DECODED = 8;
+    private static final int DECODED_SIZE_FACTOR = 8;
 
     /** Longer than the agent's cache pauses between two queries. */
     private static final Duration CACHE_RETRY_DELAY = Duration.ofSeconds(5);
@@ -59,7 +59,7 @@ final class HealthView {
     private final BiConsumer<HealthView, Status> onEnd;
     private final Set<HealthReader> readers = new LinkedHashSet<>();
     private @Nullable KnownInstances state;
-    private ClientConnection.@Nullable Open call;
+    private ClientConnection.@Nullable CallHandle call;
     private int attempts;
     private boolean served;
     private boolean offline;
@@ -91,15 +91,15 @@ final class HealthView {
             return;
         }
         Stream stream = new Stream();
-        ClientConnection.Open opened = context.streams().call(ServerMethods.SUBSCRIBE, request, stream);
-        boolean unwanted;
+        ClientConnection.CallHandle opened = context.streams().call(ServerMethods.SUBSCRIBE, request, stream);
+        boolean alreadyEnded;
         synchronized (this) {
-            unwanted = end != null;
+            alreadyEnded = end != null;
             if (!stream.ended) {
                 call = opened;
             }
         }
-        if (unwanted) {
+        if (alreadyEnded) {
             opened.cancel();
         }
     }
@@ -107,30 +107,32 @@ final class HealthView {
     /** One stream, from its first event to its end. */
     private final class Stream implements ResponseListener {
 
-        private final MaterializedInstances known = new MaterializedInstances();
-        private boolean current;
+        private final MaterializedInstances materialized = new MaterializedInstances();
+        private boolean hasSnapshot;
         private boolean ended;
 
         @Override
         public void message(byte[] message) {
             boolean complete;
             try {
-                complete = known.apply(message);
+                complete = materialized.apply(message);
             } catch (BadMessageException cause) {
                 end(new Status(Code.INTERNAL, String.valueOf(cause.getMessage())));
                 return;
             }
-            if (!charge(DECODED * known.encodedSize(), complete)) {
+            if (!charge(DECODED_SIZE_FACTOR * materialized.encodedSize(), complete)) {
                 end(TOO_LARGE);
             } else if (complete) {
-                become(new KnownInstances(known.index(), known.instances(), context.memory()), !current);
+                publish(
+                        new KnownInstances(materialized.index(), materialized.instances(), context.memory()),
+                        !hasSnapshot);
             }
-            current = complete;
+            hasSnapshot = complete;
         }
 
         @Override
         public void ended(Status status) {
-            boolean again;
+            boolean retry;
             synchronized (HealthView.this) {
                 ended = true;
                 call = null;
@@ -139,11 +141,11 @@ final class HealthView {
                 if (status.code() == Code.ABORTED) {
                     replaceState(null);
                 }
-                again = attempts < ATTEMPTS && !isFinal(status);
+                retry = attempts < MAX_ATTEMPTS && !isFinal(status);
             }
-            if (again) {
+            if (retry) {
                 begin();
-            } else if (isRejection(status) || status.code() == Code.UNIMPLEMENTED) {
+            } else if (isTokenDenied(status) || status.code() == Code.UNIMPLEMENTED) {
                 end(status);
             } else {
                 goOffline(status);
@@ -156,11 +158,13 @@ final class HealthView {
      * denied.
      */
     private static boolean isFinal(Status status) {
-        return status.code() == Code.UNIMPLEMENTED || status.code() == Code.FAILED_PRECONDITION || isRejection(status);
+        return status.code() == Code.UNIMPLEMENTED
+                || status.code() == Code.FAILED_PRECONDITION
+                || isTokenDenied(status);
     }
 
     /** Returns whether the server denied the token. Consul servers may report this with any code. */
-    private static boolean isRejection(Status status) {
+    private static boolean isTokenDenied(Status status) {
         return status.code() == Code.UNAUTHENTICATED
                 || status.code() == Code.PERMISSION_DENIED
                 || status.message().contains("ACL not found");
@@ -174,7 +178,7 @@ final class HealthView {
         long needed = complete || state == null ? streamBytes : streamBytes + stateBytes;
         if (needed <= charged) {
             context.memory().release(charged - needed);
-        } else if (!context.memory().take(needed - charged)) {
+        } else if (!context.memory().tryReserve(needed - charged)) {
             return false;
         }
         charged = needed;
@@ -193,7 +197,7 @@ final class HealthView {
      * Publishes new instances. A snapshot can differ from the previous state at the same or a lower index, because the token's permissions changed or a backup was
      * restored. It then wakes every reader.
      */
-    private void become(KnownInstances next, boolean snapshot) {
+    private void publish(KnownInstances next, boolean snapshot) {
         List<HealthReader> woken;
         synchronized (this) {
             if (end != null) {
@@ -205,16 +209,16 @@ final class HealthView {
             served = true;
             offline = false;
             snapshotAt = snapshot ? System.nanoTime() : snapshotAt;
-            woken = takeReaders(reader -> reset || (snapshot && reader.isCache()) || reader.waitsFor(next));
+            woken = removeReaders(reader -> reset || (snapshot && reader.isCache()) || reader.waitsFor(next));
             usedAt = woken.isEmpty() ? usedAt : System.nanoTime();
         }
         wake(woken, reader -> reader.respond(next));
     }
 
-    private List<HealthReader> takeReaders(Predicate<HealthReader> expected) {
-        List<HealthReader> taken = readers.stream().filter(expected).toList();
-        taken.forEach(readers::remove);
-        return taken;
+    private List<HealthReader> removeReaders(Predicate<HealthReader> filter) {
+        List<HealthReader> removed = readers.stream().filter(filter).toList();
+        removed.forEach(readers::remove);
+        return removed;
     }
 
     private static void wake(List<HealthReader> woken, Consumer<HealthReader> action) {
@@ -228,7 +232,7 @@ final class HealthView {
             hasState = state != null;
             offline = hasState;
             // The cache keeps the last response itself, and has to see the failure to report its age.
-            caches = takeReaders(reader -> hasState && reader.isCache());
+            caches = removeReaders(reader -> hasState && reader.isCache());
         }
         if (!hasState) {
             end(status);
@@ -246,17 +250,17 @@ final class HealthView {
 
     private static boolean isFromServer(Throwable failure) {
         Status status = RpcStatuses.of(failure);
-        return isRejection(status) || status.code() == Code.RESOURCE_EXHAUSTED;
+        return isTokenDenied(status) || status.code() == Code.RESOURCE_EXHAUSTED;
     }
 
     private synchronized Duration retryDelay() {
-        long millis = 1000L << Math.clamp(attempts - 1L, 0, DOUBLINGS);
+        long millis = 1000L << Math.clamp(attempts - 1L, 0, MAX_BACKOFF_DOUBLINGS);
         return Duration.ofMillis(millis / 2 + context.random().nextLong(millis / 2));
     }
 
     private void end(Status status) {
-        ClientConnection.Open last;
-        List<HealthReader> left;
+        ClientConnection.CallHandle last;
+        List<HealthReader> remaining;
         boolean outdated;
         synchronized (this) {
             if (end != null) {
@@ -269,14 +273,14 @@ final class HealthView {
             charged = 0;
             last = call;
             call = null;
-            left = takeReaders(_ -> true);
+            remaining = removeReaders(_ -> true);
         }
         if (last != null) {
             last.cancel();
         }
         onEnd.accept(this, status);
-        wake(left, reader -> {
-            if (isRejection(status)) {
+        wake(remaining, reader -> {
+            if (isTokenDenied(status)) {
                 reader.fail(new RpcException(status.message()));
             } else if (outdated && reader.isCache()) {
                 reader.refresh();
@@ -307,7 +311,7 @@ final class HealthView {
             } else {
                 readers.add(reader);
                 Duration limit = reader.isCache() && now != null ? cacheWait(wait) : wait;
-                next = () -> reader.until(context.timers().schedule(limit, () -> abandon(reader)));
+                next = () -> reader.setDeadline(context.timers().schedule(limit, () -> onReaderTimeout(reader)));
             }
         }
         next.run();
@@ -316,8 +320,8 @@ final class HealthView {
 
     /** A cache that was between two queries when a snapshot arrived has missed it, and the index does not show that. So it is refreshed once more. */
     private Duration cacheWait(Duration wait) {
-        Duration left = CACHE_RETRY_DELAY.minusNanos(System.nanoTime() - snapshotAt);
-        return left.isPositive() && left.compareTo(wait) < 0 ? left : wait;
+        Duration remaining = CACHE_RETRY_DELAY.minusNanos(System.nanoTime() - snapshotAt);
+        return remaining.isPositive() && remaining.compareTo(wait) < 0 ? remaining : wait;
     }
 
     /** Removes a canceled reader. */
@@ -326,7 +330,7 @@ final class HealthView {
     }
 
     /** Handles a reader's timeout. Responds with the known state, or falls back to an ordinary query. */
-    private void abandon(HealthReader reader) {
+    private void onReaderTimeout(HealthReader reader) {
         KnownInstances now;
         synchronized (this) {
             if (!readers.remove(reader)) {

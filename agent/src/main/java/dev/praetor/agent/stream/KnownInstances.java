@@ -21,7 +21,7 @@ final class KnownInstances {
     private static final int MAX_SHARED = 16;
 
     /** The estimated size in bytes of a response or an encoding, without its content. */
-    private static final int ENTRY = 512;
+    private static final int ENTRY_OVERHEAD = 512;
 
     private final @Unsigned long index;
     private final List<CheckServiceNode> instances;
@@ -37,8 +37,8 @@ final class KnownInstances {
     }
 
     /** Returns whether this state is newer than a reader's index. Always true for index 0. */
-    boolean isAfter(@Unsigned long known) {
-        return known == 0 || Long.compareUnsigned(index, known) > 0;
+    boolean isAfter(@Unsigned long readerIndex) {
+        return readerIndex == 0 || Long.compareUnsigned(index, readerIndex) > 0;
     }
 
     boolean isSameAs(KnownInstances other) {
@@ -51,22 +51,23 @@ final class KnownInstances {
      * @param filterBytes the estimated size of the filter
      */
     RpcResponse<IndexedCheckServiceNodes> response(Matching matching, long filterBytes) {
-        RpcResponse<IndexedCheckServiceNodes> created = responses.get(matching);
-        if (created != null) {
-            return created;
+        RpcResponse<IndexedCheckServiceNodes> cached = responses.get(matching);
+        if (cached != null) {
+            return cached;
         }
-        return responses.size() < MAX_SHARED && charge(ENTRY + filterBytes + (long) Long.BYTES * instances.size())
-                ? responses.computeIfAbsent(matching, expected -> create(expected, new ChargedEncodings()))
+        return responses.size() < MAX_SHARED
+                        && charge(ENTRY_OVERHEAD + filterBytes + (long) Long.BYTES * instances.size())
+                ? responses.computeIfAbsent(matching, key -> create(key, new ChargedEncodings()))
                 : create(matching, Encodings.NONE);
     }
 
     private RpcResponse<IndexedCheckServiceNodes> create(Matching matching, Encodings encodings) {
         QueryMeta meta = new QueryMeta(index, Duration.ZERO, false, "", false, StreamedHealth.STREAMING, false);
-        return new RpcResponse<>(new IndexedCheckServiceNodes(matching.see(instances), meta), encodings);
+        return new RpcResponse<>(new IndexedCheckServiceNodes(matching.apply(instances), meta), encodings);
     }
 
     private synchronized boolean charge(long bytes) {
-        if (released || !memory.take(bytes)) {
+        if (released || !memory.tryReserve(bytes)) {
             return false;
         }
         charged += bytes;
@@ -83,29 +84,29 @@ final class KnownInstances {
     /** Keeps the encodings of one response that fit into the budget. Writers hold this object's lock, so concurrent readers encode once. */
     private final class ChargedEncodings implements Encodings {
 
-        private final Map<Object, byte[]> forms = new ConcurrentHashMap<>();
+        private final Map<Object, byte[]> byFormat = new ConcurrentHashMap<>();
 
         @Override
-        public byte[] get(Object form, Supplier<byte[]> encoder) {
-            byte[] kept = forms.get(form);
-            return kept == null ? encode(form, encoder) : kept;
+        public byte[] get(Object format, Supplier<byte[]> encoder) {
+            byte[] cached = byFormat.get(format);
+            return cached == null ? encode(format, encoder) : cached;
         }
 
-        private synchronized byte[] encode(Object form, Supplier<byte[]> encoder) {
-            byte[] kept = forms.get(form);
-            if (kept != null) {
-                return kept;
+        private synchronized byte[] encode(Object format, Supplier<byte[]> encoder) {
+            byte[] cached = byFormat.get(format);
+            if (cached != null) {
+                return cached;
             }
             byte[] encoded = encoder.get();
-            if (charge(ENTRY + (long) encoded.length)) {
-                forms.put(form, encoded);
+            if (charge(ENTRY_OVERHEAD + (long) encoded.length)) {
+                byFormat.put(format, encoded);
             }
             return encoded;
         }
 
         @Override
-        public boolean contains(Object form) {
-            return forms.containsKey(form);
+        public boolean contains(Object format) {
+            return byFormat.containsKey(format);
         }
     }
 }

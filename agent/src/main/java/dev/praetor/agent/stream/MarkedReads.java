@@ -20,15 +20,16 @@ public record MarkedReads(Router router) implements Router {
     @SuppressWarnings("unchecked") // the method determines the response type
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         Reply<RpcResponse<R>> reply = router.call(method, request, caller);
-        if (request instanceof ServiceSpecificRequest requested
+        if (request instanceof ServiceSpecificRequest serviceRequest
                 && method.name().equals(HealthMethods.SERVICE_NODES.name())
-                && StreamedHealth.mayFollow(requested)) {
-            return reply.map(response -> (RpcResponse<R>) marked((RpcResponse<IndexedCheckServiceNodes>) response));
+                && StreamedHealth.isStreamable(serviceRequest)) {
+            return reply.map(
+                    response -> (RpcResponse<R>) markStreamed((RpcResponse<IndexedCheckServiceNodes>) response));
         }
         return reply;
     }
 
-    private static RpcResponse<IndexedCheckServiceNodes> marked(RpcResponse<IndexedCheckServiceNodes> response) {
+    private static RpcResponse<IndexedCheckServiceNodes> markStreamed(RpcResponse<IndexedCheckServiceNodes> response) {
         QueryMeta meta = response.value().meta();
         QueryMeta marked = new QueryMeta(
                 meta.index(),

@@ -26,9 +26,9 @@ import java.util.function.Function;
 public final class RelayedStreams implements Method {
 
     /** The maximum bytes buffered for a slow client before its stream is reset. */
-    private static final int MAX_WAITING = 8 << 20;
+    private static final int MAX_BUFFERED_BYTES = 8 << 20;
 
-    private final Method here;
+    private final Method local;
     private final String datacenter;
     private final Function<String, ServerClient.Destination> servers;
     private final Dialer dialer;
@@ -37,12 +37,12 @@ public final class RelayedStreams implements Method {
     /**
      * Creates a relay that dials on first use.
      *
-     * @param here handles subscriptions for the local datacenter
+     * @param local handles subscriptions for the local datacenter
      * @param servers selects a server in a datacenter
      */
     public RelayedStreams(
-            Method here, String datacenter, Function<String, ServerClient.Destination> servers, Dialer dialer) {
-        this.here = here;
+            Method local, String datacenter, Function<String, ServerClient.Destination> servers, Dialer dialer) {
+        this.local = local;
         this.datacenter = datacenter;
         this.servers = servers;
         this.dialer = dialer;
@@ -50,12 +50,12 @@ public final class RelayedStreams implements Method {
 
     @Override
     public void call(Request request, Responder responder) {
-        String expected = Subscribe.datacenterOf(request.message());
-        if (expected.isEmpty() || expected.equals(datacenter)) {
-            here.call(request, responder);
+        String targetDatacenter = Subscribe.datacenterOf(request.message());
+        if (targetDatacenter.isEmpty() || targetDatacenter.equals(datacenter)) {
+            local.call(request, responder);
             return;
         }
-        ServerClient.Destination destination = servers.apply(expected);
+        ServerClient.Destination destination = servers.apply(targetDatacenter);
         try {
             // Fails for an unknown datacenter, whose name must not be stored.
             destination.server();
@@ -64,10 +64,11 @@ public final class RelayedStreams implements Method {
             return;
         }
         Relay relay = new Relay(responder);
-        ClientConnection.Open present = streams.computeIfAbsent(expected, _ -> new ServerStreams(dialer, destination))
+        ClientConnection.CallHandle upstream = streams.computeIfAbsent(
+                        targetDatacenter, _ -> new ServerStreams(dialer, destination))
                 .call(ServerMethods.SUBSCRIBE, MessageWriter.frame(request.message()), relay);
         responder.onDrained(relay::drained);
-        responder.onClosed(present::cancel);
+        responder.onClosed(upstream::cancel);
     }
 
     /** Returns the datacenters that streams have been relayed to. */
@@ -79,19 +80,19 @@ public final class RelayedStreams implements Method {
     private static final class Relay implements ResponseListener {
 
         private final Responder responder;
-        private final AtomicInteger waiting = new AtomicInteger();
+        private final AtomicInteger bufferedBytes = new AtomicInteger();
 
         Relay(Responder responder) {
             this.responder = responder;
         }
 
         void drained() {
-            waiting.set(0);
+            bufferedBytes.set(0);
         }
 
         @Override
         public void message(byte[] message) {
-            if (waiting.addAndGet(message.length) > MAX_WAITING) {
+            if (bufferedBytes.addAndGet(message.length) > MAX_BUFFERED_BYTES) {
                 responder.reset();
                 return;
             }

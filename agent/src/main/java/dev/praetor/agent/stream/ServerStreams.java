@@ -40,7 +40,7 @@ final class ServerStreams implements AutoCloseable {
         private final ServerAddress server;
         private final Set<Attempt> waiting = new LinkedHashSet<>();
         private @Nullable ClientConnection connection;
-        private boolean over;
+        private boolean ended;
 
         Link(ServerAddress server) {
             this.server = server;
@@ -50,13 +50,13 @@ final class ServerStreams implements AutoCloseable {
         public void connected(Channel channel) {
             ClientConnection created = ClientConnection.over(channel, server.nodeName());
             channel.closeFuture().addListener(_ -> end());
-            boolean unwanted;
+            boolean alreadyClosed;
             synchronized (ServerStreams.this) {
                 connection = created;
-                unwanted = closed;
+                alreadyClosed = closed;
             }
-            emit(created);
-            if (unwanted) {
+            startWaiting(created);
+            if (alreadyClosed) {
                 created.retire();
             }
         }
@@ -65,16 +65,16 @@ final class ServerStreams implements AutoCloseable {
         public void failed(CallFailedException cause) {
             servers.failed(server, "subscribe", String.valueOf(cause.getMessage()));
             end();
-            emit(null);
+            startWaiting(null);
         }
 
         private void end() {
             synchronized (ServerStreams.this) {
-                over = true;
+                ended = true;
             }
         }
 
-        private void emit(@Nullable ClientConnection created) {
+        private void startWaiting(@Nullable ClientConnection created) {
             List<Attempt> all;
             synchronized (ServerStreams.this) {
                 all = List.copyOf(waiting);
@@ -88,13 +88,13 @@ final class ServerStreams implements AutoCloseable {
      * Starts a call with one request message. Every failure is reported as the end of the call, possibly before this
      * returns.
      */
-    ClientConnection.Open call(String method, byte[] request, ResponseListener replies) {
+    ClientConnection.CallHandle call(String method, byte[] request, ResponseListener replies) {
         Attempt attempt = new Attempt(method, request, replies);
         try {
             ServerAddress server = servers.server();
-            ClientConnection present = connection(server, attempt);
-            if (present != null) {
-                attempt.begin(present);
+            ClientConnection established = connection(server, attempt);
+            if (established != null) {
+                attempt.begin(established);
             }
         } catch (RpcException e) {
             attempt.ended(new Status(Code.FAILED_PRECONDITION, String.valueOf(e.getMessage())));
@@ -110,14 +110,14 @@ final class ServerStreams implements AutoCloseable {
         ClientConnection old = null;
         Link created;
         synchronized (this) {
-            Link known = current;
-            if (known != null && !known.over && known.server.equals(server)) {
-                if (known.connection == null) {
-                    attempt.await(known);
+            Link existing = current;
+            if (existing != null && !existing.ended && existing.server.equals(server)) {
+                if (existing.connection == null) {
+                    attempt.await(existing);
                 }
-                return known.connection;
+                return existing.connection;
             }
-            old = known == null ? null : known.connection;
+            old = existing == null ? null : existing.connection;
             created = new Link(server);
             attempt.await(created);
             current = created;
@@ -130,13 +130,13 @@ final class ServerStreams implements AutoCloseable {
     }
 
     /** A call that may not have its connection yet. */
-    private final class Attempt implements ResponseListener, ClientConnection.Open {
+    private final class Attempt implements ResponseListener, ClientConnection.CallHandle {
 
         private final String method;
         private final byte[] request;
         private final ResponseListener replies;
         private @Nullable Link awaited;
-        private ClientConnection.@Nullable Open call;
+        private ClientConnection.@Nullable CallHandle call;
         private boolean cancelled;
 
         Attempt(String method, byte[] request, ResponseListener replies) {
@@ -146,9 +146,9 @@ final class ServerStreams implements AutoCloseable {
         }
 
         /** Waits for a connection. The caller holds the lock of the streams. */
-        void await(Link way) {
-            awaited = way;
-            way.waiting.add(this);
+        void await(Link link) {
+            awaited = link;
+            link.waiting.add(this);
         }
 
         /** @param connection {@code null} if it could not be established */
@@ -160,13 +160,13 @@ final class ServerStreams implements AutoCloseable {
             }
         }
 
-        private void opened(ClientConnection.Open created) {
-            boolean late;
+        private void opened(ClientConnection.CallHandle created) {
+            boolean alreadyCancelled;
             synchronized (this) {
                 call = created;
-                late = cancelled;
+                alreadyCancelled = cancelled;
             }
-            if (late) {
+            if (alreadyCancelled) {
                 created.cancel();
             }
         }
@@ -196,7 +196,7 @@ final class ServerStreams implements AutoCloseable {
                     awaited.waiting.remove(this);
                 }
             }
-            ClientConnection.Open created;
+            ClientConnection.CallHandle created;
             synchronized (this) {
                 cancelled = true;
                 created = call;

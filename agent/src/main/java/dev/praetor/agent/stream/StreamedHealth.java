@@ -48,21 +48,21 @@ public final class StreamedHealth implements Router, AutoCloseable {
     private static final int MAX_VIEWS = 8192;
 
     /** The estimated size in bytes of a view and its stream, without names and instances. */
-    private static final int EMPTY_VIEW = 3072;
+    private static final int EMPTY_VIEW_BYTES = 3072;
 
     /** The idle timeout of a view. */
-    private static final Duration UNUSED = Duration.ofMinutes(2);
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
 
     /** How long a non-blocking query waits for a stream's first snapshot. */
-    private static final Duration FIRST = Duration.ofSeconds(5);
+    private static final Duration FIRST_SNAPSHOT_TIMEOUT = Duration.ofSeconds(5);
 
     /** How long to wait before retrying servers that do not support streaming. */
-    private static final Duration WITHOUT = Duration.ofMinutes(1);
+    private static final Duration UNSUPPORTED_RETRY_DELAY = Duration.ofMinutes(1);
 
     private static final Duration MIN_WAIT = Duration.ofMillis(10);
     private static final int JITTER_FRACTION = 16;
 
-    private final Router others;
+    private final Router delegate;
     private final ServerStreams streams;
     private final MemoryBudget memory;
     private final HealthView.Context context;
@@ -70,12 +70,12 @@ public final class StreamedHealth implements Router, AutoCloseable {
     private final QueryTimes times;
     private final Timers timers;
     private final RandomGenerator random;
-    private final ConcurrentMap<Subject, HealthView> views = new ConcurrentHashMap<>();
-    private volatile long withoutUntil = System.nanoTime();
+    private final ConcurrentMap<ViewKey, HealthView> views = new ConcurrentHashMap<>();
+    private volatile long disabledUntil = System.nanoTime();
     private volatile boolean closed;
 
     /** The key of a view. */
-    private record Subject(String service, boolean connect, String token) {
+    private record ViewKey(String service, boolean connect, String token) {
 
         byte[] request(String datacenter) {
             return MaterializedInstances.request(service, connect, token, datacenter);
@@ -83,7 +83,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
 
         /** Returns the estimated size in bytes of an empty view. Its request holds the names too. */
         long bytes() {
-            return EMPTY_VIEW + 8L * (service.length() + token.length());
+            return EMPTY_VIEW_BYTES + 8L * (service.length() + token.length());
         }
 
         /** Returns the same read as a query that any server responds to immediately. */
@@ -109,13 +109,13 @@ public final class StreamedHealth implements Router, AutoCloseable {
     /**
      * Creates a router that opens streams on demand.
      *
-     * @param others handles the calls that no stream serves
+     * @param delegate handles the calls that no stream serves
      * @param datacenter this agent's datacenter
      * @param times the wait times of blocking queries
      * @param random must be thread-safe
      */
     public StreamedHealth(
-            Router others,
+            Router delegate,
             Dialer dialer,
             ServerClient.Destination servers,
             String datacenter,
@@ -123,7 +123,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
             Timers timers,
             RandomGenerator random) {
         this(
-                others,
+                delegate,
                 new ServerStreams(dialer, servers),
                 datacenter,
                 times,
@@ -134,14 +134,14 @@ public final class StreamedHealth implements Router, AutoCloseable {
 
     /** @param memory bounds all views together; services that do not fit are read with ordinary queries */
     StreamedHealth(
-            Router others,
+            Router delegate,
             ServerStreams streams,
             String datacenter,
             QueryTimes times,
             Timers timers,
             RandomGenerator random,
             MemoryBudget memory) {
-        this.others = others;
+        this.delegate = delegate;
         this.streams = streams;
         this.memory = memory;
         this.context = new HealthView.Context(streams, memory, timers, random);
@@ -149,154 +149,160 @@ public final class StreamedHealth implements Router, AutoCloseable {
         this.times = times;
         this.timers = timers;
         this.random = random;
-        sweepLater();
+        scheduleSweep();
     }
 
     @Override
     @SuppressWarnings("unchecked") // the method determines the response type
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-        if (request instanceof ServiceSpecificRequest requested
+        if (request instanceof ServiceSpecificRequest serviceRequest
                 && method.name().equals(HealthMethods.SERVICE_NODES.name())
-                && isFollowed(requested)) {
-            if (!requested.peerName().isEmpty()) {
+                && canStream(serviceRequest)) {
+            if (!serviceRequest.peerName().isEmpty()) {
                 // Views hold only local services. Consul streams a peer's too, and clients see that in a header.
-                return new MarkedReads(others).call(method, request, caller);
+                return new MarkedReads(delegate).call(method, request, caller);
             }
-            return (Reply<RpcResponse<R>>) (Reply<?>) read(requested, caller);
+            return (Reply<RpcResponse<R>>) (Reply<?>) read(serviceRequest, caller);
         }
-        return others.call(method, request, caller);
+        return delegate.call(method, request, caller);
     }
 
     /**
      * Returns whether a stream can serve the query (wire-grpc.md section 5.4). Consistent queries must go to the
      * leader.
      */
-    private boolean isFollowed(ServiceSpecificRequest requested) {
-        QueryOptions options = requested.options();
+    private boolean canStream(ServiceSpecificRequest serviceRequest) {
+        QueryOptions options = serviceRequest.options();
         return (options.minQueryIndex() != 0 || options.useCache())
                 && !options.requireConsistent()
-                && mayFollow(requested)
-                && (requested.datacenter().isEmpty() || requested.datacenter().equals(datacenter))
+                && isStreamable(serviceRequest)
+                && (serviceRequest.datacenter().isEmpty()
+                        || serviceRequest.datacenter().equals(datacenter))
                 && !closed
-                && withoutUntil - System.nanoTime() <= 0
-                && requested.serviceName().length() <= Subscribe.MAX_NAME_LENGTH
+                && disabledUntil - System.nanoTime() <= 0
+                && serviceRequest.serviceName().length() <= Subscribe.MAX_NAME_LENGTH
                 && options.token().length() <= Subscribe.MAX_NAME_LENGTH;
     }
 
     /** Returns whether Consul would stream this query if it were blocking or cached. */
-    static boolean mayFollow(ServiceSpecificRequest requested) {
-        return !requested.ingress()
-                && !requested.mergeCentralConfig()
-                && !requested.serviceName().isEmpty()
-                && requested.source().node().isEmpty();
+    static boolean isStreamable(ServiceSpecificRequest serviceRequest) {
+        return !serviceRequest.ingress()
+                && !serviceRequest.mergeCentralConfig()
+                && !serviceRequest.serviceName().isEmpty()
+                && serviceRequest.source().node().isEmpty();
     }
 
-    private Reply<RpcResponse<IndexedCheckServiceNodes>> read(ServiceSpecificRequest requested, Caller caller) {
-        QueryOptions options = requested.options();
+    private Reply<RpcResponse<IndexedCheckServiceNodes>> read(ServiceSpecificRequest serviceRequest, Caller caller) {
+        QueryOptions options = serviceRequest.options();
         Matching matching;
         try {
-            matching = Matching.of(requested);
+            matching = Matching.of(serviceRequest);
         } catch (RpcException rejected) {
             return Reply.failed(rejected);
         }
-        Duration wait = options.minQueryIndex() == 0 ? FIRST : waitOf(options);
-        long end = System.nanoTime() + wait.toNanos();
-        Subject subject = new Subject(requested.serviceName(), requested.connect(), options.token());
+        Duration wait = options.minQueryIndex() == 0 ? FIRST_SNAPSHOT_TIMEOUT : jitteredWait(options);
+        long deadline = System.nanoTime() + wait.toNanos();
+        ViewKey key = new ViewKey(serviceRequest.serviceName(), serviceRequest.connect(), options.token());
         // Retry once if the view has just ended. If a new view ends too, no server is available.
         for (int attempt = 0; attempt < 2; attempt++) {
-            HealthView view = view(subject);
+            HealthView view = view(key);
             if (view == null || HealthView.TOO_LARGE.equals(view.endStatus())) {
                 break;
             }
-            HealthReader reader =
-                    new HealthReader(requested, matching, index -> ask(requested, index, caller, end), view::remove);
+            HealthReader reader = new HealthReader(
+                    serviceRequest,
+                    matching,
+                    index -> fallbackQuery(serviceRequest, index, caller, deadline),
+                    view::remove);
             if (view.add(reader, wait)) {
                 return reader.reply();
             }
-            remove(subject, view);
+            remove(key, view);
         }
-        return others.call(HealthMethods.SERVICE_NODES, requested, caller);
+        return delegate.call(HealthMethods.SERVICE_NODES, serviceRequest, caller);
     }
 
     /** Adds up to a sixteenth of jitter, as servers do, so that readers do not return together. */
-    private Duration waitOf(QueryOptions options) {
+    private Duration jitteredWait(QueryOptions options) {
         Duration wait = times.of(options.maxQueryTime());
         return wait.plusNanos((long) (random.nextDouble() * wait.toNanos() / JITTER_FRACTION));
     }
 
     /** Returns the view of a subject, or {@code null} if there is none and no room for it. */
-    private @Nullable HealthView view(Subject subject) {
-        HealthView known = views.get(subject);
-        if (known != null) {
-            return known;
+    private @Nullable HealthView view(ViewKey key) {
+        HealthView existing = views.get(key);
+        if (existing != null) {
+            return existing;
         }
-        if (views.size() >= MAX_VIEWS || !memory.take(subject.bytes())) {
+        if (views.size() >= MAX_VIEWS || !memory.tryReserve(key.bytes())) {
             return null;
         }
         HealthView created = new HealthView(
                 context,
-                subject.request(datacenter),
-                () -> others.call(HealthMethods.SERVICE_NODES, subject.query(datacenter), Caller.SELF),
-                (view, status) -> ended(subject, view, status));
-        HealthView other = views.putIfAbsent(subject, created);
+                key.request(datacenter),
+                () -> delegate.call(HealthMethods.SERVICE_NODES, key.query(datacenter), Caller.SELF),
+                (view, status) -> ended(key, view, status));
+        HealthView other = views.putIfAbsent(key, created);
         if (other != null) {
-            memory.release(subject.bytes());
+            memory.release(key.bytes());
             return other;
         }
         created.begin();
         return created;
     }
 
-    private void remove(Subject subject, HealthView view) {
-        if (views.remove(subject, view)) {
-            memory.release(subject.bytes());
+    private void remove(ViewKey key, HealthView view) {
+        if (views.remove(key, view)) {
+            memory.release(key.bytes());
         }
     }
 
-    private void ended(Subject subject, HealthView view, Status status) {
+    private void ended(ViewKey key, HealthView view, Status status) {
         if (status.equals(HealthView.TOO_LARGE)) {
             // The view stays until the next sweep, so that not every read downloads the snapshot again.
             LOG.atWarn()
-                    .addKeyValue("service", subject.service())
+                    .addKeyValue("service", key.service())
                     .log("streamed services use an eighth of the heap; using blocking queries for this one");
             return;
         }
-        remove(subject, view);
+        remove(key, view);
         if (status.code() == Code.UNIMPLEMENTED) {
             LOG.atInfo()
                     .addKeyValue("reason", status.message())
                     .log("servers do not support streaming; using blocking queries");
-            withoutUntil = System.nanoTime() + WITHOUT.toNanos();
+            disabledUntil = System.nanoTime() + UNSUPPORTED_RETRY_DELAY.toNanos();
         }
     }
 
     /** Sends an ordinary query for the reader's remaining time. */
-    private Reply<RpcResponse<IndexedCheckServiceNodes>> ask(
-            ServiceSpecificRequest requested, @Unsigned long index, Caller caller, long end) {
-        Duration left = Duration.ofNanos(end - System.nanoTime());
-        QueryOptions options = QueryOptionsBuilder.from(requested.options())
+    private Reply<RpcResponse<IndexedCheckServiceNodes>> fallbackQuery(
+            ServiceSpecificRequest serviceRequest, @Unsigned long index, Caller caller, long deadline) {
+        Duration remaining = Duration.ofNanos(deadline - System.nanoTime());
+        QueryOptions options = QueryOptionsBuilder.from(serviceRequest.options())
                 .minQueryIndex(index)
-                .maxQueryTime(left.compareTo(MIN_WAIT) < 0 ? MIN_WAIT : left)
+                .maxQueryTime(remaining.compareTo(MIN_WAIT) < 0 ? MIN_WAIT : remaining)
                 .build();
-        return others.call(
+        return delegate.call(
                 HealthMethods.SERVICE_NODES,
-                ServiceSpecificRequestBuilder.from(requested).options(options).build(),
+                ServiceSpecificRequestBuilder.from(serviceRequest)
+                        .options(options)
+                        .build(),
                 caller);
     }
 
-    private void sweepLater() {
-        timers.schedule(UNUSED.dividedBy(2), this::sweep);
+    private void scheduleSweep() {
+        timers.schedule(IDLE_TIMEOUT.dividedBy(2), this::sweep);
     }
 
     private void sweep() {
         if (closed) {
             return;
         }
-        sweepLater();
-        long since = System.nanoTime() - UNUSED.toNanos();
-        views.forEach((subject, view) -> Tasks.run("stream_sweep", () -> {
+        scheduleSweep();
+        long since = System.nanoTime() - IDLE_TIMEOUT.toNanos();
+        views.forEach((key, view) -> Tasks.run("stream_sweep", () -> {
             if (view.closeIfUnusedSince(since)) {
-                remove(subject, view);
+                remove(key, view);
             }
         }));
     }
@@ -305,9 +311,9 @@ public final class StreamedHealth implements Router, AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        views.forEach((subject, view) -> {
+        views.forEach((key, view) -> {
             view.close();
-            remove(subject, view);
+            remove(key, view);
         });
         streams.close();
     }

@@ -64,15 +64,15 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     private boolean started;
     private boolean stopped;
     /** Whether a round is running. */
-    private boolean working;
+    private boolean roundRunning;
     /** Whether another round must follow. */
-    private boolean again;
+    private boolean rerun;
     /** Whether the last round failed with the currently known servers. */
     private boolean failed;
     /** Whether the next read must go to the leader, because something was just removed there. */
-    private boolean newestWanted;
+    private boolean leaderReadNeeded;
 
-    private Timers.@Nullable Timeout nextComparison;
+    private Timers.@Nullable Timeout nextFullSync;
     private Timers.@Nullable Timeout retry;
     private Timers.@Nullable Timeout serverFound;
     private LocalState.@Nullable Subscription subscription;
@@ -152,28 +152,27 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     /** Syncs changed node information. */
     public void node(NodeIdentity changed) {
         catalog.node(changed);
-        compareAll();
+        requestFullSync();
     }
 
     /** Runs a full sync, because the new tokens may allow writes that were denied. */
     public void tokensChanged() {
-        compareAll();
+        requestFullSync();
     }
 
     /** Schedules a full sync because a server became available or a new leader was elected. Thread-safe. */
     public synchronized void serverFound() {
         if (serverFound == null && !stopped) {
-            serverFound =
-                    timers.schedule(SyncPace.untilServerResponds(clusterSize.getAsInt(), random), this::queryNewServer);
+            serverFound = timers.schedule(SyncPace.serverUpDelay(clusterSize.getAsInt(), random), this::queryNewServer);
         }
     }
 
     /** Immediately queries the leader for this node's removed services. Thread-safe. */
     public void onRemovalGossip() {
         synchronized (this) {
-            newestWanted = true;
+            leaderReadNeeded = true;
         }
-        compareAll();
+        requestFullSync();
     }
 
     private void queryNewServer() {
@@ -181,12 +180,12 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
             serverFound = null;
             failed = false;
         }
-        compareAll();
+        requestFullSync();
     }
 
-    private void compareAll() {
+    private void requestFullSync() {
         synchronized (this) {
-            backlog.addAll();
+            backlog.requestFullSync();
         }
         wake();
     }
@@ -196,11 +195,11 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
             if (!started || stopped) {
                 return;
             }
-            if (working) {
-                again = true;
+            if (roundRunning) {
+                rerun = true;
                 return;
             }
-            working = true;
+            roundRunning = true;
         }
         executor.execute(this::beginRound);
     }
@@ -211,11 +210,11 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
             if (stopped) {
                 return;
             }
-            again = false;
+            rerun = false;
             round = backlog.take();
         }
-        guarded(round, () -> {
-            if (round.all()) {
+        runGuarded(round, () -> {
+            if (round.fullSync()) {
                 read(round);
             } else {
                 compare(round);
@@ -224,7 +223,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     }
 
     /** Runs part of a round. If it throws, the round ends and is retried; otherwise no further round would ever start. */
-    private void guarded(Backlog.Round round, Runnable part) {
+    private void runGuarded(Backlog.Round round, Runnable part) {
         if (!Tasks.run(TASK, part)) {
             retryAll(round);
         }
@@ -232,7 +231,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
 
     private void retryAll(Backlog.Round round) {
         synchronized (this) {
-            backlog.addAll();
+            backlog.requestFullSync();
         }
         scheduleRetry();
         endRound(round);
@@ -240,23 +239,24 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
 
     private void read(Backlog.Round round) {
         // A stale read could return the tags from before the agent's last change, which would look like an override.
-        boolean newest = local.snapshot().services().values().stream()
+        boolean fromLeader = local.snapshot().services().values().stream()
                 .anyMatch(service -> service.service().enableTagOverride());
         synchronized (this) {
-            newest |= newestWanted;
-            newestWanted = false;
+            fromLeader |= leaderReadNeeded;
+            leaderReadNeeded = false;
         }
-        read(round, newest);
+        read(round, fromLeader);
     }
 
-    private void read(Backlog.Round round, boolean newest) {
-        catalog.read(newest).whenDone(outcome -> guarded(round, () -> haveRead(outcome, round, newest)));
+    private void read(Backlog.Round round, boolean fromLeader) {
+        catalog.read(fromLeader)
+                .whenDone(outcome -> runGuarded(round, () -> onCatalogRead(outcome, round, fromLeader)));
     }
 
-    private void haveRead(Outcome<CatalogCalls.Found> outcome, Backlog.Round round, boolean newest) {
+    private void onCatalogRead(Outcome<CatalogCalls.ReadResult> outcome, Backlog.Round round, boolean fromLeader) {
         switch (outcome) {
-            case Outcome.Success<CatalogCalls.Found>(CatalogCalls.Found(RemoteView view, var removals)) -> {
-                if (!removals.isEmpty() && !newest) {
+            case Outcome.Success<CatalogCalls.ReadResult>(CatalogCalls.ReadResult(RemoteView view, var removals)) -> {
+                if (!removals.isEmpty() && !fromLeader) {
                     // A stale read may report a removal that is already settled.
                     read(round, true);
                     return;
@@ -271,10 +271,10 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
                 if (!takeovers.isEmpty()) {
                     local.update(snapshot -> TagOverrides.apply(takeovers, snapshot));
                 }
-                scheduleComparison();
+                scheduleFullSync();
                 compare(round);
             }
-            case Outcome.Failure<CatalogCalls.Found>(Throwable cause) -> {
+            case Outcome.Failure<CatalogCalls.ReadResult>(Throwable cause) -> {
                 if (isStopped()) {
                     endRound(round);
                     return;
@@ -291,38 +291,38 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
             services = removed;
         }
         if (services != null) {
-            services.take(removals);
+            services.apply(removals);
         }
     }
 
     private void compare(Backlog.Round round) {
         SyncPlan plan;
         LocalSnapshot snapshot = local.snapshot();
-        List<StoreChange> notes = List.of();
+        List<StoreChange> tagChanges = List.of();
         synchronized (this) {
-            RemoteView known = remote;
-            if (known == null) {
+            RemoteView catalogView = remote;
+            if (catalogView == null) {
                 throw new IllegalStateException("the catalog must be read before it is compared");
             }
-            if (round.all()) {
-                notes = tags.read(snapshot, known);
+            if (round.fullSync()) {
+                tagChanges = tags.read(snapshot, catalogView);
             }
-            LocalChange change = round.all() ? SyncPlan.everything(snapshot, known) : round.change();
+            LocalChange change = round.fullSync() ? SyncPlan.everything(snapshot, catalogView) : round.change();
             plan = SyncPlan.of(
                     snapshot,
-                    known,
+                    catalogView,
                     change,
-                    new SyncPlan.Rules(outputs::mayWait, service -> !round.all() && tags.areUnsent(service)));
+                    new SyncPlan.Rules(outputs::canDefer, service -> !round.fullSync() && tags.areUnsent(service)));
             outputs.defer(plan.deferred());
         }
-        if (!round.all()
-                && (plan.services().anyMatch(this::mayHaveOtherTags)
+        if (!round.fullSync()
+                && (plan.services().anyMatch(this::mayHaveOverriddenTags)
                         || writer.hasNewToken(snapshot, round.change().checks()))) {
             read(new Backlog.Round(round.change(), true, round.waiting()));
             return;
         }
-        note(notes);
-        if (round.all()) {
+        persist(tagChanges);
+        if (round.fullSync()) {
             journal.compared(plan, snapshot);
         }
         write(plan, 0, round);
@@ -331,7 +331,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     /**
      * Returns whether a service's tags may have been overridden since the catalog was read. A write would undo that.
      */
-    private synchronized boolean mayHaveOtherTags(LocalService service) {
+    private synchronized boolean mayHaveOverriddenTags(LocalService service) {
         return service.service().enableTagOverride()
                 && !tags.areUnsent(service)
                 && remote != null
@@ -339,7 +339,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     }
 
     private void write(SyncPlan plan, int stage, Backlog.Round round) {
-        if (isOver(plan, stage)) {
+        if (isFinished(plan, stage)) {
             endRound(round);
             return;
         }
@@ -349,7 +349,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
                         return;
                     }
                     synchronized (this) {
-                        backlog.add(plan.subjects());
+                        backlog.add(plan.affected());
                     }
                     scheduleRetry();
                     endRound(round);
@@ -358,7 +358,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     }
 
     /** Returns whether the plan is complete or syncing has stopped. */
-    private synchronized boolean isOver(SyncPlan plan, int stage) {
+    private synchronized boolean isFinished(SyncPlan plan, int stage) {
         if (stage < plan.stages().size()) {
             return stopped;
         }
@@ -370,7 +370,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
         Reply.done().then(ready -> writer.write(step)).whenDone(outcome -> {
             boolean done = false;
             try {
-                done = written(step, outcome);
+                done = onWritten(step, outcome);
             } catch (RuntimeException failure) {
                 Tasks.failed(TASK, failure);
             }
@@ -378,24 +378,24 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
         });
     }
 
-    private boolean written(SyncStep step, Outcome<Nothing> outcome) {
+    private boolean onWritten(SyncStep step, Outcome<Nothing> outcome) {
         if (outcome instanceof Outcome.Failure<Nothing> && isStopped()) {
             return false;
         }
         if (!journal.written(step, outcome)) {
             return false;
         }
-        List<StoreChange> notes = List.of();
+        List<StoreChange> tagChanges = List.of();
         synchronized (this) {
-            RemoteView known = remote;
-            if (known != null) {
-                known.written(step);
+            RemoteView catalogView = remote;
+            if (catalogView != null) {
+                catalogView.apply(step);
             }
             switch (step) {
                 case SyncStep.PushService(var service, var checks) -> {
                     checks.forEach(check -> outputs.settled(check.id()));
                     if (outcome instanceof Outcome.Success<Nothing>) {
-                        notes = tags.sent(service);
+                        tagChanges = tags.sent(service);
                     }
                 }
                 case SyncStep.PushCheck(var check) -> outputs.settled(check.id());
@@ -404,11 +404,11 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
                 case SyncStep.DropService dropped -> {}
             }
         }
-        note(notes);
+        persist(tagChanges);
         return true;
     }
 
-    private void note(List<StoreChange> changes) {
+    private void persist(List<StoreChange> changes) {
         if (!changes.isEmpty()) {
             store.write(changes).whenDone(outcome -> {});
         }
@@ -417,8 +417,8 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     private void endRound(Backlog.Round round) {
         boolean more;
         synchronized (this) {
-            more = again && !stopped;
-            working = more;
+            more = rerun && !stopped;
+            roundRunning = more;
         }
         round.waiting().forEach(waiter -> waiter.succeed(Done.DONE));
         if (more) {
@@ -428,19 +428,19 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
 
     private void outputDue(String checkId) {
         synchronized (this) {
-            outputs.isDue(checkId);
+            outputs.markDue(checkId);
             backlog.addCheck(checkId);
         }
         wake();
     }
 
-    private synchronized void scheduleComparison() {
-        if (nextComparison != null) {
-            nextComparison.cancel();
+    private synchronized void scheduleFullSync() {
+        if (nextFullSync != null) {
+            nextFullSync.cancel();
         }
         if (!stopped) {
-            Duration delay = SyncPace.untilNextFull(settings, clusterSize.getAsInt(), random);
-            nextComparison = timers.schedule(delay, this::compareAll);
+            Duration delay = SyncPace.fullSyncDelay(settings, clusterSize.getAsInt(), random);
+            nextFullSync = timers.schedule(delay, this::requestFullSync);
         }
     }
 
@@ -450,9 +450,9 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
         }
         if (!stopped) {
             Duration delay = failed
-                    ? SyncPace.untilRetry(settings, random)
-                    : SyncPace.untilFirstRetry(clusterSize.getAsInt(), random);
-            retry = timers.schedule(delay, this::compareAll);
+                    ? SyncPace.retryDelay(settings, random)
+                    : SyncPace.firstRetryDelay(clusterSize.getAsInt(), random);
+            retry = timers.schedule(delay, this::requestFullSync);
             failed = true;
         }
     }
@@ -472,7 +472,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
             stopped = true;
             released = backlog.take().waiting();
             outputs.cancel();
-            for (Timers.Timeout timeout : new Timers.Timeout[] {nextComparison, retry, serverFound}) {
+            for (Timers.Timeout timeout : new Timers.Timeout[] {nextFullSync, retry, serverFound}) {
                 if (timeout != null) {
                     timeout.cancel();
                 }

@@ -20,10 +20,10 @@ final class Backlog {
      * One sync round.
      *
      * @param change the entries to compare in a partial sync
-     * @param all whether this is a full sync
+     * @param fullSync whether this is a full sync
      * @param waiting the replies to complete when the round ends
      */
-    record Round(LocalChange change, boolean all, List<PendingReply<Done>> waiting) {}
+    record Round(LocalChange change, boolean fullSync, List<PendingReply<Done>> waiting) {}
 
     void add(LocalChange change) {
         services.addAll(change.services());
@@ -34,7 +34,7 @@ final class Backlog {
         checks.add(id);
     }
 
-    void addAll() {
+    void requestFullSync() {
         all = true;
     }
 

@@ -34,9 +34,9 @@ final class CatalogCalls {
      * A removal's age is measured at some point between request and response. Slower calls are repeated, or a service
      * registered just before its removal could appear newer than it.
      */
-    private static final Duration QUICK = Duration.ofMillis(20);
+    private static final Duration MAX_REMOVAL_READ_TIME = Duration.ofMillis(20);
 
-    private static final int TRIES = 10;
+    private static final int MAX_ATTEMPTS = 10;
 
     private volatile NodeIdentity node;
     private final Router router;
@@ -48,7 +48,7 @@ final class CatalogCalls {
      *
      * @param removals the services that this agent must deregister
      */
-    record Found(RemoteView view, List<RemovedServices.Removed> removals) {}
+    record ReadResult(RemoteView view, List<RemovedServices.Removed> removals) {}
 
     /**
      * @param tokens used for definitions that have no token
@@ -63,13 +63,13 @@ final class CatalogCalls {
     /**
      * Reads this node's catalog entries.
      *
-     * @param newest whether to read from the leader; otherwise the result may be up to 2 s stale
+     * @param fromLeader whether to read from the leader; otherwise the result may be up to 2 s stale
      */
-    Reply<Found> read(boolean newest) {
-        return read(newest, TRIES);
+    Reply<ReadResult> read(boolean fromLeader) {
+        return read(fromLeader, MAX_ATTEMPTS);
     }
 
-    private Reply<Found> read(boolean newest, int tries) {
+    private Reply<ReadResult> read(boolean fromLeader, int tries) {
         long started = clock.nanoTime();
         NodeSpecificRequest request = new NodeSpecificRequest(
                 node.datacenter(),
@@ -78,29 +78,29 @@ final class CatalogCalls {
                 false,
                 new QueryOptionsBuilder()
                         .token(tokens.ofAgent())
-                        .allowStale(!newest)
-                        .maxStaleDuration(newest ? Duration.ZERO : MAX_STALE)
+                        .allowStale(!fromLeader)
+                        .maxStaleDuration(fromLeader ? Duration.ZERO : MAX_STALE)
                         .build());
         return router.call(CatalogMethods.NODE_SERVICE_LIST, request, Caller.SELF)
                 .then(services -> {
-                    List<PendingRemoval> notified = services.value().removals();
-                    if (notified != null && tries > 1 && clock.nanoTime() - started > QUICK.toNanos()) {
-                        return read(newest, tries - 1);
+                    List<PendingRemoval> pending = services.value().removals();
+                    if (pending != null && tries > 1 && clock.nanoTime() - started > MAX_REMOVAL_READ_TIME.toNanos()) {
+                        return read(fromLeader, tries - 1);
                     }
                     return router.call(HealthMethods.NODE_CHECKS, request, Caller.SELF)
-                            .map(checks -> new Found(
+                            .map(checks -> new ReadResult(
                                     view(
                                             services.value().nodeServices(),
                                             checks.value().healthChecks()),
-                                    removals(notified, started)));
+                                    removals(pending, started)));
                 });
     }
 
     /** The ages were measured after the call began. */
-    private static List<RemovedServices.Removed> removals(@Nullable List<PendingRemoval> notified, long started) {
-        return notified == null
+    private static List<RemovedServices.Removed> removals(@Nullable List<PendingRemoval> pending, long started) {
+        return pending == null
                 ? List.of()
-                : notified.stream()
+                : pending.stream()
                         .map(each -> new RemovedServices.Removed(
                                 each.serviceId(),
                                 each.index(),
@@ -128,21 +128,22 @@ final class CatalogCalls {
 
     Reply<Nothing> write(SyncStep step) {
         return switch (step) {
-            case SyncStep.PushNode() -> register(tokens.ofAgent(), base().skipNodeUpdate(false));
+            case SyncStep.PushNode() -> register(tokens.ofAgent(), baseRequest().skipNodeUpdate(false));
             case SyncStep.PushService(LocalService service, List<LocalCheck> checks) ->
                 register(
                         token(service.token(), service.origin()),
-                        base().service(service.service())
+                        baseRequest()
+                                .service(service.service())
                                 .checks(checks.stream().map(LocalCheck::check).toList()));
             case SyncStep.PushCheck(LocalCheck check) ->
-                register(token(check.token(), check.origin()), base().check(check.check()));
+                register(token(check.token(), check.origin()), baseRequest().check(check.check()));
             case SyncStep.DropService(String id) -> deregister(id, "");
             case SyncStep.DropCheck(String id) -> deregister("", id);
         };
     }
 
     Reply<Nothing> writeWithAgentToken(HealthCheck check) {
-        return register(tokens.ofAgent(), base().check(check));
+        return register(tokens.ofAgent(), baseRequest().check(check));
     }
 
     /** Updates the node identity, whose metadata is reloadable. */
@@ -150,7 +151,7 @@ final class CatalogCalls {
         node = changed;
     }
 
-    private RegisterRequestBuilder base() {
+    private RegisterRequestBuilder baseRequest() {
         return new RegisterRequestBuilder()
                 .datacenter(node.datacenter())
                 .id(node.id())
@@ -177,9 +178,9 @@ final class CatalogCalls {
     }
 
     /** Returns a definition's own token, or else the agent token for its origin (semantics.md 6.5). */
-    private String token(String own, Origin origin) {
-        if (!own.isEmpty()) {
-            return own;
+    private String token(String definitionToken, Origin origin) {
+        if (!definitionToken.isEmpty()) {
+            return definitionToken;
         }
         return origin == Origin.CONFIG ? tokens.ofRegistrations() : tokens.ofRequests();
     }

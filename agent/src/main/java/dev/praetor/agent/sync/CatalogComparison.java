@@ -27,13 +27,13 @@ final class CatalogComparison {
                 || (local.id().equals(remote.id())
                         && local.service().equals(remote.service())
                         && local.kind().equals(remote.kind())
-                        && tags(local.tags(), remote.tags())
+                        && sameTags(local.tags(), remote.tags())
                         && local.enableTagOverride() == remote.enableTagOverride()
                         && local.address().equals(remote.address())
                         && local.port() == remote.port()
                         && local.socketPath().equals(remote.socketPath())
-                        && maps(withoutVirtual(local.taggedAddresses()), withoutVirtual(remote.taggedAddresses()))
-                        && maps(local.meta(), remote.meta())
+                        && sameMaps(withoutVirtual(local.taggedAddresses()), withoutVirtual(remote.taggedAddresses()))
+                        && sameMaps(local.meta(), remote.meta())
                         && Objects.equals(local.weights(), remote.weights())
                         && local.proxy().equals(remote.proxy())
                         && local.connect().connectNative() == remote.connect().connectNative());
@@ -44,9 +44,9 @@ final class CatalogComparison {
         if (all == null || all.keySet().stream().noneMatch(name -> name.startsWith("consul-"))) {
             return all;
         }
-        Map<String, ServiceAddress> own = new TreeMap<>(all);
-        own.keySet().removeIf(name -> name.startsWith("consul-"));
-        return own;
+        Map<String, ServiceAddress> filtered = new TreeMap<>(all);
+        filtered.keySet().removeIf(name -> name.startsWith("consul-"));
+        return filtered;
     }
 
     /**
@@ -68,25 +68,26 @@ final class CatalogComparison {
                 && local.timeout().equals(remote.timeout())
                 && local.exposedPort() == remote.exposedPort()
                 && local.definition().equals(remote.definition())
-                && (copied(local, remote) || (service != null && copied(remote, copyOf(remote, service))));
+                && (sameServiceFields(local, remote)
+                        || (service != null && sameServiceFields(remote, withServiceFields(remote, service))));
     }
 
-    private static boolean copied(HealthCheck one, HealthCheck other) {
-        return one.serviceName().equals(other.serviceName()) && tags(one.serviceTags(), other.serviceTags());
+    private static boolean sameServiceFields(HealthCheck one, HealthCheck other) {
+        return one.serviceName().equals(other.serviceName()) && sameTags(one.serviceTags(), other.serviceTags());
     }
 
-    private static HealthCheck copyOf(HealthCheck check, NodeService service) {
+    private static HealthCheck withServiceFields(HealthCheck check, NodeService service) {
         return HealthCheckBuilder.from(check)
                 .serviceName(service.service())
                 .serviceTags(service.tags())
                 .build();
     }
 
-    static boolean tags(@Nullable List<String> one, @Nullable List<String> other) {
+    static boolean sameTags(@Nullable List<String> one, @Nullable List<String> other) {
         return (one == null ? List.of() : one).equals(other == null ? List.of() : other);
     }
 
-    static boolean maps(@Nullable Map<String, ?> one, @Nullable Map<String, ?> other) {
+    static boolean sameMaps(@Nullable Map<String, ?> one, @Nullable Map<String, ?> other) {
         return (one == null ? Collections.emptyMap() : one).equals(other == null ? Collections.emptyMap() : other);
     }
 }

@@ -79,7 +79,7 @@ final class CatalogWriter {
     }
 
     private synchronized Nothing record(SyncStep step) {
-        stored.written(step);
+        stored.apply(step);
         return Nothing.INSTANCE;
     }
 
@@ -116,15 +116,16 @@ final class CatalogWriter {
 
     /** Returns the catalog's check definition with the local result, or {@code null} unless the catalog has this check with a different status. */
     private synchronized @Nullable LocalCheck statusUpdate(LocalCheck local) {
-        HealthCheck now = local.check();
-        HealthCheck known = stored.check(local.id());
-        if (known == null
-                || !known.serviceId().equals(now.serviceId())
-                || !known.serviceName().equals(now.serviceName())
-                || known.status().equals(now.status())) {
+        HealthCheck current = local.check();
+        HealthCheck existing = stored.check(local.id());
+        if (existing == null
+                || !existing.serviceId().equals(current.serviceId())
+                || !existing.serviceName().equals(current.serviceName())
+                || existing.status().equals(current.status())) {
             return null;
         }
-        return new LocalCheck(known, local.type(), "", local.origin(), null).with(now.status(), now.output(), null);
+        return new LocalCheck(existing, local.type(), "", local.origin(), null)
+                .with(current.status(), current.output(), null);
     }
 
     private Reply<Nothing> withdraw(HealthCheck check) {

@@ -67,12 +67,12 @@ public final class CoordinateSender implements AutoCloseable {
     }
 
     private void send() {
-        if (!Tasks.run("coordinate_update", this::call)) {
+        if (!Tasks.run("coordinate_update", this::sendUpdate)) {
             start();
         }
     }
 
-    private void call() {
+    private void sendUpdate() {
         String token = agentToken.get();
         CoordinateUpdateRequest request = new CoordinateUpdateRequest(
                 node.datacenter(), node.name(), "", coordinate.get(), new WriteRequest(token));
@@ -81,11 +81,11 @@ public final class CoordinateSender implements AutoCloseable {
 
     private void sent(Outcome<RpcResponse<Nothing>> outcome) {
         if (outcome instanceof Outcome.Failure<RpcResponse<Nothing>>(Throwable cause)) {
-            AclDenial rejection = AclDenial.of(cause);
-            if (rejection == null) {
+            AclDenial denial = AclDenial.of(cause);
+            if (denial == null) {
                 log.atError().addKeyValue("error", cause.getMessage()).log("Coordinate update error");
             } else {
-                log.atWarn().addKeyValue("accessorID", rejection.accessor()).log("Coordinate update blocked by ACLs");
+                log.atWarn().addKeyValue("accessorID", denial.accessor()).log("Coordinate update blocked by ACLs");
             }
         }
         start();

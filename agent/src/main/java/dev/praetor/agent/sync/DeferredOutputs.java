@@ -17,32 +17,32 @@ final class DeferredOutputs {
     private final SyncSettings settings;
     private final Timers timers;
     private final RandomGenerator random;
-    private final Consumer<String> due;
+    private final Consumer<String> onDue;
     private final Map<String, Timers.Timeout> waiting = new HashMap<>();
     private final Set<String> overdue = new HashSet<>();
 
     /**
-     * @param due called without a lock when a check's deferral expires
+     * @param onDue called without a lock when a check's deferral expires
      */
-    DeferredOutputs(SyncSettings settings, Timers timers, RandomGenerator random, Consumer<String> due) {
+    DeferredOutputs(SyncSettings settings, Timers timers, RandomGenerator random, Consumer<String> onDue) {
         this.settings = settings;
         this.timers = timers;
         this.random = random;
-        this.due = due;
+        this.onDue = onDue;
     }
 
-    boolean mayWait(String checkId) {
+    boolean canDefer(String checkId) {
         return settings.checkUpdateInterval().isPositive() && !overdue.contains(checkId);
     }
 
     void defer(Set<String> checkIds) {
         for (String checkId : checkIds) {
             waiting.computeIfAbsent(
-                    checkId, id -> timers.schedule(SyncPace.untilOutput(settings, random), () -> due.accept(id)));
+                    checkId, id -> timers.schedule(SyncPace.outputDelay(settings, random), () -> onDue.accept(id)));
         }
     }
 
-    void isDue(String checkId) {
+    void markDue(String checkId) {
         waiting.remove(checkId);
         overdue.add(checkId);
     }

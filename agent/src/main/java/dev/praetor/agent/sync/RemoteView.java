@@ -67,12 +67,12 @@ final class RemoteView {
     }
 
     /** Applies a write that was made to the catalog. */
-    void written(SyncStep step) {
+    void apply(SyncStep step) {
         switch (step) {
             case SyncStep.PushNode() -> nodeInSync = true;
-            case SyncStep.PushService(LocalService service, List<LocalCheck> along) -> {
+            case SyncStep.PushService(LocalService service, List<LocalCheck> includedChecks) -> {
                 put(service.service());
-                along.forEach(check -> put(check.check()));
+                includedChecks.forEach(check -> put(check.check()));
             }
             case SyncStep.PushCheck(LocalCheck check) -> put(check.check());
             case SyncStep.DropService(String id) -> removeService(id);
@@ -119,7 +119,7 @@ final class RemoteView {
                 && remote.id().equals(local.id())
                 && remote.node().equals(local.name())
                 && remote.address().equals(local.address())
-                && CatalogComparison.maps(remote.taggedAddresses(), local.taggedAddresses())
-                && CatalogComparison.maps(remote.meta(), local.meta());
+                && CatalogComparison.sameMaps(remote.taggedAddresses(), local.taggedAddresses())
+                && CatalogComparison.sameMaps(remote.meta(), local.meta());
     }
 }

@@ -10,9 +10,9 @@ import java.nio.charset.StandardCharsets;
  * Listens for gossip that one of this node's services was removed. Only the servers say which, so gossip alone cannot
  * remove anything.
  *
- * @param heard runs on the pool's thread and must not block
+ * @param onRemoval runs on the pool's thread and must not block
  */
-public record RemovalListener(String node, Runnable heard) implements PoolListener {
+public record RemovalListener(String node, Runnable onRemoval) implements PoolListener {
 
     @Override
     public void member(MemberEvent event) {}
@@ -21,7 +21,7 @@ public record RemovalListener(String node, Runnable heard) implements PoolListen
     public void event(UserEvent event) {
         if (event.name().equals(EventNames.REMOVAL)
                 && new String(event.payload(), StandardCharsets.UTF_8).equalsIgnoreCase(node)) {
-            heard.run();
+            onRemoval.run();
         }
     }
 }

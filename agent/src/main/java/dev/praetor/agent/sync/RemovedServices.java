@@ -38,11 +38,11 @@ final class RemovedServices {
     }
 
     /** When this returns, the services are gone from the local state. */
-    void take(List<Removed> removals) {
-        removals.forEach(this::take);
+    void apply(List<Removed> removals) {
+        removals.forEach(this::apply);
     }
 
-    private void take(Removed removed) {
+    private void apply(Removed removed) {
         String id = removed.serviceId();
         LocalService before = local.snapshot().service(id);
         Reply<Done> done = deregistration.deregister(id, removed.nanos());

@@ -9,11 +9,11 @@ import dev.praetor.server.members.ServerMember;
 /** Signals that failed RPCs are worth retrying, because a server joined the LAN pool, recovered or became leader. */
 public final class ServerArrivals implements PoolListener {
 
-    private final Runnable arrived;
+    private final Runnable onArrival;
 
-    /** @param arrived runs on the pool's thread, so it must not block */
-    public ServerArrivals(Runnable arrived) {
-        this.arrived = arrived;
+    /** @param onArrival runs on the pool's thread, so it must not block */
+    public ServerArrivals(Runnable onArrival) {
+        this.onArrival = onArrival;
     }
 
     /** A starting server may advertise its role later, in an update. */
@@ -21,14 +21,14 @@ public final class ServerArrivals implements PoolListener {
     public void member(MemberEvent event) {
         boolean appeared = event.kind() == MemberEvent.Kind.JOINED || event.kind() == MemberEvent.Kind.UPDATED;
         if (appeared && ServerMember.of(event.member()) != null) {
-            arrived.run();
+            onArrival.run();
         }
     }
 
     @Override
     public void event(UserEvent event) {
         if (event.name().equals(EventNames.NEW_LEADER)) {
-            arrived.run();
+            onArrival.run();
         }
     }
 }

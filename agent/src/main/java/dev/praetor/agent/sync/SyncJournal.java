@@ -64,13 +64,13 @@ record SyncJournal(String nodeId, AclObserver observer) {
                 yield true;
             }
             case Outcome.Failure<Nothing>(Throwable cause) -> {
-                AclDenial rejection = AclDenial.of(cause);
-                if (rejection == null) {
-                    log.atWarn().addKeyValue("error", cause.getMessage()).log("{} failed.", verb(step));
+                AclDenial denial = AclDenial.of(cause);
+                if (denial == null) {
+                    log.atWarn().addKeyValue("error", cause.getMessage()).log("{} failed.", describe(step));
                 } else {
-                    blocked(step, rejection);
+                    blocked(step, denial);
                 }
-                yield rejection != null;
+                yield denial != null;
             }
         };
     }
@@ -104,29 +104,29 @@ record SyncJournal(String nodeId, AclObserver observer) {
         }
     }
 
-    private void blocked(SyncStep step, AclDenial rejection) {
+    private void blocked(SyncStep step, AclDenial denial) {
         switch (step) {
-            case SyncStep.PushNode() -> blocked("Node info update", "node.registration", "node", nodeId, rejection);
+            case SyncStep.PushNode() -> blocked("Node info update", "node.registration", "node", nodeId, denial);
             case SyncStep.PushService(LocalService service, var checks) ->
-                blocked("Service registration", "service.registration", "service", service.id(), rejection);
+                blocked("Service registration", "service.registration", "service", service.id(), denial);
             case SyncStep.PushCheck(LocalCheck check) ->
-                blocked("Check registration", "check.registration", "check", check.id(), rejection);
+                blocked("Check registration", "check.registration", "check", check.id(), denial);
             case SyncStep.DropService(String id) ->
-                blocked("Service deregistration", "service.deregistration", "service", id, rejection);
+                blocked("Service deregistration", "service.deregistration", "service", id, denial);
             case SyncStep.DropCheck(String id) ->
-                blocked("Check deregistration", "check.deregistration", "check", id, rejection);
+                blocked("Check deregistration", "check.deregistration", "check", id, denial);
         }
     }
 
-    private void blocked(String what, String metric, String key, String id, AclDenial rejection) {
+    private void blocked(String action, String metric, String key, String id, AclDenial denial) {
         observer.blocked(metric);
         log.atWarn()
                 .addKeyValue(key, id)
-                .addKeyValue("accessorID", rejection.accessor())
-                .log("{} blocked by ACLs", what);
+                .addKeyValue("accessorID", denial.accessor())
+                .log("{} blocked by ACLs", action);
     }
 
-    private static String verb(SyncStep step) {
+    private static String describe(SyncStep step) {
         return switch (step) {
             case SyncStep.PushNode() -> "Syncing node info";
             case SyncStep.PushService(LocalService service, var checks) -> "Syncing service " + service.id();

@@ -8,8 +8,8 @@ final class SyncPace {
 
     private static final int UNSCALED_NODES = 128;
     private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
-    private static final Duration AFTER_SERVER = Duration.ofSeconds(3);
-    private static final Duration FOR_EACH_NODE = Duration.ofMillis(10);
+    private static final Duration MAX_SERVER_UP_JITTER = Duration.ofSeconds(3);
+    private static final Duration JITTER_PER_NODE = Duration.ofMillis(10);
 
     private SyncPace() {}
 
@@ -25,36 +25,36 @@ final class SyncPace {
         return Math.log(number) / Math.log(2);
     }
 
-    static Duration untilNextFull(SyncSettings settings, int nodes, RandomGenerator random) {
-        return settings.interval().plus(upTo(settings.interval().multipliedBy(scale(nodes)), random));
+    static Duration fullSyncDelay(SyncSettings settings, int nodes, RandomGenerator random) {
+        return settings.interval().plus(jitter(settings.interval().multipliedBy(scale(nodes)), random));
     }
 
     /** A first failure is often transient: members have not yet heard of this agent, or a server is stopping. */
-    static Duration untilFirstRetry(int nodes, RandomGenerator random) {
-        return FIRST_RETRY.plus(untilServerResponds(nodes, random));
+    static Duration firstRetryDelay(int nodes, RandomGenerator random) {
+        return FIRST_RETRY.plus(serverUpDelay(nodes, random));
     }
 
-    static Duration untilRetry(SyncSettings settings, RandomGenerator random) {
-        return settings.retry().plus(upTo(settings.retry(), random));
+    static Duration retryDelay(SyncSettings settings, RandomGenerator random) {
+        return settings.retry().plus(jitter(settings.retry(), random));
     }
 
     /**
      * Returns the jitter after a server becomes available: up to 10 ms per node, to avoid a thundering herd, and capped
      * at 3 s times {@link #scale}.
      */
-    static Duration untilServerResponds(int nodes, RandomGenerator random) {
-        Duration max = AFTER_SERVER.multipliedBy(scale(nodes));
-        Duration spread = FOR_EACH_NODE.multipliedBy(nodes);
-        return upTo(spread.compareTo(max) < 0 ? spread : max, random);
+    static Duration serverUpDelay(int nodes, RandomGenerator random) {
+        Duration max = MAX_SERVER_UP_JITTER.multipliedBy(scale(nodes));
+        Duration spread = JITTER_PER_NODE.multipliedBy(nodes);
+        return jitter(spread.compareTo(max) < 0 ? spread : max, random);
     }
 
     /** Returns 0.5 to 1.5 times the interval. */
-    static Duration untilOutput(SyncSettings settings, RandomGenerator random) {
+    static Duration outputDelay(SyncSettings settings, RandomGenerator random) {
         Duration interval = settings.checkUpdateInterval();
-        return interval.dividedBy(2).plus(upTo(interval, random));
+        return interval.dividedBy(2).plus(jitter(interval, random));
     }
 
-    private static Duration upTo(Duration bound, RandomGenerator random) {
+    private static Duration jitter(Duration bound, RandomGenerator random) {
         return bound.isPositive() ? Duration.ofNanos(random.nextLong(bound.toNanos())) : Duration.ZERO;
     }
 }

@@ -31,10 +31,10 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
     /**
      * Additional inputs to the plan.
      *
-     * @param mayWait whether a check that differs only in output may be deferred
-     * @param isUnsure whether a service must be written even though it appears to be in sync
+     * @param canDefer whether a check that differs only in output may be deferred
+     * @param mustWrite whether a service must be written even though it appears to be in sync
      */
-    record Rules(Predicate<String> mayWait, Predicate<LocalService> isUnsure) {}
+    record Rules(Predicate<String> canDefer, Predicate<LocalService> mustWrite) {}
 
     boolean isEmpty() {
         return stages.stream().allMatch(List::isEmpty);
@@ -43,22 +43,22 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
     /** The services that are to be written. */
     Stream<LocalService> services() {
         return stages.stream().flatMap(List::stream).mapMulti((step, each) -> {
-            if (step instanceof SyncStep.PushService(LocalService service, var along)) {
+            if (step instanceof SyncStep.PushService(LocalService service, var serviceChecks)) {
                 each.accept(service);
             }
         });
     }
 
     /** The services and checks that are to be written or removed. */
-    LocalChange subjects() {
+    LocalChange affected() {
         Set<String> services = new TreeSet<>();
         Set<String> checks = new TreeSet<>();
         for (SyncStep step : stages.stream().flatMap(List::stream).toList()) {
             switch (step) {
                 case SyncStep.PushNode() -> {}
-                case SyncStep.PushService(LocalService service, List<LocalCheck> along) -> {
+                case SyncStep.PushService(LocalService service, List<LocalCheck> serviceChecks) -> {
                     services.add(service.id());
-                    along.forEach(check -> checks.add(check.id()));
+                    serviceChecks.forEach(check -> checks.add(check.id()));
                 }
                 case SyncStep.PushCheck(LocalCheck check) -> checks.add(check.id());
                 case SyncStep.DropService(String id) -> services.add(id);
@@ -113,51 +113,51 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
                 return;
             }
             LocalService service = local.service(check.check().serviceId());
-            HealthCheck known = remote.check(id);
+            HealthCheck existing = remote.check(id);
             if (service != null && service.central() == CentralStatus.PENDING) {
                 return;
             }
-            if (known == null
+            if (existing == null
                     || !CatalogComparison.checkExceptOutput(
-                            check.check(), known, service == null ? null : service.service())) {
+                            check.check(), existing, service == null ? null : service.service())) {
                 differing.add(id);
-            } else if (!check.check().output().equals(known.output())) {
+            } else if (!check.check().output().equals(existing.output())) {
                 // The first output is sent at once. Without it, a check that starts critical would show no reason.
                 // An alias check only repeats another check, so its output waits as in Consul.
-                boolean first = known.output().isEmpty() && !known.type().equals("alias");
-                (!first && rules.mayWait().test(id) ? deferred : differing).add(id);
+                boolean first = existing.output().isEmpty() && !existing.type().equals("alias");
+                (!first && rules.canDefer().test(id) ? deferred : differing).add(id);
             }
         }
 
         private List<SyncStep> services(Set<String> ids) {
-            List<SyncStep> written = new ArrayList<>();
-            List<SyncStep> removed = new ArrayList<>();
+            List<SyncStep> writes = new ArrayList<>();
+            List<SyncStep> removals = new ArrayList<>();
             for (String id : ids) {
                 LocalService service = local.service(id);
-                NodeService known = remote.service(id);
+                NodeService existing = remote.service(id);
                 if (service == null) {
-                    if (known != null && !id.equals(SERVERS_SERVICE)) {
-                        removed.add(new SyncStep.DropService(id));
+                    if (existing != null && !id.equals(SERVERS_SERVICE)) {
+                        removals.add(new SyncStep.DropService(id));
                     }
                 } else if (service.central() != CentralStatus.PENDING
-                        && (known == null
-                                || rules.isUnsure().test(service)
-                                || !CatalogComparison.service(service.service(), known))) {
-                    written.add(new SyncStep.PushService(service, includedChecks(service)));
+                        && (existing == null
+                                || rules.mustWrite().test(service)
+                                || !CatalogComparison.service(service.service(), existing))) {
+                    writes.add(new SyncStep.PushService(service, includedChecks(service)));
                 }
             }
-            written.addAll(removed);
-            return written;
+            writes.addAll(removals);
+            return writes;
         }
 
         private List<LocalCheck> includedChecks(LocalService service) {
-            List<LocalCheck> along = new ArrayList<>();
+            List<LocalCheck> serviceChecks = new ArrayList<>();
             for (LocalCheck check : local.checksOf(service.id())) {
                 if (hasSameToken(check, service) && differing.remove(check.id())) {
-                    along.add(check);
+                    serviceChecks.add(check);
                 }
             }
-            return List.copyOf(along);
+            return List.copyOf(serviceChecks);
         }
 
         /** Without an explicit token, the origin decides which agent token applies. */
@@ -167,26 +167,26 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
         }
 
         private List<SyncStep> checks(Set<String> ids) {
-            List<SyncStep> written = new ArrayList<>();
-            List<SyncStep> removed = new ArrayList<>();
+            List<SyncStep> writes = new ArrayList<>();
+            List<SyncStep> removals = new ArrayList<>();
             for (String id : ids) {
                 LocalCheck check = local.check(id);
-                HealthCheck known = remote.check(id);
+                HealthCheck existing = remote.check(id);
                 if (check != null && differing.contains(id)) {
-                    written.add(new SyncStep.PushCheck(check));
-                } else if (check == null && known != null && isToGo(known)) {
-                    removed.add(new SyncStep.DropCheck(id));
+                    writes.add(new SyncStep.PushCheck(check));
+                } else if (check == null && existing != null && shouldRemove(existing)) {
+                    removals.add(new SyncStep.DropCheck(id));
                 }
             }
-            written.addAll(removed);
-            return written;
+            writes.addAll(removals);
+            return writes;
         }
 
         /** The catalog removes checks with their service, and the agent must not remove the servers' own checks. */
-        private boolean isToGo(HealthCheck check) {
+        private boolean shouldRemove(HealthCheck check) {
             String service = check.serviceId();
-            boolean goesWithService = remote.service(service) != null && local.service(service) == null;
-            return !check.checkId().equals(GOSSIP_CHECK) && (!goesWithService || service.equals(SERVERS_SERVICE));
+            boolean removedWithService = remote.service(service) != null && local.service(service) == null;
+            return !check.checkId().equals(GOSSIP_CHECK) && (!removedWithService || service.equals(SERVERS_SERVICE));
         }
     }
 }

@@ -36,8 +36,8 @@ final class TagOverrides {
         persisted.forEach(tags -> stored.put(tags.serviceId(), tags));
         for (LocalService service : local.services().values()) {
             SentTags before = stored.get(service.id());
-            if (before == null || service.given().are(before.tags())) {
-                sent.put(service.id(), service.given());
+            if (before == null || service.definedTags().matches(before.tags())) {
+                sent.put(service.id(), service.definedTags());
             }
         }
     }
@@ -45,7 +45,7 @@ final class TagOverrides {
     /** Returns whether a service's defined tags still need to be synced. */
     @SuppressWarnings("ReferenceEquality") // one object for each change of the tags, see DefinedTags
     boolean areUnsent(LocalService service) {
-        return service.service().enableTagOverride() && sent.get(service.id()) != service.given();
+        return service.service().enableTagOverride() && sent.get(service.id()) != service.definedTags();
     }
 
     /** A service before and after adopting the catalog's tags. */
@@ -55,12 +55,12 @@ final class TagOverrides {
     List<Takeover> takeovers(LocalSnapshot local, RemoteView remote) {
         List<Takeover> takeovers = new ArrayList<>();
         for (LocalService service : local.services().values()) {
-            NodeService known = remote.service(service.id());
-            if (known != null
+            NodeService catalogEntry = remote.service(service.id());
+            if (catalogEntry != null
                     && service.service().enableTagOverride()
                     && !areUnsent(service)
-                    && !CatalogComparison.tags(service.service().tags(), known.tags())) {
-                takeovers.add(new Takeover(service, service.withTags(known.tags())));
+                    && !CatalogComparison.sameTags(service.service().tags(), catalogEntry.tags())) {
+                takeovers.add(new Takeover(service, service.withTags(catalogEntry.tags())));
             }
         }
         return takeovers;
@@ -81,18 +81,19 @@ final class TagOverrides {
     /** Records the catalog's tags after a read and returns the changes to persist. */
     List<StoreChange> read(LocalSnapshot local, RemoteView remote) {
         List<StoreChange> changes = new ArrayList<>();
-        Set<String> gone = new HashSet<>(stored.keySet());
+        Set<String> obsolete = new HashSet<>(stored.keySet());
         for (LocalService service : local.services().values()) {
             if (!service.service().enableTagOverride()) {
                 continue;
             }
-            gone.remove(service.id());
-            NodeService known = remote.service(service.id());
-            if (known != null && (!areUnsent(service) || service.given().are(known.tags()))) {
+            obsolete.remove(service.id());
+            NodeService catalogEntry = remote.service(service.id());
+            if (catalogEntry != null
+                    && (!areUnsent(service) || service.definedTags().matches(catalogEntry.tags()))) {
                 changes.addAll(sent(service));
             }
         }
-        for (String id : gone) {
+        for (String id : obsolete) {
             stored.remove(id);
             sent.remove(id);
             changes.add(new StoreChange.DropSentTags(id));
@@ -105,13 +106,13 @@ final class TagOverrides {
         if (!service.service().enableTagOverride()) {
             return List.of();
         }
-        sent.put(service.id(), service.given());
+        sent.put(service.id(), service.definedTags());
         SentTags before = stored.get(service.id());
-        if (before != null && service.given().are(before.tags())) {
+        if (before != null && service.definedTags().matches(before.tags())) {
             return List.of();
         }
-        SentTags now = new SentTags(service.id(), service.given().tags());
-        stored.put(service.id(), now);
-        return List.of(new StoreChange.PutSentTags(now));
+        SentTags updated = new SentTags(service.id(), service.definedTags().tags());
+        stored.put(service.id(), updated);
+        return List.of(new StoreChange.PutSentTags(updated));
     }
 }

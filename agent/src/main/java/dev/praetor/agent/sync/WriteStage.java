@@ -16,7 +16,7 @@ final class WriteStage {
 
     private final Queue<SyncStep> pending;
     private final Writer writer;
-    private final End end;
+    private final CompletionListener end;
     private int inFlight;
     private boolean running;
     private boolean runAgain;
@@ -24,7 +24,7 @@ final class WriteStage {
     private boolean ended;
 
     /** Called once, when all writes of a stage are done. */
-    interface End {
+    interface CompletionListener {
 
         void ended(boolean failed);
     }
@@ -36,7 +36,7 @@ final class WriteStage {
         void write(SyncStep step, Consumer<Boolean> settled);
     }
 
-    WriteStage(List<SyncStep> steps, Writer writer, End end) {
+    WriteStage(List<SyncStep> steps, Writer writer, CompletionListener end) {
         this.pending = new ArrayDeque<>(steps);
         this.writer = writer;
         this.end = end;

@@ -35,7 +35,7 @@ public final class AclTelemetry implements AclObserver {
     }
 
     @Override
-    public void blocked(String what) {
-        metrics.counter("acl.blocked." + what).increment();
+    public void blocked(String operation) {
+        metrics.counter("acl.blocked." + operation).increment();
     }
 }

@@ -21,14 +21,14 @@ public final class CacheTelemetry implements CacheObserver {
     private final Map<String, DualCounter> misses = new HashMap<>();
 
     /** A counter under both of its names. */
-    private record DualCounter(Sample plain, Sample prefixed) {
+    private record DualCounter(Sample unprefixed, Sample prefixed) {
 
         static DualCounter of(Metrics metrics, String name) {
             return new DualCounter(metrics.counter(name), metrics.counter("consul." + name));
         }
 
         void increment() {
-            plain.increment();
+            unprefixed.increment();
             prefixed.increment();
         }
     }
@@ -46,10 +46,10 @@ public final class CacheTelemetry implements CacheObserver {
 
     /** Registers the gauges for the entry count. */
     public void entries(IntSupplier size) {
-        Gauge plain = metrics.gauge("cache.entries_count");
+        Gauge unprefixed = metrics.gauge("cache.entries_count");
         Gauge prefixed = metrics.gauge("consul.cache.entries_count");
         metrics.collector(() -> {
-            plain.set(size.getAsInt());
+            unprefixed.set(size.getAsInt());
             prefixed.set(size.getAsInt());
         });
     }

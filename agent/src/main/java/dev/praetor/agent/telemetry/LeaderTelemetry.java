@@ -46,7 +46,7 @@ public final class LeaderTelemetry implements LeaderObserver {
         setReplicationStatus(kind, false);
     }
 
-    private void setReplicationStatus(String kind, boolean isEqual) {
-        metrics.gauge("leader.replication." + kind + ".status").set(isEqual ? 1 : 0);
+    private void setReplicationStatus(String kind, boolean inSync) {
+        metrics.gauge("leader.replication." + kind + ".status").set(inSync ? 1 : 0);
     }
 }

@@ -89,13 +89,13 @@ public final class LogTelemetry implements LogObserver {
             batchTime.add(batchNanos / 1e6);
             batchSize.set(batch);
         }
-        saturate();
+        reportSaturation();
         batch = 0;
         batchNanos = 0;
     }
 
     /** Reports the apply thread's utilization, at most once a second. */
-    private void saturate() {
+    private void reportSaturation() {
         busyNanos += batchNanos;
         long now = System.nanoTime();
         long elapsed = now - reportedNanos;

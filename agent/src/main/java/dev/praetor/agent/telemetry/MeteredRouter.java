@@ -20,7 +20,7 @@ public final class MeteredRouter implements Router {
 
     private final Router router;
     private final Sample calls;
-    private final Map<String, Api> counted = new HashMap<>();
+    private final Map<String, Api> countersByMethod = new HashMap<>();
 
     /** The counters of one method. */
     private record Api(Sample calls, Sample successes) {}
@@ -33,7 +33,7 @@ public final class MeteredRouter implements Router {
         for (Method<?, ?> method : AllMethods.list()) {
             String name = method.metrics().clientCounter();
             if (name != null) {
-                counted.put(
+                countersByMethod.put(
                         method.name(),
                         new Api(
                                 metrics.counter("client.api." + name, node),
@@ -46,7 +46,7 @@ public final class MeteredRouter implements Router {
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         calls.increment();
         Reply<RpcResponse<R>> reply = router.call(method, request, caller);
-        Api api = counted.get(method.name());
+        Api api = countersByMethod.get(method.name());
         if (api == null) {
             return reply;
         }

@@ -19,10 +19,10 @@ final class RaftTelemetry implements RaftObserver {
     private final Sample followerAppends;
     private final Sample headTruncations;
     private final Sample tailTruncations;
-    private final Sample taken;
-    private final Sample written;
-    private final Sample read;
-    private final Gauge lastRead;
+    private final Sample snapshotTime;
+    private final Sample persistTime;
+    private final Sample restoreTime;
+    private final Gauge lastRestoreTime;
     private final Sample reads;
     private final Sample readTime;
     private final Sample heartbeatTimeouts;
@@ -37,10 +37,10 @@ final class RaftTelemetry implements RaftObserver {
         followerAppends = metrics.sample("raft.rpc.appendEntries.storeLogs");
         headTruncations = metrics.counter("raft.wal.head_truncations");
         tailTruncations = metrics.counter("raft.wal.tail_truncations");
-        taken = metrics.sample("raft.snapshot.takeSnapshot");
-        written = metrics.sample("raft.snapshot.persist");
-        read = metrics.sample("raft.fsm.restore");
-        lastRead = metrics.gauge("raft.fsm.lastRestoreDuration");
+        snapshotTime = metrics.sample("raft.snapshot.takeSnapshot");
+        persistTime = metrics.sample("raft.snapshot.persist");
+        restoreTime = metrics.sample("raft.fsm.restore");
+        lastRestoreTime = metrics.gauge("raft.fsm.lastRestoreDuration");
         reads = metrics.counter("raft.verify_leader");
         readTime = metrics.sample("rpc.consistentRead");
         heartbeatTimeouts = metrics.counter("raft.transition.heartbeat_timeout");
@@ -65,18 +65,18 @@ final class RaftTelemetry implements RaftObserver {
 
     @Override
     public void snapshotTaken(long tookNanos) {
-        taken.add(tookNanos / 1e6);
+        snapshotTime.add(tookNanos / 1e6);
     }
 
     @Override
     public void snapshotWritten(long tookNanos) {
-        written.add(tookNanos / 1e6);
+        persistTime.add(tookNanos / 1e6);
     }
 
     @Override
     public void snapshotRead(long tookNanos) {
-        read.add(tookNanos / 1e6);
-        lastRead.set(tookNanos / 1e6);
+        restoreTime.add(tookNanos / 1e6);
+        lastRestoreTime.set(tookNanos / 1e6);
     }
 
     @Override

@@ -13,7 +13,7 @@ public final class RuntimeTelemetry implements Runnable {
 
     private final Metrics metrics;
     private final Gauge allocated;
-    private final Gauge taken;
+    private final Gauge committed;
     private final Gauge threads;
     private final Gauge version;
     private final GcTelemetry collections;
@@ -22,7 +22,7 @@ public final class RuntimeTelemetry implements Runnable {
     public RuntimeTelemetry(Metrics metrics, String release) {
         this.metrics = metrics;
         allocated = metrics.gauge("runtime.alloc_bytes");
-        taken = metrics.gauge("runtime.sys_bytes");
+        committed = metrics.gauge("runtime.sys_bytes");
         threads = metrics.gauge("runtime.num_goroutines");
         version = metrics.gauge("version", new Label("version", release), new Label("pre_release", ""));
         collections = new GcTelemetry(metrics);
@@ -33,7 +33,7 @@ public final class RuntimeTelemetry implements Runnable {
     public void run() {
         Runtime runtime = Runtime.getRuntime();
         allocated.set((double) (runtime.totalMemory() - runtime.freeMemory()));
-        taken.set((double) runtime.totalMemory());
+        committed.set((double) runtime.totalMemory());
         threads.set(Thread.activeCount());
         version.set(1);
         if (metrics.isWatched()) {

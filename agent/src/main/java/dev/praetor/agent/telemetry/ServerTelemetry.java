@@ -21,14 +21,14 @@ public final class ServerTelemetry implements Runnable {
     private final ServerNode server;
     private final Gauge leading;
     private final Gauge applied;
-    private final Gauge last;
+    private final Gauge lastIndex;
     private final Gauge peers;
     private final Gauge servers;
     private final Gauge clients;
     private final Gauge tolerance;
     private final Gauge healthy;
-    private final Gauge waiting;
-    private final Gauge expiring;
+    private final Gauge blockingQueries;
+    private final Gauge activeSessionTtls;
     private final Metrics metrics;
     private final StateTelemetry state;
 
@@ -44,14 +44,14 @@ public final class ServerTelemetry implements Runnable {
         Label label = new Label("datacenter", datacenter);
         leading = metrics.gauge("server.isLeader");
         applied = metrics.gauge("raft.applied_index");
-        last = metrics.gauge("raft.last_index");
+        lastIndex = metrics.gauge("raft.last_index");
         peers = metrics.gauge("raft.peers");
         servers = metrics.gauge("members.servers", label);
         clients = metrics.gauge("members.clients", label);
         tolerance = metrics.gauge("autopilot.failure_tolerance");
         healthy = metrics.gauge("autopilot.healthy");
-        waiting = metrics.gauge("rpc.queries_blocking");
-        expiring = metrics.gauge("session_ttl.active");
+        blockingQueries = metrics.gauge("rpc.queries_blocking");
+        activeSessionTtls = metrics.gauge("session_ttl.active");
         state = new StateTelemetry(metrics, datacenter);
         metrics.collector(this);
     }
@@ -63,18 +63,18 @@ public final class ServerTelemetry implements Runnable {
         Leadership leadership = log.leadership();
         leading.set(leadership.leading() ? 1 : 0);
         applied.set((double) stats.appliedIndex());
-        last.set((double) stats.lastLogIndex());
+        lastIndex.set((double) stats.lastLogIndex());
         if (leadership.leading()) {
             peers.set(log.members().size());
         }
         List<Member> members = lan.members();
-        servers.set(withRole(members, ServerMember.ROLE));
-        clients.set(withRole(members, "node"));
+        servers.set(countWithRole(members, ServerMember.ROLE));
+        clients.set(countWithRole(members, "node"));
         AutopilotOverview overview = server.serverHealth();
         tolerance.set(overview.failureTolerance());
         healthy.set(overview.healthy() ? 1 : 0);
-        waiting.set(server.watches().metrics().waiters());
-        expiring.set(server.expiringSessions());
+        blockingQueries.set(server.watches().metrics().waiters());
+        activeSessionTtls.set(server.expiringSessions());
         state.collect(log.snapshot());
         collectCaExpiry();
     }
@@ -90,7 +90,7 @@ public final class ServerTelemetry implements Runnable {
         }
     }
 
-    private static double withRole(List<Member> members, String role) {
+    private static double countWithRole(List<Member> members, String role) {
         return (double) members.stream()
                 .filter(member -> member.tag("role").equals(role))
                 .count();

@@ -40,25 +40,25 @@ public final class AgentTls {
                     identity == null ? TlsLibrary.JDK : TlsLibrary.fastest(),
                     identity,
                     cas,
-                    listener.minimumVersion().protocolsFromHere(),
+                    listener.minimumVersion().enabledProtocols(),
                     listener.cipherSuites(),
                     listener.verifyIncoming(),
                     protocol);
         }
 
         /** Returns the validity periods of the certificates. */
-        List<CertificateExpiry> terms(TlsConfig.Listener listener) {
-            List<CertificateExpiry> terms = new ArrayList<>();
+        List<CertificateExpiry> expiries(TlsConfig.Listener listener) {
+            List<CertificateExpiry> expiries = new ArrayList<>();
             if (identity != null) {
-                terms.add(CertificateExpiry.ofChain(listener.certificateFile(), identity.chain()));
+                expiries.add(CertificateExpiry.ofChain(listener.certificateFile(), identity.chain()));
             }
             if (!cas.isEmpty()) {
-                terms.add(
+                expiries.add(
                         listener.caFile().isEmpty()
                                 ? CertificateExpiry.ofCas("ca_path", listener.caPath(), cas)
                                 : CertificateExpiry.ofCas("ca_file", listener.caFile(), cas));
             }
-            return terms;
+            return expiries;
         }
     }
 
@@ -73,7 +73,7 @@ public final class AgentTls {
             ServerTls grpc,
             CheckTls checks,
             InternalTls internal,
-            List<CertificateExpiry> terms) {}
+            List<CertificateExpiry> expiries) {}
 
     /** Written under this object's lock. */
     private volatile Loaded loaded;
@@ -95,7 +95,7 @@ public final class AgentTls {
     }
 
     /** Switches to the certificates that {@code other} loaded. */
-    public synchronized void become(AgentTls other) {
+    public synchronized void replaceWith(AgentTls other) {
         loaded = loaded.auto().equals(AutoTls.NONE) ? other.loaded : rebuild(other.loaded.configured(), loaded.auto());
     }
 
@@ -155,8 +155,8 @@ public final class AgentTls {
     }
 
     /** Returns the validity periods of the current certificates, one per file. */
-    public List<CertificateExpiry> terms() {
-        return loaded.terms();
+    public List<CertificateExpiry> expiries() {
+        return loaded.expiries();
     }
 
     /**
@@ -172,11 +172,11 @@ public final class AgentTls {
         return loaded.internal().hasCertificate();
     }
 
-    private static Configured read(RuntimeConfig all) throws TlsException {
-        TlsConfig config = all.tls();
-        boolean enrolls = enrolls(all);
+    private static Configured read(RuntimeConfig runtimeConfig) throws TlsException {
+        TlsConfig config = runtimeConfig.tls();
+        boolean enrolls = enrolls(runtimeConfig);
         return new Configured(
-                all,
+                runtimeConfig,
                 material(config.internalRpc(), enrolls),
                 material(config.grpc(), enrolls),
                 material(config.https(), enrolls));
@@ -189,13 +189,13 @@ public final class AgentTls {
     }
 
     private static Loaded build(Configured configured, AutoTls auto) throws TlsException {
-        RuntimeConfig all = configured.config();
-        TlsConfig config = all.tls();
+        RuntimeConfig runtimeConfig = configured.config();
+        TlsConfig config = runtimeConfig.tls();
         Material internal = configured.internal();
         Material grpc = configured.grpc();
         Material https = configured.https();
         // Skip the TLS setup if the port is disabled.
-        Material served = all.network().grpcTls().isEmpty()
+        Material grpcMaterial = runtimeConfig.network().grpcTls().isEmpty()
                 ? new Material(null, List.of())
                 : grpc.with(auto, config.grpc().useAutoCert());
         Material forChecks = internal.with(auto, true);
@@ -203,29 +203,32 @@ public final class AgentTls {
                 ? CheckTls.of(
                         forChecks.identity(),
                         forChecks.cas(),
-                        config.internalRpc().minimumVersion().protocolsFromHere())
+                        config.internalRpc().minimumVersion().enabledProtocols())
                 : CheckTls.PLAIN;
         InternalTls rpc = InternalTls.of(
                 config,
-                all.node().datacenter(),
-                domain(all.dns().domain()),
+                runtimeConfig.node().datacenter(),
+                domain(runtimeConfig.dns().domain()),
                 internal.identity(),
                 internal.cas(),
                 auto,
-                enrolls(all));
-        List<CertificateExpiry> terms = Stream.of(
-                        internal.terms(config.internalRpc()), grpc.terms(config.grpc()), https.terms(config.https()))
+                enrolls(runtimeConfig));
+        List<CertificateExpiry> expiries = Stream.of(
+                        internal.expiries(config.internalRpc()),
+                        grpc.expiries(config.grpc()),
+                        https.expiries(config.https()))
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
         return new Loaded(
                 configured,
                 auto,
-                https.with(auto, !all.network().https().isEmpty()).serverTls(ServerTls.HTTP_1, config.https()),
-                served.serverTls(ServerTls.HTTP_2, config.grpc()),
+                https.with(auto, !runtimeConfig.network().https().isEmpty())
+                        .serverTls(ServerTls.HTTP_1, config.https()),
+                grpcMaterial.serverTls(ServerTls.HTTP_2, config.grpc()),
                 checks,
                 rpc,
-                terms);
+                expiries);
     }
 
     private static String domain(String configured) {

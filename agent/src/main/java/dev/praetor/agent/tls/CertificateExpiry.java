@@ -14,41 +14,43 @@ import org.jspecify.annotations.Nullable;
  *
  * @param setting {@code cert_file}, {@code ca_file} or {@code ca_path}
  * @param file a file or directory
- * @param end the last valid instant
+ * @param notAfter the last valid instant
  */
-public record CertificateExpiry(String setting, String file, Instant end) {
+public record CertificateExpiry(String setting, String file, Instant notAfter) {
 
     /** How long before expiry warnings start. */
-    static final Duration NOTICE = Duration.ofDays(30);
+    static final Duration WARNING_PERIOD = Duration.ofDays(30);
 
     /** Returns the earliest expiry in a chain, because all its certificates are needed. */
     public static CertificateExpiry ofChain(String file, List<X509Certificate> chain) {
         return new CertificateExpiry(
-                "cert_file", file, ends(chain).min(Comparator.naturalOrder()).orElse(Instant.MAX));
+                "cert_file",
+                file,
+                expiryTimes(chain).min(Comparator.naturalOrder()).orElse(Instant.MAX));
     }
 
     /** Returns the latest expiry among CAs, because CA files keep old certificates next to their replacements. */
     public static CertificateExpiry ofCas(String setting, String file, List<X509Certificate> cas) {
         return new CertificateExpiry(
-                setting, file, ends(cas).max(Comparator.naturalOrder()).orElse(Instant.MAX));
+                setting, file, expiryTimes(cas).max(Comparator.naturalOrder()).orElse(Instant.MAX));
     }
 
-    private static Stream<Instant> ends(List<X509Certificate> certificates) {
+    private static Stream<Instant> expiryTimes(List<X509Certificate> certificates) {
         return certificates.stream().map(each -> each.getNotAfter().toInstant());
     }
 
     boolean isExpired(Instant now) {
-        return now.isAfter(end);
+        return now.isAfter(notAfter);
     }
 
     /** Returns the warning to log, or {@code null} if expiry is not near. */
     @Nullable
-    String notice(Instant now) {
-        if (!now.isAfter(end.minus(NOTICE))) {
+    String warning(Instant now) {
+        if (!now.isAfter(notAfter.minus(WARNING_PERIOD))) {
             return null;
         }
         String when = (isExpired(now) ? " expired on " : " expires on ")
-                + end.atOffset(ZoneOffset.UTC).toLocalDate();
+                + notAfter.atOffset(ZoneOffset.UTC).toLocalDate();
         return setting + " " + file + when + "; replace it and run reload";
     }
 }

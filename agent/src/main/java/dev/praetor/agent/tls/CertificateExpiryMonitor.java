@@ -25,7 +25,7 @@ public final class CertificateExpiryMonitor {
     private static final Logger log = LoggerFactory.getLogger("agent.tls");
     private static final Duration WARNING_INTERVAL = Duration.ofDays(1);
 
-    private final Supplier<List<CertificateExpiry>> terms;
+    private final Supplier<List<CertificateExpiry>> expiries;
     private final Clock clock;
     private final Timers timers;
     private final Metrics metrics;
@@ -33,11 +33,11 @@ public final class CertificateExpiryMonitor {
     /**
      * Reporting starts with {@link #begin}.
      *
-     * @param terms supplies the validity periods of the most recently loaded certificate files
+     * @param expiries supplies the validity periods of the most recently loaded certificate files
      */
     public CertificateExpiryMonitor(
-            Supplier<List<CertificateExpiry>> terms, Clock clock, Timers timers, Metrics metrics) {
-        this.terms = terms;
+            Supplier<List<CertificateExpiry>> expiries, Clock clock, Timers timers, Metrics metrics) {
+        this.expiries = expiries;
         this.clock = clock;
         this.timers = timers;
         this.metrics = metrics;
@@ -45,7 +45,7 @@ public final class CertificateExpiryMonitor {
 
     /** Registers the metric and logs warnings now and once a day until the timers are closed. */
     public void begin() {
-        metrics.collector(this::measure);
+        metrics.collector(this::updateGauge);
         warnDaily();
     }
 
@@ -56,19 +56,19 @@ public final class CertificateExpiryMonitor {
 
     /** Logs a warning for each certificate file that has expired or expires soon. */
     public void warn() {
-        for (CertificateExpiry each : terms.get()) {
-            String notice = each.notice(now());
-            if (notice != null) {
-                log.warn(notice);
+        for (CertificateExpiry each : expiries.get()) {
+            String warning = each.warning(now());
+            if (warning != null) {
+                log.warn(warning);
             }
         }
     }
 
-    private void measure() {
-        CertificateExpiry first = first();
-        if (first != null) {
+    private void updateGauge() {
+        CertificateExpiry earliest = earliestExpiry();
+        if (earliest != null) {
             Gauge expiry = metrics.gauge("agent.tls.cert.expiry");
-            expiry.set((double) Duration.between(now(), first.end()).toSeconds());
+            expiry.set((double) Duration.between(now(), earliest.notAfter()).toSeconds());
         }
     }
 
@@ -77,19 +77,19 @@ public final class CertificateExpiryMonitor {
      */
     public SortedMap<String, String> stats() {
         SortedMap<String, String> stats = new TreeMap<>();
-        CertificateExpiry first = first();
-        if (first != null) {
-            stats.put("cert_expiry", first.end().toString());
-            stats.put("cert_state", first.isExpired(now()) ? "expired" : "valid");
+        CertificateExpiry earliest = earliestExpiry();
+        if (earliest != null) {
+            stats.put("cert_expiry", earliest.notAfter().toString());
+            stats.put("cert_state", earliest.isExpired(now()) ? "expired" : "valid");
         }
         return stats;
     }
 
     /** Returns the agent's own certificate with the earliest expiry. */
-    private @Nullable CertificateExpiry first() {
-        return terms.get().stream()
+    private @Nullable CertificateExpiry earliestExpiry() {
+        return expiries.get().stream()
                 .filter(each -> each.setting().equals("cert_file"))
-                .min(Comparator.comparing(CertificateExpiry::end))
+                .min(Comparator.comparing(CertificateExpiry::notAfter))
                 .orElse(null);
     }
 

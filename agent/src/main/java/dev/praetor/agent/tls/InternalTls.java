@@ -63,7 +63,7 @@ public final class InternalTls implements TransportSecurity {
     private final ClientTrust clients;
 
     /** The expiry of this agent's certificate; {@code null} without one. */
-    private final @Nullable CertificateExpiry term;
+    private final @Nullable CertificateExpiry expiry;
 
     private InternalTls(
             TlsConfig config,
@@ -80,7 +80,7 @@ public final class InternalTls implements TransportSecurity {
         this.domain = domain;
         this.offered = identity != null && !cas.isEmpty();
         this.clients = ClientTrust.of(cas);
-        this.term = identity == null
+        this.expiry = identity == null
                 ? null
                 : CertificateExpiry.ofChain(config.internalRpc().certificateFile(), identity.chain());
         this.encryptsOutgoing = this.config.verifyOutgoing() || enrolls;
@@ -137,7 +137,7 @@ public final class InternalTls implements TransportSecurity {
 
     private TlsEngines engines(@Nullable Identity identity, X509ExtendedTrustManager trust) throws TlsException {
         return TlsEngines.verifyingWith(
-                identity, trust, config.minimumVersion().protocolsFromHere(), config.cipherSuites());
+                identity, trust, config.minimumVersion().enabledProtocols(), config.cipherSuites());
     }
 
     /** Returns whether there is a certificate, which servers advertise with the {@code use_tls} tag. */
@@ -146,26 +146,26 @@ public final class InternalTls implements TransportSecurity {
     }
 
     @Override
-    public boolean offered() {
+    public boolean acceptsNativeTls() {
         return offered;
     }
 
     @Override
-    public boolean required() {
+    public boolean isRequired() {
         return config.verifyIncoming();
     }
 
     @Override
-    public SSLEngine incoming(Start start) throws SSLException {
+    public SSLEngine newServerEngine(Start start) throws SSLException {
         if (strict == null || withAgents == null || lenient == null) {
             throw new SSLException("tls: no certificates configured");
         }
         return switch (start) {
             case INSECURE -> lenient.server();
-            case NATIVE -> demanding(strict);
+            case NATIVE -> requiringClientAuth(strict);
             case ANNOUNCED -> {
-                if (required()) {
-                    yield demanding(withAgents);
+                if (isRequired()) {
+                    yield requiringClientAuth(withAgents);
                 }
                 SSLEngine engine = lenient.server();
                 engine.setWantClientAuth(config.verifyServerHostname());
@@ -174,25 +174,25 @@ public final class InternalTls implements TransportSecurity {
         };
     }
 
-    private static SSLEngine demanding(TlsEngines engines) {
+    private static SSLEngine requiringClientAuth(TlsEngines engines) {
         SSLEngine engine = engines.server();
         engine.setNeedClientAuth(true);
         return engine;
     }
 
     @Override
-    public boolean outgoing(ServerAddress server) {
+    public boolean usesTls(ServerAddress server) {
         return encryptsOutgoing;
     }
 
     @Override
-    public SSLEngine connecting(ServerAddress server) throws SSLException {
+    public SSLEngine newClientEngine(ServerAddress server) throws SSLException {
         if (outgoing == null) {
             throw new SSLException("tls: verify_outgoing is off");
         }
         int port = server.address().getPort();
         if (verifiesHostname) {
-            return outgoing.client(nameOfServers(server.datacenter()), port, true);
+            return outgoing.client(serverHostname(server.datacenter()), port, true);
         }
         return outgoing.client(serverName.isEmpty() ? server.address().getHostString() : serverName, port, false);
     }
@@ -200,13 +200,13 @@ public final class InternalTls implements TransportSecurity {
     /** Explains a handshake failure. The peer only reports a bad certificate, so this says if it has expired. */
     @Override
     public String reason(SSLException failure) {
-        String reason = TlsFailure.text(failure);
+        String reason = TlsFailure.describe(failure);
         Instant now = Instant.now();
-        String notice = term != null && term.isExpired(now) ? term.notice(now) : null;
-        return notice != null && reason.startsWith("remote error: tls: ") ? notice : reason;
+        String warning = expiry != null && expiry.isExpired(now) ? expiry.warning(now) : null;
+        return warning != null && reason.startsWith("remote error: tls: ") ? warning : reason;
     }
 
-    private String nameOfServers(String ofDatacenter) {
+    private String serverHostname(String ofDatacenter) {
         return "server." + ofDatacenter + "." + domain;
     }
 
@@ -218,7 +218,7 @@ public final class InternalTls implements TransportSecurity {
         if (!config.verifyServerHostname()) {
             return null;
         }
-        String name = nameOfServers(datacenter);
+        String name = serverHostname(datacenter);
         String reason = reason(session, name);
         return reason == null
                 ? null
@@ -228,9 +228,9 @@ public final class InternalTls implements TransportSecurity {
 
     private boolean presentedMeshCertificate(SSLSession session) {
         try {
-            Certificate[] shown = session.getPeerCertificates();
-            X509Certificate[] chain = Arrays.copyOf(shown, shown.length, X509Certificate[].class);
-            if (trustsMesh && required()) {
+            Certificate[] peerCertificates = session.getPeerCertificates();
+            X509Certificate[] chain = Arrays.copyOf(peerCertificates, peerCertificates.length, X509Certificate[].class);
+            if (trustsMesh && isRequired()) {
                 // The handshake accepted the mesh's roots too, whatever names the certificate has.
                 clients.checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
             }
@@ -247,9 +247,10 @@ public final class InternalTls implements TransportSecurity {
             return "connection is not over TLS";
         }
         try {
-            Certificate[] shown = session.getPeerCertificates();
-            return clients.rejection(Arrays.copyOf(shown, shown.length, X509Certificate[].class), name);
-        } catch (SSLPeerUnverifiedException nothing) {
+            Certificate[] peerCertificates = session.getPeerCertificates();
+            return clients.rejection(
+                    Arrays.copyOf(peerCertificates, peerCertificates.length, X509Certificate[].class), name);
+        } catch (SSLPeerUnverifiedException noCertificate) {
             return "client didn't provide a certificate";
         }
     }

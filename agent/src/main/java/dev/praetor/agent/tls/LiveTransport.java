@@ -21,28 +21,28 @@ public final class LiveTransport implements TransportSecurity {
     }
 
     @Override
-    public boolean offered() {
-        return current.get().offered();
+    public boolean acceptsNativeTls() {
+        return current.get().acceptsNativeTls();
     }
 
     @Override
-    public boolean required() {
-        return current.get().required();
+    public boolean isRequired() {
+        return current.get().isRequired();
     }
 
     @Override
-    public SSLEngine incoming(Start start) throws SSLException {
-        return current.get().incoming(start);
+    public SSLEngine newServerEngine(Start start) throws SSLException {
+        return current.get().newServerEngine(start);
     }
 
     @Override
-    public boolean outgoing(ServerAddress server) {
-        return current.get().outgoing(server);
+    public boolean usesTls(ServerAddress server) {
+        return current.get().usesTls(server);
     }
 
     @Override
-    public SSLEngine connecting(ServerAddress server) throws SSLException {
-        return current.get().connecting(server);
+    public SSLEngine newClientEngine(ServerAddress server) throws SSLException {
+        return current.get().newClientEngine(server);
     }
 
     @Override

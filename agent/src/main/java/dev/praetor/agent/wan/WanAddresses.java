@@ -30,32 +30,33 @@ public final class WanAddresses {
 
     /** Returns a translated response, or the same response if it has no addresses. */
     @SuppressWarnings("unchecked") // each branch preserves the response type
-    static <R> R in(R response) {
+    static <R> R translate(R response) {
         return (R)
                 switch (response) {
                     case IndexedCheckServiceNodes found ->
-                        new IndexedCheckServiceNodes(each(found.nodes(), WanAddresses::instance), found.meta());
+                        new IndexedCheckServiceNodes(mapAll(found.nodes(), WanAddresses::instance), found.meta());
                     case PreparedQueryExecuteResponse found ->
                         PreparedQueryExecuteResponseBuilder.from(found)
-                                .nodes(each(found.nodes(), WanAddresses::instance))
+                                .nodes(mapAll(found.nodes(), WanAddresses::instance))
                                 .build();
                     case IndexedServiceNodes found ->
-                        new IndexedServiceNodes(each(found.serviceNodes(), WanAddresses::serviceNode), found.meta());
-                    case IndexedNodes found -> new IndexedNodes(each(found.nodes(), WanAddresses::node), found.meta());
+                        new IndexedServiceNodes(mapAll(found.serviceNodes(), WanAddresses::serviceNode), found.meta());
+                    case IndexedNodes found ->
+                        new IndexedNodes(mapAll(found.nodes(), WanAddresses::node), found.meta());
                     case IndexedNodeServices found ->
                         new IndexedNodeServices(services(found.nodeServices()), found.meta());
                     case IndexedNodeServiceList found ->
                         new IndexedNodeServiceList(
                                 new NodeServiceList(
                                         orNull(found.nodeServices().node(), WanAddresses::node),
-                                        each(found.nodeServices().services(), WanAddresses::service)),
+                                        mapAll(found.nodeServices().services(), WanAddresses::service)),
                                 found.removals(),
                                 found.meta());
                     default -> response;
                 };
     }
 
-    private static <T> @Nullable List<T> each(@Nullable List<T> list, UnaryOperator<T> change) {
+    private static <T> @Nullable List<T> mapAll(@Nullable List<T> list, UnaryOperator<T> change) {
         return list == null ? null : list.stream().map(change).toList();
     }
 
@@ -85,27 +86,27 @@ public final class WanAddresses {
      * Translates a remote node for DNS. DNS selects a LAN tagged address by query type, so those tags are set to the
      * WAN addresses.
      */
-    public static Node forNames(Node node) {
+    public static Node forDns(Node node) {
         WanTags wan = ofNode(node.taggedAddresses(), node.address());
         Map<String, String> tagged = new LinkedHashMap<>();
-        tagged.put(WanTags.LAN_4, wan.four() == null ? wan.plain() : wan.four());
-        tagged.put(WanTags.LAN_6, wan.six() == null ? wan.plain() : wan.six());
+        tagged.put(WanTags.LAN_4, wan.ipv4() == null ? wan.unversioned() : wan.ipv4());
+        tagged.put(WanTags.LAN_6, wan.ipv6() == null ? wan.unversioned() : wan.ipv6());
         return NodeBuilder.from(node).taggedAddresses(tagged).build();
     }
 
     /** Translates a remote service instance for DNS. */
-    public static CheckServiceNode forNames(CheckServiceNode instance) {
+    public static CheckServiceNode forDns(CheckServiceNode instance) {
         return new CheckServiceNode(
-                orNull(instance.node(), WanAddresses::forNames),
-                orNull(instance.service(), WanAddresses::forNames),
+                orNull(instance.node(), WanAddresses::forDns),
+                orNull(instance.service(), WanAddresses::forDns),
                 instance.checks());
     }
 
-    private static NodeService forNames(NodeService service) {
+    private static NodeService forDns(NodeService service) {
         WanTags wan = ofService(service.taggedAddresses(), service.address());
         Map<String, ServiceAddress> tagged = new LinkedHashMap<>();
-        tagged.put(WanTags.LAN_4, new ServiceAddress(wan.four() == null ? wan.plain() : wan.four(), 0));
-        tagged.put(WanTags.LAN_6, new ServiceAddress(wan.six() == null ? wan.plain() : wan.six(), 0));
+        tagged.put(WanTags.LAN_4, new ServiceAddress(wan.ipv4() == null ? wan.unversioned() : wan.ipv4(), 0));
+        tagged.put(WanTags.LAN_6, new ServiceAddress(wan.ipv6() == null ? wan.unversioned() : wan.ipv6(), 0));
         return NodeServiceBuilder.from(service)
                 .taggedAddresses(tagged)
                 .port(port(service.taggedAddresses(), service.port()))
@@ -114,14 +115,14 @@ public final class WanAddresses {
 
     private static Node node(Node node) {
         return NodeBuilder.from(node)
-                .address(ofNode(node.taggedAddresses(), node.address()).first())
+                .address(ofNode(node.taggedAddresses(), node.address()).preferred())
                 .build();
     }
 
     private static NodeService service(NodeService service) {
         Map<String, ServiceAddress> tagged = service.taggedAddresses();
         return NodeServiceBuilder.from(service)
-                .address(ofService(tagged, service.address()).first())
+                .address(ofService(tagged, service.address()).preferred())
                 .port(port(tagged, service.port()))
                 .build();
     }
@@ -129,8 +130,8 @@ public final class WanAddresses {
     private static ServiceNode serviceNode(ServiceNode instance) {
         Map<String, ServiceAddress> tagged = instance.serviceTaggedAddresses();
         return ServiceNodeBuilder.from(instance)
-                .address(ofNode(instance.taggedAddresses(), instance.address()).first())
-                .serviceAddress(ofService(tagged, instance.serviceAddress()).first())
+                .address(ofNode(instance.taggedAddresses(), instance.address()).preferred())
+                .serviceAddress(ofService(tagged, instance.serviceAddress()).preferred())
                 .servicePort(port(tagged, instance.servicePort()))
                 .build();
     }

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
  * The addresses to use from another datacenter: the WAN tagged addresses, or else the LAN addresses (semantics.md
  * 4.10). Pure.
  *
- * @param six the IPv6 tagged address, or {@code null}
- * @param four the IPv4 tagged address, or {@code null}
- * @param plain the address without an IP version tag
+ * @param ipv6 the IPv6 tagged address, or {@code null}
+ * @param ipv4 the IPv4 tagged address, or {@code null}
+ * @param unversioned the address without an IP version tag
  */
-record WanTags(@Nullable String six, @Nullable String four, String plain) {
+record WanTags(@Nullable String ipv6, @Nullable String ipv4, String unversioned) {
 
     static final String LAN_4 = "lan_ipv4";
     static final String LAN_6 = "lan_ipv6";
@@ -26,22 +26,22 @@ record WanTags(@Nullable String six, @Nullable String four, String plain) {
     static WanTags of(Function<String, @Nullable String> tagged, String address) {
         String plain = tagged.apply(WAN);
         return new WanTags(
-                either(tagged.apply("wan_ipv6"), tagged.apply(LAN_6)),
-                either(tagged.apply("wan_ipv4"), tagged.apply(LAN_4)),
+                preferWan(tagged.apply("wan_ipv6"), tagged.apply(LAN_6)),
+                preferWan(tagged.apply("wan_ipv4"), tagged.apply(LAN_4)),
                 plain == null ? address : plain);
     }
 
     /** A WAN tag wins even if it is empty, in which case there is no address. */
-    private static @Nullable String either(@Nullable String wan, @Nullable String local) {
+    private static @Nullable String preferWan(@Nullable String wan, @Nullable String local) {
         String chosen = wan == null ? local : wan;
         return chosen == null || chosen.isEmpty() ? null : chosen;
     }
 
     /** Returns the address for HTTP API responses. */
-    String first() {
-        if (six != null) {
-            return six;
+    String preferred() {
+        if (ipv6 != null) {
+            return ipv6;
         }
-        return four == null ? plain : four;
+        return ipv4 == null ? unversioned : ipv4;
     }
 }

@@ -73,11 +73,11 @@ public final class AgentWatches implements AutoCloseable {
         return new WatchLoop.Handler() {
             @Override
             public boolean changed(String index, byte[] result) throws InterruptedException {
-                String shown = indexed ? index : "0";
+                String handlerIndex = indexed ? index : "0";
                 if (http != null) {
-                    http.deliver(shown, result);
+                    http.deliver(handlerIndex, result);
                 } else if (script != null) {
-                    script.deliver(shown, result);
+                    script.deliver(handlerIndex, result);
                 }
                 return true;
             }

@@ -20,19 +20,19 @@ public record ConfiguredWatch(
         @Nullable HttpHandlerSettings http) {
 
     private static final Set<String> HANDLERS = Set.of("handler", "args");
-    private static final String OLD_HANDLER =
+    private static final String HANDLER_DEPRECATION =
             "The 'handler' field in watches has been deprecated and replaced with the 'args' field."
                     + " See https://developer.hashicorp.com/docs/agent/watches";
 
     /**
      * Parses one entry of {@code watches}. Pure; used at startup, on reload and for validation.
      *
-     * @param given the decoded strings, booleans, numbers, lists and maps
+     * @param raw the decoded strings, booleans, numbers, lists and maps
      * @param warnings receives warnings to log
      * @throws WatchException with Consul's startup error
      */
-    public static ConfiguredWatch parse(Map<String, ?> given, Consumer<String> warnings) throws WatchException {
-        WatchParameters parameters = new WatchParameters(given);
+    public static ConfiguredWatch parse(Map<String, ?> raw, Consumer<String> warnings) throws WatchException {
+        WatchParameters parameters = new WatchParameters(raw);
         // Consul decodes through HCL, where a single-element list equals its element.
         parameters
                 .remaining()
@@ -52,18 +52,18 @@ public record ConfiguredWatch(
             throw new WatchException(
                     "Failed to parse watch (" + GoSyntax.print(parameters.remaining()) + "): " + e.getMessage());
         }
-        WatchFormat form = plan.request().form();
-        if (form == WatchFormat.CONNECT_ROOTS || form == WatchFormat.CONNECT_LEAF) {
+        WatchFormat format = plan.request().format();
+        if (format == WatchFormat.CONNECT_ROOTS || format == WatchFormat.CONNECT_LEAF) {
             throw new WatchException("Watch type " + plan.request().type() + " is not allowed in agent config");
         }
-        return handled(plan, warnings);
+        return withHandler(plan, warnings);
     }
 
-    private static ConfiguredWatch handled(WatchPlan plan, Consumer<String> warnings) throws WatchException {
+    private static ConfiguredWatch withHandler(WatchPlan plan, Consumer<String> warnings) throws WatchException {
         boolean hasScript = plan.exempt().containsKey("handler");
         boolean hasArguments = plan.exempt().containsKey("args");
         if (hasScript) {
-            warnings.accept(OLD_HANDLER);
+            warnings.accept(HANDLER_DEPRECATION);
         }
         int handlers = (hasScript ? 1 : 0) + (hasArguments ? 1 : 0) + (plan.http() == null ? 0 : 1);
         if (handlers == 0) {
@@ -79,18 +79,18 @@ public record ConfiguredWatch(
                 plan.http());
     }
 
-    private static String script(@Nullable Object given) throws WatchException {
-        if (given instanceof String text) {
+    private static String script(@Nullable Object raw) throws WatchException {
+        if (raw instanceof String text) {
             return text;
         }
         throw new WatchException("Watch handler must be a string");
     }
 
-    private static List<String> arguments(@Nullable Object given) throws WatchException {
-        if (given instanceof String text) {
+    private static List<String> arguments(@Nullable Object raw) throws WatchException {
+        if (raw instanceof String text) {
             return List.of(text);
         }
-        if (!(given instanceof List<?> list)) {
+        if (!(raw instanceof List<?> list)) {
             throw new WatchException("Watch args must be a list of strings");
         }
         List<String> arguments = new ArrayList<>();

@@ -25,7 +25,7 @@ final class HttpHandler {
     }
 
     void deliver(String index, byte[] result) {
-        switch (caller.call(call(index, result))) {
+        switch (caller.call(buildCall(index, result))) {
             case HttpCaller.Result.Failed(String text) ->
                 log.atError()
                         .addKeyValue("watch", RedactedUrl.of(settings.path()))
@@ -48,7 +48,7 @@ final class HttpHandler {
         }
     }
 
-    private HttpCaller.Call call(String index, byte[] result) {
+    private HttpCaller.Call buildCall(String index, byte[] result) {
         Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         headers.put("User-Agent", List.of("Praetor"));
         headers.put("Content-Type", List.of("application/json"));
@@ -63,7 +63,7 @@ final class HttpHandler {
                 settings.tlsSkipVerify(),
                 true,
                 settings.timeout(),
-                ScriptHandler.OUTPUT_MAXIMUM);
+                ScriptHandler.MAX_OUTPUT_BYTES);
     }
 
     /** Canonicalizes a header name as Go does, for example {@code X-Consul-Token}. */

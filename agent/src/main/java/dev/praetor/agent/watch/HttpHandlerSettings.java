@@ -24,9 +24,9 @@ public record HttpHandlerSettings(
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
     /** Reads the free-form object; keys match in any case, unknown ones are ignored as Consul ignores them. */
-    static HttpHandlerSettings parse(@Nullable Object given) throws WatchException {
-        if (!(given instanceof Map<?, ?> map)) {
-            throw new WatchException("'' expected a map, got '" + kind(given) + "'");
+    static HttpHandlerSettings parse(@Nullable Object raw) throws WatchException {
+        if (!(raw instanceof Map<?, ?> map)) {
+            throw new WatchException("'' expected a map, got '" + kind(raw) + "'");
         }
         List<String> errors = new ArrayList<>();
         String path = text(map, "path", "path", errors);
@@ -69,31 +69,31 @@ public record HttpHandlerSettings(
         return null;
     }
 
-    private static String text(Map<?, ?> map, String name, String shown, List<String> errors) {
+    private static String text(Map<?, ?> map, String name, String label, List<String> errors) {
         Object value = find(map, name);
         if (value instanceof String text) {
             return text;
         }
         if (value != null) {
-            errors.add(unexpected(shown, "string", value));
+            errors.add(unexpected(label, "string", value));
         }
         return "";
     }
 
-    private static Map<String, List<String>> header(@Nullable Object given, List<String> errors) {
+    private static Map<String, List<String>> header(@Nullable Object raw, List<String> errors) {
         Map<String, List<String>> header = new TreeMap<>();
-        if (given == null) {
+        if (raw == null) {
             return header;
         }
-        if (!(given instanceof Map<?, ?> map)) {
-            errors.add("'header' expected a map, got '" + kind(given) + "'");
+        if (!(raw instanceof Map<?, ?> map)) {
+            errors.add("'header' expected a map, got '" + kind(raw) + "'");
             return header;
         }
         for (Map.Entry<?, ?> entry : map.entrySet()) {
             String name = String.valueOf(entry.getKey());
-            String shown = "header[" + name + "]";
+            String label = "header[" + name + "]";
             if (!(entry.getValue() instanceof List<?> values)) {
-                errors.add("'" + shown + "': source data must be an array or slice, got " + kind(entry.getValue()));
+                errors.add("'" + label + "': source data must be an array or slice, got " + kind(entry.getValue()));
                 continue;
             }
             List<String> strings = new ArrayList<>();
@@ -101,7 +101,7 @@ public record HttpHandlerSettings(
                 if (value instanceof String text) {
                     strings.add(text);
                 } else if (value != null) {
-                    errors.add(unexpected(shown + "[" + strings.size() + "]", "string", value));
+                    errors.add(unexpected(label + "[" + strings.size() + "]", "string", value));
                 }
             }
             header.put(name, strings);
@@ -110,11 +110,11 @@ public record HttpHandlerSettings(
     }
 
     private static String unexpected(String name, String expected, Object value) {
-        String shown = value instanceof Map<?, ?> || value instanceof List<?> ? goType(value) : kind(value);
+        String label = value instanceof Map<?, ?> || value instanceof List<?> ? goType(value) : kind(value);
         String text = value instanceof JsonNumber || value instanceof Number || value instanceof Boolean
                 ? GoSyntax.print(value)
-                : value instanceof String given ? given : GoSyntax.print(value);
-        return "'" + name + "' expected type '" + expected + "', got unconvertible type '" + shown + "', value: '"
+                : value instanceof String raw ? raw : GoSyntax.print(value);
+        return "'" + name + "' expected type '" + expected + "', got unconvertible type '" + label + "', value: '"
                 + text + "'";
     }
 

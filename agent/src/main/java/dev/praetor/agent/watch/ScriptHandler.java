@@ -18,19 +18,19 @@ import org.slf4j.LoggerFactory;
 final class ScriptHandler {
 
     /** The maximum handler output that is logged, in bytes. */
-    static final int OUTPUT_MAXIMUM = 4 * 1024;
+    static final int MAX_OUTPUT_BYTES = 4 * 1024;
 
     private static final Logger log = LoggerFactory.getLogger("agent");
 
-    private final Object shown;
+    private final Object displayCommand;
     private final List<String> command;
 
     /**
-     * @param shown the command as it appears in the log
+     * @param displayCommand the command as it appears in the log
      * @param command nothing runs if it is empty
      */
-    ScriptHandler(Object shown, List<String> command) {
-        this.shown = shown;
+    ScriptHandler(Object displayCommand, List<String> command) {
+        this.displayCommand = displayCommand;
         this.command = command;
     }
 
@@ -45,7 +45,7 @@ final class ScriptHandler {
     private void run(String index, byte[] result) {
         String output = command.isEmpty() ? "" : output(index, result);
         log.atDebug()
-                .addKeyValue("watch_handler", shown)
+                .addKeyValue("watch_handler", displayCommand)
                 .addKeyValue("output", output)
                 .log("watch handler output");
     }
@@ -53,10 +53,10 @@ final class ScriptHandler {
     private String output(String index, byte[] result) {
         byte[] line = Arrays.copyOf(result, result.length + 1);
         line[result.length] = '\n';
-        ProgramOutput output = new ProgramOutput(OUTPUT_MAXIMUM);
+        ProgramOutput output = new ProgramOutput(MAX_OUTPUT_BYTES);
         ProcessStreams streams = new ProcessStreams.Piped(line, output);
-        try (ChildProcess program = ChildProcess.start(command, Map.of("CONSUL_INDEX", index), streams)) {
-            int status = program.await();
+        try (ChildProcess process = ChildProcess.start(command, Map.of("CONSUL_INDEX", index), streams)) {
+            int status = process.await();
             if (status != 0) {
                 failed(GoExec.exitText(status));
             }
@@ -70,7 +70,7 @@ final class ScriptHandler {
 
     private void failed(String error) {
         log.atError()
-                .addKeyValue("watch_handler", shown)
+                .addKeyValue("watch_handler", displayCommand)
                 .addKeyValue("error", error)
                 .log("Failed to run watch handler");
     }

@@ -27,7 +27,7 @@ sealed interface Shape {
     Shape DURATION = new Scalar("\"0s\"");
 
     /** A free-form map or null, passed through. */
-    Shape FREE = new Free();
+    Shape FREE_FORM = new FreeForm();
 
     /** Writes a value. {@code null} means absent. */
     void write(@Nullable Object value, JsonWriter out);
@@ -62,7 +62,7 @@ sealed interface Shape {
     }
 
     /** A field of a struct. */
-    record Field(String name, Shape shape, boolean leftOutWhenEmpty) {}
+    record Field(String name, Shape shape, boolean omitEmpty) {}
 
     /**
      * A string, number or boolean.
@@ -97,7 +97,7 @@ sealed interface Shape {
     }
 
     /** A free-form value. */
-    record Free() implements Shape {
+    record FreeForm() implements Shape {
 
         @Override
         public void write(@Nullable Object value, JsonWriter out) {
@@ -180,7 +180,7 @@ sealed interface Shape {
 
         @Override
         public void write(@Nullable Object value, JsonWriter out) {
-            Map<?, ?> map = value instanceof Map<?, ?> given ? given : null;
+            Map<?, ?> map = value instanceof Map<?, ?> object ? object : null;
             if (map == null && pointer) {
                 out.nullValue();
                 return;
@@ -188,7 +188,7 @@ sealed interface Shape {
             out.beginObject();
             for (Field field : fields) {
                 Object member = map == null ? null : map.get(field.name());
-                if (!field.leftOutWhenEmpty() || !field.shape().isEmpty(member)) {
+                if (!field.omitEmpty() || !field.shape().isEmpty(member)) {
                     out.key(field.name());
                     field.shape().write(member, out);
                 }

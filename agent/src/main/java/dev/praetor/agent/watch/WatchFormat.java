@@ -3,7 +3,7 @@ package dev.praetor.agent.watch;
 import static dev.praetor.agent.watch.Shape.BOOLEAN;
 import static dev.praetor.agent.watch.Shape.BYTES;
 import static dev.praetor.agent.watch.Shape.DURATION;
-import static dev.praetor.agent.watch.Shape.FREE;
+import static dev.praetor.agent.watch.Shape.FREE_FORM;
 import static dev.praetor.agent.watch.Shape.NUMBER;
 import static dev.praetor.agent.watch.Shape.TEXT;
 import static dev.praetor.agent.watch.Shape.field;
@@ -69,7 +69,7 @@ public enum WatchFormat {
             optional("LocalBindPort", NUMBER),
             optional("LocalBindSocketPath", TEXT),
             optional("LocalBindSocketMode", TEXT),
-            optional("Config", FREE),
+            optional("Config", FREE_FORM),
             optional("MeshGateway", MESH_GATEWAY),
             optional("CentrallyConfigured", BOOLEAN));
 
@@ -79,7 +79,7 @@ public enum WatchFormat {
                     list(struct(
                             field("Name", TEXT),
                             field("Required", BOOLEAN),
-                            field("Arguments", FREE),
+                            field("Arguments", FREE_FORM),
                             field("ConsulVersion", TEXT),
                             field("EnvoyVersion", TEXT)))),
             optional("DestinationServiceName", TEXT),
@@ -91,7 +91,7 @@ public enum WatchFormat {
             optional(
                     "TransparentProxy",
                     pointer(optional("OutboundListenerPort", NUMBER), optional("DialedDirectly", BOOLEAN))),
-            optional("Config", FREE),
+            optional("Config", FREE_FORM),
             optional("Upstreams", list(UPSTREAM)),
             optional("MeshGateway", MESH_GATEWAY),
             optional(

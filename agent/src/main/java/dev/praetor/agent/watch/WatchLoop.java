@@ -23,7 +23,7 @@ public final class WatchLoop {
         boolean changed(String index, byte[] result) throws InterruptedException;
 
         /** Reports a failed query and the delay before the retry. */
-        void failed(String error, Duration pause);
+        void failed(String error, Duration delay);
     }
 
     private final WatchPlan plan;
@@ -39,13 +39,13 @@ public final class WatchLoop {
     /** Returns when the handler ends the watch. */
     public void run() throws InterruptedException {
         WatchProgress progress = new WatchProgress(plan.request());
-        boolean goesOn = true;
-        while (goesOn) {
+        boolean running = true;
+        while (running) {
             try {
-                goesOn = step(call(progress));
+                running = step(call(progress));
             } catch (RuntimeException | Error cause) {
                 // Retry after any failure, or the handler would miss all later changes.
-                goesOn = step(progress.failed(cause.toString()));
+                running = step(progress.failed(cause.toString()));
             }
         }
     }
@@ -53,11 +53,11 @@ public final class WatchLoop {
     /** Performs a step and returns whether the watch continues. */
     private boolean step(WatchProgress.Step step) throws InterruptedException {
         return switch (step) {
-            case WatchProgress.Step.Tell tell -> handler.changed(tell.index(), tell.result());
-            case WatchProgress.Step.Again again -> true;
+            case WatchProgress.Step.Notify notification -> handler.changed(notification.index(), notification.result());
+            case WatchProgress.Step.Repeat again -> true;
             case WatchProgress.Step.Retry retry -> {
-                handler.failed(retry.error(), retry.pause());
-                Thread.sleep(retry.pause());
+                handler.failed(retry.error(), retry.delay());
+                Thread.sleep(retry.delay());
                 yield true;
             }
         };

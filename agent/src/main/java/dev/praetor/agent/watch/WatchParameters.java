@@ -14,8 +14,8 @@ final class WatchParameters {
 
     private final Map<String, @Nullable Object> remaining;
 
-    WatchParameters(Map<String, ? extends @Nullable Object> given) {
-        remaining = new TreeMap<>(given);
+    WatchParameters(Map<String, ? extends @Nullable Object> parameters) {
+        remaining = new TreeMap<>(parameters);
     }
 
     boolean has(String name) {

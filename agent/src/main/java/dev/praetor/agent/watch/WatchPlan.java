@@ -38,17 +38,17 @@ public record WatchPlan(
             http = httpHandler(parameters);
         }
         WatchQuery request = WatchQueries.of(type, parameters);
-        Map<String, @Nullable Object> kept = new TreeMap<>();
+        Map<String, @Nullable Object> exempted = new TreeMap<>();
         for (String name : exempt) {
             if (parameters.has(name)) {
-                kept.put(name, parameters.take(name));
+                exempted.put(name, parameters.take(name));
             }
         }
         if (!parameters.remaining().isEmpty()) {
             throw new WatchException("Invalid parameters: ["
                     + String.join(" ", parameters.remaining().keySet()) + "]");
         }
-        return new WatchPlan(datacenter, token, request, http, kept);
+        return new WatchPlan(datacenter, token, request, http, exempted);
     }
 
     /** Parses a watch without exempt parameters, such as one from the command line. */

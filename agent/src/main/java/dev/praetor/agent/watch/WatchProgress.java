@@ -23,13 +23,13 @@ final class WatchProgress {
     sealed interface Step {
 
         /** Invoke the handler, then query again. */
-        record Tell(String index, byte[] result) implements Step {}
+        record Notify(String index, byte[] result) implements Step {}
 
         /** Query again immediately. */
-        record Again() implements Step {}
+        record Repeat() implements Step {}
 
         /** Report the error, wait, then query again. */
-        record Retry(String error, Duration pause) implements Step {}
+        record Retry(String error, Duration delay) implements Step {}
     }
 
     private final WatchQuery request;
@@ -49,8 +49,8 @@ final class WatchProgress {
     Step failed(String error) {
         failures++;
         last = "";
-        Duration pause = RETRY.multipliedBy(Math.min((long) failures * failures, 100));
-        return new Step.Retry(error, pause.compareTo(MAX_RETRY_DELAY) > 0 ? MAX_RETRY_DELAY : pause);
+        Duration delay = RETRY.multipliedBy(Math.min((long) failures * failures, 100));
+        return new Step.Retry(error, delay.compareTo(MAX_RETRY_DELAY) > 0 ? MAX_RETRY_DELAY : delay);
     }
 
     Step responded(WatchResponse response) {
@@ -70,19 +70,19 @@ final class WatchProgress {
         String next =
                 request.waitsForHash() ? response.hash() : response.index().isEmpty() ? "0" : response.index();
         if (next.equals(last)) {
-            return new Step.Again();
+            return new Step.Repeat();
         }
         String before = last;
         last = next;
-        if (request.form() == WatchFormat.EVENTS && parsed instanceof List<?> events) {
+        if (request.format() == WatchFormat.EVENTS && parsed instanceof List<?> events) {
             parsed = after(before, events);
         }
-        byte[] result = request.form().render(parsed);
+        byte[] result = request.format().render(parsed);
         if (!before.isEmpty() && Arrays.equals(result, lastResult)) {
-            return new Step.Again();
+            return new Step.Repeat();
         }
         lastResult = result;
-        return new Step.Tell(next, result);
+        return new Step.Notify(next, result);
     }
 
     /** Returns the events after the one with this index, or all events if none has it. */

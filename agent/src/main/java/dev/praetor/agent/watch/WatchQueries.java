@@ -53,11 +53,11 @@ final class WatchQueries {
         return key.startsWith("/") ? key.substring(1) : key;
     }
 
-    private static WatchQuery list(String type, String path, WatchParameters parameters, WatchFormat form)
+    private static WatchQuery list(String type, String path, WatchParameters parameters, WatchFormat format)
             throws WatchException {
         List<Parameter> query = stale(parameters);
         filter(parameters.text("filter"), query);
-        return new WatchQuery(type, path, query, form);
+        return new WatchQuery(type, path, query, format);
     }
 
     private static WatchQuery service(WatchParameters parameters) throws WatchException {

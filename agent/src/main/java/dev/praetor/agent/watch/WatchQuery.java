@@ -9,9 +9,9 @@ import java.util.Set;
  * @param type the watch type, for the log
  * @param path the unescaped API path
  * @param parameters the query parameters, in order
- * @param form the result format
+ * @param format the result format
  */
-public record WatchQuery(String type, String path, List<Parameter> parameters, WatchFormat form) {
+public record WatchQuery(String type, String path, List<Parameter> parameters, WatchFormat format) {
 
     private static final Set<String> KNOWN_STATES = Set.of("any", "passing", "warning", "critical");
 
@@ -20,7 +20,7 @@ public record WatchQuery(String type, String path, List<Parameter> parameters, W
 
     /** Whether the query blocks on a content hash instead of an index. */
     public boolean waitsForHash() {
-        return form == WatchFormat.AGENT_SERVICE;
+        return format == WatchFormat.AGENT_SERVICE;
     }
 
     /**
@@ -38,6 +38,6 @@ public record WatchQuery(String type, String path, List<Parameter> parameters, W
 
     /** Returns whether a 404 response means an empty result. */
     public boolean mayBeMissing() {
-        return form == WatchFormat.KEY || form == WatchFormat.KEYS;
+        return format == WatchFormat.KEY || format == WatchFormat.KEYS;
     }
 }

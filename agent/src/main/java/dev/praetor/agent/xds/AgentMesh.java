@@ -82,7 +82,7 @@ public final class AgentMesh {
 
     /** Registers {@code GET /v1/praetor/connect/proxies}. */
     public void register(Routes routes, AclGuard guard) {
-        routes.listing("/v1/praetor/connect/proxies", List.of("GET"), guard.by(request -> {
+        routes.listing("/v1/praetor/connect/proxies", List.of("GET"), guard.withPermissions(request -> {
             String service = request.parameters().text("service");
             return granted -> {
                 List<ProxyStatus> found = statuses(granted).stream()

@@ -23,7 +23,7 @@ final class AclFixture {
                 tokens);
     }
 
-    static AclConfig.Tokens tokens(String standard, String agent, String recovery, String dns) {
-        return new AclConfig.Tokens(standard, agent, recovery, "", "", dns, "");
+    static AclConfig.Tokens tokens(String defaultToken, String agent, String recovery, String dns) {
+        return new AclConfig.Tokens(defaultToken, agent, recovery, "", "", dns, "");
     }
 }

@@ -22,7 +22,7 @@ class AgentTokensTest {
     @TempDir
     Path directory;
 
-    private AgentTokens loaded(boolean persistence) {
+    private AgentTokens loadTokens(boolean persistence) {
         AgentTokens tokens = new AgentTokens(directory);
         tokens.load(acl(persistence, tokens("standard", "", "rescue", "")));
         return tokens;
@@ -34,7 +34,7 @@ class AgentTokensTest {
 
     @Test
     void unsetTokensFallBackToTheDefaultToken() throws IOException {
-        AgentTokens tokens = loaded(false);
+        AgentTokens tokens = loadTokens(false);
         assertThat(tokens.ofAgent()).isEqualTo("standard");
         assertThat(tokens.ofDns()).isEqualTo("standard");
         assertThat(tokens.ofRegistrations()).isEqualTo("standard");
@@ -49,7 +49,7 @@ class AgentTokensTest {
 
     @Test
     void recoveryTokenMustMatchExactly() throws IOException {
-        AgentTokens tokens = loaded(false);
+        AgentTokens tokens = loadTokens(false);
         assertThat(tokens.isRecovery("rescue")).isTrue();
         assertThat(tokens.isRecovery("rescuE")).isFalse();
         assertThat(tokens.isRecovery("rescue ")).isFalse();
@@ -59,28 +59,28 @@ class AgentTokensTest {
 
     @Test
     void persistsTokensPrivatelyAndPrefersThemToConfiguredTokens() throws IOException {
-        AgentTokens tokens = loaded(true);
+        AgentTokens tokens = loadTokens(true);
         tokens.set(AgentToken.DNS, "names");
         tokens.set(AgentToken.DEFAULT, "set");
         assertThat(file()).hasContent("{\"default\":\"set\",\"dns\":\"names\"}");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file())))
                 .isEqualTo("rw-------");
 
-        AgentTokens later = loaded(true);
-        assertThat(later.ofRequests()).isEqualTo("set");
-        assertThat(later.ofDns()).isEqualTo("names");
-        assertThat(later.isRecovery("rescue")).isTrue();
+        AgentTokens restarted = loadTokens(true);
+        assertThat(restarted.ofRequests()).isEqualTo("set");
+        assertThat(restarted.ofDns()).isEqualTo("names");
+        assertThat(restarted.isRecovery("rescue")).isTrue();
 
-        later.set(AgentToken.DEFAULT, "");
+        restarted.set(AgentToken.DEFAULT, "");
         assertThat(file()).hasContent("{\"dns\":\"names\"}");
-        assertThat(later.ofRequests()).isEmpty();
-        later.load(acl(true, tokens("standard", "", "", "")));
-        assertThat(later.ofRequests()).isEqualTo("standard");
+        assertThat(restarted.ofRequests()).isEmpty();
+        restarted.load(acl(true, tokens("standard", "", "", "")));
+        assertThat(restarted.ofRequests()).isEqualTo("standard");
     }
 
     @Test
     void reloadRestoresConfiguredTokensWithoutPersistence() throws IOException {
-        AgentTokens tokens = loaded(false);
+        AgentTokens tokens = loadTokens(false);
         tokens.set(AgentToken.DEFAULT, "set");
         tokens.load(acl(false, tokens("changed", "", "", "")));
         assertThat(tokens.ofRequests()).isEqualTo("changed");
@@ -91,7 +91,7 @@ class AgentTokensTest {
     @ValueSource(strings = {"", "{\"default\": \"s", "[]", "{\"default\": 5}", "\u0000\u0001"})
     void corruptTokenFileDoesNotPreventStartup(String content) throws IOException {
         Files.writeString(file(), content);
-        AgentTokens tokens = loaded(true);
+        AgentTokens tokens = loadTokens(true);
         assertThat(tokens.ofRequests()).isEqualTo("standard");
         tokens.set(AgentToken.AGENT, "own");
         assertThat(file()).hasContent("{\"agent\":\"own\"}");
@@ -105,13 +105,13 @@ class AgentTokensTest {
         """)
     void readsTheRecoveryTokenOfOlderVersionsToo(String content, String recovery) throws IOException {
         Files.writeString(file(), content);
-        assertThat(loaded(true).isRecovery(recovery)).isTrue();
+        assertThat(loadTokens(true).isRecovery(recovery)).isTrue();
     }
 
     @Test
     void usesATokenEvenIfPersistingItFails() throws IOException {
         Files.createDirectories(file().resolve("not-empty"));
-        AgentTokens tokens = loaded(true);
+        AgentTokens tokens = loadTokens(true);
         assertThatThrownBy(() -> tokens.set(AgentToken.DEFAULT, "set")).isInstanceOf(IOException.class);
         assertThat(tokens.ofRequests()).isEqualTo("set");
         assertThat(directory).isDirectoryNotContaining("glob:**.tmp");
@@ -120,7 +120,7 @@ class AgentTokensTest {
     @Test
     void notifiesWhenARegistrationTokenChanges() throws IOException {
         AtomicInteger notified = new AtomicInteger();
-        AgentTokens tokens = loaded(false);
+        AgentTokens tokens = loadTokens(false);
         tokens.onChange(notified::incrementAndGet);
         tokens.set(AgentToken.DNS, "names");
         tokens.set(AgentToken.DEFAULT, "standard");

@@ -88,7 +88,7 @@ class AgentCacheTest {
         return new QueryOptionsBuilder().useCache(true).build();
     }
 
-    private static QueryOptions after(long index, Duration wait) {
+    private static QueryOptions blockingOptions(long index, Duration wait) {
         return QueryOptionsBuilder.from(options())
                 .minQueryIndex(index)
                 .maxQueryTime(wait)
@@ -105,14 +105,14 @@ class AgentCacheTest {
 
     private AtomicReference<String> read(
             CacheRequest<DatacentersRequest, List<String>> request, QueryOptions options, String token) {
-        AtomicReference<String> shown = new AtomicReference<>("pending");
+        AtomicReference<String> result = new AtomicReference<>("pending");
         reply(request, options, token)
-                .whenDone(outcome -> shown.set(
+                .whenDone(outcome -> result.set(
                         switch (outcome) {
                             case Outcome.Success<String>(String value) -> value;
                             case Outcome.Failure<String>(Throwable cause) -> "failed: " + cause.getMessage();
                         }));
-        return shown;
+        return result;
     }
 
     private AtomicReference<String> read(String variant) {
@@ -166,8 +166,9 @@ class AgentCacheTest {
     @Test
     void makesABlockingReaderWaitForALaterIndex() {
         fill("a", 5);
-        assertThat(read(refreshed("a"), after(4, Duration.ofSeconds(9)), "")).hasValue("hit 5 age 0");
-        AtomicReference<String> waiting = read(refreshed("a"), after(5, Duration.ofSeconds(9)), "");
+        assertThat(read(refreshed("a"), blockingOptions(4, Duration.ofSeconds(9)), ""))
+                .hasValue("hit 5 age 0");
+        AtomicReference<String> waiting = read(refreshed("a"), blockingOptions(5, Duration.ofSeconds(9)), "");
         assertThat(waiting).hasValue("pending");
         router.last().succeed(6);
         assertThat(waiting).hasValue("miss 6 age 0");
@@ -176,7 +177,7 @@ class AgentCacheTest {
     @Test
     void returnsTheCurrentResultWhenABlockingQueryTimesOut() {
         fill("a", 5);
-        AtomicReference<String> waiting = read(refreshed("a"), after(5, Duration.ofSeconds(9)), "");
+        AtomicReference<String> waiting = read(refreshed("a"), blockingOptions(5, Duration.ofSeconds(9)), "");
         timers.advance(Duration.ofSeconds(8));
         assertThat(waiting).hasValue("pending");
         timers.advance(Duration.ofSeconds(1));
@@ -258,7 +259,7 @@ class AgentCacheTest {
     void bypassesTheCacheWhenAllEntriesHaveWaiters() {
         read("a");
         read("b");
-        AtomicReference<String> third = read(refreshed("c"), after(3, Duration.ofSeconds(9)), "");
+        AtomicReference<String> third = read(refreshed("c"), blockingOptions(3, Duration.ofSeconds(9)), "");
         assertThat(cache.size()).isEqualTo(2);
         assertThat(router.last().options.minQueryIndex()).isEqualTo(3);
         router.last().succeed(4);
@@ -269,7 +270,7 @@ class AgentCacheTest {
     void releasesACancelledReader() {
         fill("a", 5);
         int before = timers.waiting();
-        Reply<String> waiting = reply(refreshed("a"), after(5, Duration.ofSeconds(9)), "");
+        Reply<String> waiting = reply(refreshed("a"), blockingOptions(5, Duration.ofSeconds(9)), "");
         assertThat(timers.waiting()).isEqualTo(before + 1);
         waiting.cancel();
         assertThat(timers.waiting()).isEqualTo(before);
@@ -278,7 +279,7 @@ class AgentCacheTest {
     @Test
     void closeCancelsQueriesAndLaterReadsBypassTheCache() {
         fill("a", 5);
-        AtomicReference<String> waiting = read(refreshed("a"), after(5, Duration.ofSeconds(9)), "");
+        AtomicReference<String> waiting = read(refreshed("a"), blockingOptions(5, Duration.ofSeconds(9)), "");
         Call background = router.last();
         cache.close();
         assertThat(background.cancelled).isTrue();
@@ -299,9 +300,9 @@ class AgentCacheTest {
         QueryOptions withMaxAge = QueryOptionsBuilder.from(options())
                 .maxAge(Duration.ofSeconds(2))
                 .build();
-        AtomicReference<String> again = read(SIMPLE, withMaxAge, "");
+        AtomicReference<String> refetched = read(SIMPLE, withMaxAge, "");
         router.last().succeed(2);
-        assertThat(again).hasValue("miss 2 age 0");
+        assertThat(refetched).hasValue("miss 2 age 0");
     }
 
     @Test

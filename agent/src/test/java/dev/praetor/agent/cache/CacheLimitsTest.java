@@ -54,14 +54,14 @@ class CacheLimitsTest {
 
         private String value = "wide";
         private String error = "";
-        private int parked;
+        private int blockedQueries;
 
         @Override
         @SuppressWarnings("unchecked") // the only method in use returns a list of strings
         public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
             if (((DatacentersRequest) request).options().minQueryIndex() != 0) {
-                parked++;
-                return new PendingReply<>(() -> parked--);
+                blockedQueries++;
+                return new PendingReply<>(() -> blockedQueries--);
             }
             return error.isEmpty()
                     ? Reply.of(new RpcResponse<>((R) List.of(value), Encodings.NONE))
@@ -114,7 +114,7 @@ class CacheLimitsTest {
 
         assertThat(read(kind)).isEqualTo(server.error);
         assertThat(cache.size()).isZero();
-        assertThat(server.parked).isZero();
+        assertThat(server.blockedQueries).isZero();
     }
 
     @Test
@@ -185,10 +185,10 @@ class CacheLimitsTest {
         Reply<Cached<List<String>>> waiting = start(CacheRequest.Kind.REFRESHED, "large", blocking);
         waiting.whenDone(_ -> fail("nothing has changed"));
 
-        assertThat(server.parked).isOne();
+        assertThat(server.blockedQueries).isOne();
         assertThat(read(CacheRequest.Kind.REFRESHED)).isEqualTo("hit wide");
         assertThat(cache.size()).isOne();
         waiting.cancel();
-        assertThat(server.parked).isZero();
+        assertThat(server.blockedQueries).isZero();
     }
 }

@@ -36,16 +36,16 @@ class FreshnessTest {
                 .staleIfError(seconds(9))
                 .build();
         assertThat(Freshness.isFresh(options, Duration.ZERO)).isFalse();
-        assertThat(Freshness.isBetterThanNothing(options, Duration.ZERO)).isFalse();
+        assertThat(Freshness.allowsStaleOnError(options, Duration.ZERO)).isFalse();
     }
 
     @Test
     void addsStaleIfErrorToMaxAge() {
         QueryOptions options =
                 QueryOptionsBuilder.from(maxAge(5)).staleIfError(seconds(10)).build();
-        assertThat(Freshness.isBetterThanNothing(options, seconds(15))).isTrue();
-        assertThat(Freshness.isBetterThanNothing(options, seconds(16))).isFalse();
-        assertThat(Freshness.isBetterThanNothing(maxAge(5), seconds(1))).isFalse();
+        assertThat(Freshness.allowsStaleOnError(options, seconds(15))).isTrue();
+        assertThat(Freshness.allowsStaleOnError(options, seconds(16))).isFalse();
+        assertThat(Freshness.allowsStaleOnError(maxAge(5), seconds(1))).isFalse();
     }
 
     @Test

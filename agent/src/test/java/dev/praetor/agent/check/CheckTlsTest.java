@@ -23,9 +23,9 @@ class CheckTlsTest {
 
     private static final List<String> VERSIONS = List.of("TLSv1.2", "TLSv1.3");
 
-    private final EphemeralCa authority = new EphemeralCa("authority");
-    private final EphemeralCa stranger = new EphemeralCa("authority");
-    private final Identity own = authority.issue("agent", "127.0.0.1");
+    private final EphemeralCa ca = new EphemeralCa("authority");
+    private final EphemeralCa otherCa = new EphemeralCa("authority");
+    private final Identity agentIdentity = ca.issue("agent", "127.0.0.1");
     private final SleepingTimers timers = new SleepingTimers("test-timers");
     private SSLServerSocket server;
     private String base;
@@ -36,10 +36,9 @@ class CheckTlsTest {
     }
 
     private void listen(List<String> versions) throws Exception {
-        server = (SSLServerSocket)
-                TlsContexts.of(authority.issue("service", "127.0.0.1"), List.of(authority.certificate()))
-                        .getServerSocketFactory()
-                        .createServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
+        server = (SSLServerSocket) TlsContexts.of(ca.issue("service", "127.0.0.1"), List.of(ca.certificate()))
+                .getServerSocketFactory()
+                .createServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
         server.setNeedClientAuth(true);
         server.setEnabledProtocols(versions.toArray(new String[0]));
         base = "127.0.0.1:" + server.getLocalPort();
@@ -74,27 +73,27 @@ class CheckTlsTest {
         timers.close();
     }
 
-    private CheckResult http(CheckTls tls, String more) {
-        String fields = "\"Interval\":\"1s\",\"HTTP\":\"https://" + base + "/\"" + more;
+    private CheckResult http(CheckTls tls, String extraFields) {
+        String fields = "\"Interval\":\"1s\",\"HTTP\":\"https://" + base + "/\"" + extraFields;
         return new HttpProber(CheckTypes.definition(fields).type(), 4096, timers, () -> tls, ProxySettings.NONE)
                 .probe();
     }
 
-    private CheckResult tcp(CheckTls tls, String more) {
-        String fields = "\"Interval\":\"1s\",\"TCPUseTLS\":true,\"TCP\":\"" + base + "\"" + more;
+    private CheckResult tcp(CheckTls tls, String extraFields) {
+        String fields = "\"Interval\":\"1s\",\"TCPUseTLS\":true,\"TCP\":\"" + base + "\"" + extraFields;
         return new TcpProber(CheckTypes.definition(fields).probe(), timers, () -> tls, new CheckLog("test")).probe();
     }
 
     @Test
     void presentsTheAgentCertificateAndTrustsItsCas() {
-        CheckTls tls = CheckTls.of(own, List.of(authority.certificate()), VERSIONS);
+        CheckTls tls = CheckTls.of(agentIdentity, List.of(ca.certificate()), VERSIONS);
         assertThat(http(tls, "")).isEqualTo(CheckResult.passing("HTTP GET https://" + base + "/: 200 OK Output: fine"));
         assertThat(tcp(tls, "")).isEqualTo(CheckResult.passing("TCP+TLS connect " + base + ": Success"));
     }
 
     @Test
     void presentsTheCertificateWithSkipVerify() {
-        CheckTls tls = CheckTls.of(own, List.of(stranger.certificate()), VERSIONS);
+        CheckTls tls = CheckTls.of(agentIdentity, List.of(otherCa.certificate()), VERSIONS);
         assertThat(http(tls, ",\"TLSSkipVerify\":true").status()).isEqualTo(CheckResult.PASSING);
         String unknown = "tls: failed to verify certificate: x509: certificate signed by unknown authority (possibly"
                 + " because of \"x509: ECDSA verification failure\" while trying to verify candidate authority"
@@ -105,13 +104,13 @@ class CheckTlsTest {
 
     @Test
     void failsWithoutARequiredClientCertificate() {
-        CheckTls anonymous = CheckTls.of(null, List.of(authority.certificate()), VERSIONS);
+        CheckTls anonymous = CheckTls.of(null, List.of(ca.certificate()), VERSIONS);
         assertThat(http(anonymous, "").status()).isEqualTo(CheckResult.CRITICAL);
     }
 
     @Test
     void verifiesTheConfiguredServerName() {
-        CheckTls tls = CheckTls.of(own, List.of(authority.certificate()), VERSIONS);
+        CheckTls tls = CheckTls.of(agentIdentity, List.of(ca.certificate()), VERSIONS);
         assertThat(http(tls, ",\"TLSServerName\":\"elsewhere\"").output())
                 .isEqualTo("Get \"https://" + base + "/\": tls: failed to verify certificate: x509: "
                         + "certificate is not valid for any names, but wanted to match elsewhere");
@@ -121,11 +120,11 @@ class CheckTlsTest {
     void enforcesTheMinimumTlsVersion() throws Exception {
         server.close();
         listen(List.of("TLSv1.2"));
-        CheckTls tls = CheckTls.of(own, List.of(authority.certificate()), List.of("TLSv1.3"));
+        CheckTls tls = CheckTls.of(agentIdentity, List.of(ca.certificate()), List.of("TLSv1.3"));
         assertThat(http(tls, ""))
                 .isEqualTo(CheckResult.critical(
                         "Get \"https://" + base + "/\": remote error: tls: protocol version not supported"));
-        assertThat(http(CheckTls.of(own, List.of(authority.certificate()), VERSIONS), "")
+        assertThat(http(CheckTls.of(agentIdentity, List.of(ca.certificate()), VERSIONS), "")
                         .status())
                 .isEqualTo(CheckResult.PASSING);
     }

@@ -15,7 +15,7 @@ class CriticalServiceReaperTest {
 
     private static final Duration MINIMUM = Duration.ofMinutes(1);
 
-    private static LocalSnapshot with(String after, String service, Long criticalSince) {
+    private static LocalSnapshot snapshotWithCheck(String after, String service, Long criticalSince) {
         LocalCheck check = CheckTypes.local("\"TTL\":\"1h\",\"DeregisterCriticalServiceAfter\":\"" + after + "\"");
         LocalCheck attached = new LocalCheck(
                 HealthCheckBuilder.from(check.check()).serviceId(service).build(),
@@ -34,14 +34,14 @@ class CriticalServiceReaperTest {
 
     @Test
     void deregistersAServiceAfterTheCriticalTimeout() {
-        LocalSnapshot snapshot = with("5m", "web", 0L);
+        LocalSnapshot snapshot = snapshotWithCheck("5m", "web", 0L);
         assertThat(overdue(snapshot, Duration.ofMinutes(5))).isZero();
         assertThat(overdue(snapshot, Duration.ofMinutes(5).plusNanos(1))).isEqualTo(1);
     }
 
     @Test
     void minimumTimeoutIsOneMinute() {
-        LocalSnapshot snapshot = with("1s", "web", 0L);
+        LocalSnapshot snapshot = snapshotWithCheck("1s", "web", 0L);
         assertThat(overdue(snapshot, MINIMUM)).isZero();
         assertThat(overdue(snapshot, MINIMUM.plusNanos(1))).isEqualTo(1);
     }
@@ -49,8 +49,8 @@ class CriticalServiceReaperTest {
     @Test
     void deregistrationRequiresATimeoutAServiceAndAResult() {
         Duration late = Duration.ofDays(1);
-        assertThat(overdue(with("0s", "web", 0L), late)).isZero();
-        assertThat(overdue(with("1m", "", 0L), late)).isZero();
-        assertThat(overdue(with("1m", "web", null), late)).isZero();
+        assertThat(overdue(snapshotWithCheck("0s", "web", 0L), late)).isZero();
+        assertThat(overdue(snapshotWithCheck("1m", "", 0L), late)).isZero();
+        assertThat(overdue(snapshotWithCheck("1m", "web", null), late)).isZero();
     }
 }

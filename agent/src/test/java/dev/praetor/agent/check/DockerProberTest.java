@@ -80,7 +80,7 @@ class DockerProberTest {
         }
     }
 
-    private static String ended(int code) {
+    private static String exited(int code) {
         String body = "{\"ID\":\"e123\",\"Running\":false,\"ExitCode\":" + code + ",\"Pid\":7}";
         return "HTTP/1.1 200 OK\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
     }
@@ -89,13 +89,13 @@ class DockerProberTest {
         return "HTTP/1.1 200 OK\r\n\r\n{\"Running\":true,\"ExitCode\":" + code + "}";
     }
 
-    private static String formatTail(String output) {
+    private static String outputResponse(String output) {
         return "HTTP/1.1 200 OK\r\nContent-Type: application/vnd.docker.raw-stream\r\n\r\n" + output;
     }
 
     @Test
     void runsTheCommandInItsContainer() throws IOException {
-        try (ServerSocketChannel engine = unixEngine(CREATED, formatTail("fine\n"), ended(0))) {
+        try (ServerSocketChannel engine = unixEngine(CREATED, outputResponse("fine\n"), exited(0))) {
             assertThat(engine.isOpen()).isTrue();
             assertThat(probe("unix://" + directory.resolve("engine"))).isEqualTo(CheckResult.passing("fine\n"));
         }
@@ -111,8 +111,14 @@ class DockerProberTest {
         try (ServerSocketChannel engine = ServerSocketChannel.open()) {
             engine.bind(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0));
             Thread.ofVirtual()
-                    .start(() ->
-                            serve(engine, CREATED, formatTail("odd"), ended(1), CREATED, formatTail("bad"), ended(2)));
+                    .start(() -> serve(
+                            engine,
+                            CREATED,
+                            outputResponse("odd"),
+                            exited(1),
+                            CREATED,
+                            outputResponse("bad"),
+                            exited(2)));
             String host = "tcp://127.0.0.1:" + engine.socket().getLocalPort();
             assertThat(probe(host)).isEqualTo(CheckResult.warning("odd"));
             assertThat(probe(host)).isEqualTo(CheckResult.critical("bad"));
@@ -122,7 +128,7 @@ class DockerProberTest {
     @Test
     void waitsForTheExitCodeWhileTheCommandIsRunning() throws IOException {
         try (ServerSocketChannel engine =
-                unixEngine(CREATED, formatTail("odd"), running("null"), running("0"), ended(1))) {
+                unixEngine(CREATED, outputResponse("odd"), running("null"), running("0"), exited(1))) {
             assertThat(probe("unix://" + engine.getLocalAddress())).isEqualTo(CheckResult.warning("odd"));
         }
     }

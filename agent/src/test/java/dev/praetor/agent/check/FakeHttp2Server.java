@@ -15,7 +15,7 @@ import javax.net.ServerSocketFactory;
 /** A loopback server that acknowledges pings and sends the same frames for each request. */
 final class FakeHttp2Server implements AutoCloseable {
 
-    private static final int PREFACE = 24;
+    private static final int PREFACE_LENGTH = 24;
 
     private final ServerSocket socket;
     private final byte[] response;
@@ -75,7 +75,7 @@ final class FakeHttp2Server implements AutoCloseable {
         try (client) {
             InputStream in = client.getInputStream();
             OutputStream out = client.getOutputStream();
-            in.readNBytes(PREFACE);
+            in.readNBytes(PREFACE_LENGTH);
             out.write(frame(4, 0, 0, new byte[] {0, 3, 0, 0, 0, 100}));
             while (true) {
                 byte[] header = in.readNBytes(9);

@@ -21,8 +21,8 @@ class OutputTest {
 
     @Test
     void keepsTheStartOfTtlOutput() {
-        assertThat(Output.notified("short", 5)).isEqualTo("short");
-        assertThat(Output.notified("longoutputhere", 5)).isEqualTo("longo ... (captured 5 of 14 bytes)");
+        assertThat(Output.truncateHead("short", 5)).isEqualTo("short");
+        assertThat(Output.truncateHead("longoutputhere", 5)).isEqualTo("longo ... (captured 5 of 14 bytes)");
     }
 
     @Test

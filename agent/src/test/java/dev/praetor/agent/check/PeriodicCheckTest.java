@@ -20,7 +20,7 @@ class PeriodicCheckTest {
     private final ManualClock clock = new ManualClock();
     private final ManualTimers timers = new ManualTimers(clock);
     private final LocalState state = new LocalState();
-    private final List<Long> looks = new ArrayList<>();
+    private final List<Long> probeTimes = new ArrayList<>();
     private final Queue<CheckResult> results = new ArrayDeque<>();
     private Error error;
     private final LocalCheck check =
@@ -39,7 +39,7 @@ class PeriodicCheckTest {
     }
 
     private CheckResult check() {
-        looks.add(Duration.ofNanos(clock.nanoTime()).toSeconds());
+        probeTimes.add(Duration.ofNanos(clock.nanoTime()).toSeconds());
         if (error != null) {
             throw error;
         }
@@ -49,9 +49,9 @@ class PeriodicCheckTest {
         return results.remove();
     }
 
-    private String shown() {
-        LocalCheck now = state.snapshot().checks().get("x");
-        return now.check().status() + " " + now.check().output();
+    private String statusAndOutput() {
+        LocalCheck current = state.snapshot().checks().get("x");
+        return current.check().status() + " " + current.check().output();
     }
 
     @Test
@@ -61,20 +61,20 @@ class PeriodicCheckTest {
         results.add(CheckResult.critical("three"));
         running.start();
         timers.advance(Duration.ofSeconds(13));
-        assertThat(looks).containsExactly(3L, 13L);
-        assertThat(shown()).isEqualTo("passing one");
+        assertThat(probeTimes).containsExactly(3L, 13L);
+        assertThat(statusAndOutput()).isEqualTo("passing one");
         timers.advance(Duration.ofSeconds(10));
-        assertThat(shown()).isEqualTo("critical three");
+        assertThat(statusAndOutput()).isEqualTo("critical three");
     }
 
     @Test
     void proberExceptionIsCriticalAndProbingContinues() {
         running.start();
         timers.advance(Duration.ofSeconds(3));
-        assertThat(shown()).isEqualTo("critical out of results");
+        assertThat(statusAndOutput()).isEqualTo("critical out of results");
         results.add(CheckResult.passing("fine"));
         timers.advance(Duration.ofSeconds(10));
-        assertThat(shown()).isEqualTo("passing fine");
+        assertThat(statusAndOutput()).isEqualTo("passing fine");
     }
 
     @Test
@@ -82,11 +82,11 @@ class PeriodicCheckTest {
         error = new StackOverflowError();
         running.start();
         timers.advance(Duration.ofSeconds(3));
-        assertThat(shown()).isEqualTo("critical java.lang.StackOverflowError");
+        assertThat(statusAndOutput()).isEqualTo("critical java.lang.StackOverflowError");
         error = null;
         results.add(CheckResult.passing("fine"));
         timers.advance(Duration.ofSeconds(10));
-        assertThat(shown()).isEqualTo("passing fine");
+        assertThat(statusAndOutput()).isEqualTo("passing fine");
     }
 
     @Test
@@ -94,7 +94,7 @@ class PeriodicCheckTest {
         running.start();
         running.stop();
         timers.advance(Duration.ofMinutes(1));
-        assertThat(looks).isEmpty();
+        assertThat(probeTimes).isEmpty();
         assertThat(timers.waiting()).isZero();
     }
 

@@ -204,7 +204,7 @@ class ProbersTest {
                 .endsWith("Output: ne");
     }
 
-    private CheckResult through(String variable, String proxy, String url) {
+    private CheckResult viaProxy(String variable, String proxy, String url) {
         String fields = "\"Interval\":\"1s\",\"HTTP\":\"" + url + "\"";
         ProxySettings proxies = ProxySettings.of(Map.of(variable, proxy, "NO_PROXY", "inside.example"));
         return new HttpProber(CheckTypes.definition(fields).type(), 4096, timers, () -> CheckTls.PLAIN, proxies)
@@ -214,15 +214,15 @@ class ProbersTest {
     @Test
     void usesTheProxyFromTheEnvironment() throws InterruptedException {
         String outside = "http://web.example/ok";
-        assertThat(through("HTTP_PROXY", "http://joe:secret@" + base, outside))
+        assertThat(viaProxy("HTTP_PROXY", "http://joe:secret@" + base, outside))
                 .isEqualTo(CheckResult.passing("HTTP GET " + outside + ": 200 OK Output: fine"));
         assertThat(requests.take())
                 .startsWith("GET http://web.example/ok HTTP/1.1", "Host: web.example")
                 .contains("Proxy-Authorization: Basic am9lOnNlY3JldA==");
-        assertThat(through("HTTP_PROXY", "127.0.0.1:1", outside).output())
+        assertThat(viaProxy("HTTP_PROXY", "127.0.0.1:1", outside).output())
                 .isEqualTo(
                         "Get \"" + outside + "\": proxyconnect tcp: dial tcp 127.0.0.1:1: connect: connection refused");
-        assertThat(through("HTTP_PROXY", "127.0.0.1:1", "http://" + base + "/ok")
+        assertThat(viaProxy("HTTP_PROXY", "127.0.0.1:1", "http://" + base + "/ok")
                         .status())
                 .isEqualTo(CheckResult.PASSING);
     }

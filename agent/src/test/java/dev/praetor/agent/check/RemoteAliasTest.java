@@ -39,7 +39,7 @@ class RemoteAliasTest {
     private final LocalState state = new LocalState();
     private final List<Long> indexes = new ArrayList<>();
     private final LocalCheck check = CheckTypes.local("\"AliasNode\":\"far\",\"AliasService\":\"web\"");
-    private PendingReply<RpcResponse<IndexedHealthChecks>> parked = new PendingReply<>();
+    private PendingReply<RpcResponse<IndexedHealthChecks>> pending = new PendingReply<>();
     private int cancelled;
     private final RemoteAlias alias = new RemoteAlias(
             check,
@@ -56,12 +56,12 @@ class RemoteAliasTest {
         @Override
         @SuppressWarnings("unchecked") // the method determines the response type
         public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-            NodeSpecificRequest requested = (NodeSpecificRequest) request;
-            assertThat(requested.node()).isEqualTo("far");
+            NodeSpecificRequest nodeRequest = (NodeSpecificRequest) request;
+            assertThat(nodeRequest.node()).isEqualTo("far");
             if (method.equals(HealthMethods.NODE_CHECKS)) {
-                indexes.add(requested.options().minQueryIndex());
-                parked = new PendingReply<>(() -> cancelled++);
-                return (Reply<RpcResponse<R>>) (Reply<?>) parked;
+                indexes.add(nodeRequest.options().minQueryIndex());
+                pending = new PendingReply<>(() -> cancelled++);
+                return (Reply<RpcResponse<R>>) (Reply<?>) pending;
             }
             NodeServices services =
                     new NodeServices(new NodeBuilder().node("far").build(), Map.of());
@@ -76,7 +76,7 @@ class RemoteAliasTest {
     }
 
     private void respond(long index, HealthCheck... checks) {
-        parked.succeed(new RpcResponse<>(
+        pending.succeed(new RpcResponse<>(
                 new IndexedHealthChecks(
                         List.of(checks), new QueryMetaBuilder().index(index).build()),
                 Encodings.NONE));
@@ -92,18 +92,18 @@ class RemoteAliasTest {
                 .build();
     }
 
-    private String shown() {
-        LocalCheck now = state.snapshot().checks().get("x");
-        return now.check().status() + " " + now.check().output();
+    private String statusAndOutput() {
+        LocalCheck current = state.snapshot().checks().get("x");
+        return current.check().status() + " " + current.check().output();
     }
 
     @Test
     void watchesTheRemoteNodeWithBlockingQueries() {
         respond(7, web("passing"));
-        assertThat(shown()).isEqualTo("passing All checks passing.");
+        assertThat(statusAndOutput()).isEqualTo("passing All checks passing.");
         timers.advance(Duration.ofSeconds(1));
         respond(9, web("critical"));
-        assertThat(shown()).isEqualTo("critical Aliased check \"c\" failing: o");
+        assertThat(statusAndOutput()).isEqualTo("critical Aliased check \"c\" failing: o");
         timers.advance(Duration.ofSeconds(1));
         assertThat(indexes).containsExactly(0L, 7L, 9L);
     }
@@ -120,16 +120,16 @@ class RemoteAliasTest {
     @Test
     void detectsAMissingService() {
         respond(7);
-        assertThat(shown()).isEqualTo("critical Service web could not be found on node far");
+        assertThat(statusAndOutput()).isEqualTo("critical Service web could not be found on node far");
     }
 
     @Test
     void backsOffAfterFailures() {
-        parked.fail(new RpcException("No cluster leader"));
-        assertThat(shown()).startsWith("critical ").contains("No cluster leader");
+        pending.fail(new RpcException("No cluster leader"));
+        assertThat(statusAndOutput()).startsWith("critical ").contains("No cluster leader");
         timers.advance(Duration.ofMillis(1_500));
         assertThat(indexes).hasSize(2);
-        parked.fail(new RpcException("No cluster leader"));
+        pending.fail(new RpcException("No cluster leader"));
         timers.advance(Duration.ofMillis(1_900));
         assertThat(indexes).hasSize(2);
         timers.advance(Duration.ofMillis(1_100));

@@ -36,7 +36,7 @@ class ScriptPermissionTest {
     private final LocalState state = new LocalState();
     private final LocalCheck script = CheckTypes.local("\"Args\":[\"true\"],\"Interval\":\"10s\"");
 
-    private static final class Nobody implements Router {
+    private static final class NoServers implements Router {
         @Override
         public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
             return Reply.failed(new RpcException("No known Consul servers"));
@@ -59,7 +59,7 @@ class ScriptPermissionTest {
                 NODE,
                 state,
                 DefinitionStore.NONE,
-                new Nobody(),
+                new NoServers(),
                 () -> "",
                 timers,
                 clock,
@@ -78,15 +78,15 @@ class ScriptPermissionTest {
         return checks;
     }
 
-    private String shown() {
-        LocalCheck now = state.snapshot().checks().get("x");
-        return now.check().status() + " " + now.check().output();
+    private String statusAndOutput() {
+        LocalCheck current = state.snapshot().checks().get("x");
+        return current.check().status() + " " + current.check().output();
     }
 
     @Test
     void doesNotRunAfterARestartWithoutScripts() {
         assertThat(restarted(false).monitors()).isZero();
-        assertThat(shown()).startsWith("critical Scripts are disabled on this agent from remote calls");
+        assertThat(statusAndOutput()).startsWith("critical Scripts are disabled on this agent from remote calls");
         assertThat(state.snapshot().checks().get("x").criticalSinceNanos()).isNull();
     }
 
@@ -96,7 +96,7 @@ class ScriptPermissionTest {
         checks.scripts(OFF);
         checks.applyPermission(ON, state.snapshot().checks().values());
         assertThat(checks.monitors()).isZero();
-        assertThat(shown()).contains("Scripts are disabled");
+        assertThat(statusAndOutput()).contains("Scripts are disabled");
         timers.advance(Duration.ofMinutes(1));
         checks.scripts(ON);
         checks.applyPermission(OFF, state.snapshot().checks().values());

@@ -9,51 +9,51 @@ import org.junit.jupiter.api.Test;
 /** Covers semantics.md 5.7. */
 class ThresholdsTest {
 
-    private static List<String> shown(Thresholds thresholds, String... results) {
-        List<String> shown = new ArrayList<>();
+    private static List<String> reported(Thresholds thresholds, String... results) {
+        List<String> reported = new ArrayList<>();
         for (String result : results) {
-            String status = thresholds.after(
+            String status = thresholds.update(
                     switch (result) {
                         case "p" -> "passing";
                         case "w" -> "warning";
                         default -> "critical";
                     });
-            shown.add(status == null ? "-" : status.substring(0, 1));
+            reported.add(status == null ? "-" : status.substring(0, 1));
         }
-        return shown;
+        return reported;
     }
 
     @Test
     void reportsEveryResultWithoutThresholds() {
-        assertThat(shown(new Thresholds(0, 0, 0), "p", "c", "w", "c", "p")).containsExactly("p", "c", "w", "c", "p");
+        assertThat(reported(new Thresholds(0, 0, 0), "p", "c", "w", "c", "p")).containsExactly("p", "c", "w", "c", "p");
     }
 
     @Test
     void alwaysReportsTheFirstResult() {
-        assertThat(shown(new Thresholds(5, 3, 5), "c")).containsExactly("c");
-        assertThat(shown(new Thresholds(5, 3, 5), "p")).containsExactly("p");
-        assertThat(shown(new Thresholds(5, 3, 5), "w")).containsExactly("w");
+        assertThat(reported(new Thresholds(5, 3, 5), "c")).containsExactly("c");
+        assertThat(reported(new Thresholds(5, 3, 5), "p")).containsExactly("p");
+        assertThat(reported(new Thresholds(5, 3, 5), "w")).containsExactly("w");
     }
 
     @Test
     void failuresWarnBeforeTheyAreCritical() {
-        assertThat(shown(new Thresholds(0, 2, 4), "p", "c", "c", "c", "c", "c"))
+        assertThat(reported(new Thresholds(0, 2, 4), "p", "c", "c", "c", "c", "c"))
                 .containsExactly("p", "-", "w", "w", "c", "c");
     }
 
     @Test
     void skipsWarningWithoutAWarningThreshold() {
-        assertThat(shown(new Thresholds(0, 0, 3), "p", "c", "c", "c")).containsExactly("p", "-", "-", "c");
+        assertThat(reported(new Thresholds(0, 0, 3), "p", "c", "c", "c")).containsExactly("p", "-", "-", "c");
     }
 
     @Test
     void aWarningCountsAsSuccessAndResetsFailures() {
-        assertThat(shown(new Thresholds(0, 0, 2), "p", "c", "w", "c", "c")).containsExactly("p", "-", "w", "-", "c");
+        assertThat(reported(new Thresholds(0, 0, 2), "p", "c", "w", "c", "c")).containsExactly("p", "-", "w", "-", "c");
     }
 
     @Test
     void successesMustBeConsecutive() {
-        assertThat(shown(new Thresholds(3, 0, 0), "c", "p", "p", "c", "p", "p", "p"))
+        assertThat(reported(new Thresholds(3, 0, 0), "c", "p", "p", "c", "p", "p", "p"))
                 .containsExactly("c", "-", "-", "c", "-", "-", "p");
     }
 }

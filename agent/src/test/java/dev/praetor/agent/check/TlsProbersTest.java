@@ -125,14 +125,14 @@ class TlsProbersTest {
         timers.close();
     }
 
-    private CheckResult tcp(String address, String more) {
-        String fields = "\"Interval\":\"1s\",\"TCPUseTLS\":true,\"TCP\":\"" + address + "\"" + more;
+    private CheckResult tcp(String address, String extraFields) {
+        String fields = "\"Interval\":\"1s\",\"TCPUseTLS\":true,\"TCP\":\"" + address + "\"" + extraFields;
         return new TcpProber(CheckTypes.definition(fields).probe(), timers, () -> CheckTls.PLAIN, new CheckLog("test"))
                 .probe();
     }
 
-    private CheckResult http(String more) {
-        String fields = "\"Interval\":\"1s\",\"HTTP\":\"https://" + base + "/x\"" + more;
+    private CheckResult http(String extraFields) {
+        String fields = "\"Interval\":\"1s\",\"HTTP\":\"https://" + base + "/x\"" + extraFields;
         return new HttpProber(
                         CheckTypes.definition(fields).type(), 4096, timers, () -> CheckTls.PLAIN, ProxySettings.NONE)
                 .probe();
@@ -193,10 +193,10 @@ class TlsProbersTest {
                 context(name, "-startdate", "-1d+" + seconds + "S", "-validity", "1", "-ext", "san=ip:127.0.0.1");
         X509Certificate certificate = (X509Certificate) keys(name).getCertificate("test");
         CheckTls tls = CheckTls.of(null, List.of(certificate), List.of());
-        try (ServerSocket brief =
+        try (ServerSocket shortLived =
                 expiring.getServerSocketFactory().createServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
-            Thread.ofVirtual().start(() -> serve(brief));
-            String fields = "\"Interval\":\"1s\",\"HTTP\":\"https://127.0.0.1:" + brief.getLocalPort() + "/x\"";
+            Thread.ofVirtual().start(() -> serve(shortLived));
+            String fields = "\"Interval\":\"1s\",\"HTTP\":\"https://127.0.0.1:" + shortLived.getLocalPort() + "/x\"";
             HttpProber prober =
                     new HttpProber(CheckTypes.definition(fields).type(), 4096, timers, () -> tls, ProxySettings.NONE);
             boolean passed = prober.probe().output().endsWith("200 OK Output: fine");
@@ -244,9 +244,9 @@ class TlsProbersTest {
 
     @Test
     void detectsAPlaintextServer() throws IOException {
-        try (ServerSocket plain = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket plaintext = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
             Thread.ofVirtual().start(() -> {
-                try (Socket socket = plain.accept()) {
+                try (Socket socket = plaintext.accept()) {
                     socket.getOutputStream().write("HTTP/1.1 400 Bad\r\n\r\n".getBytes(StandardCharsets.UTF_8));
                     socket.getInputStream().read(new byte[4096]);
                     socket.getInputStream().read(new byte[4096]);
@@ -254,7 +254,7 @@ class TlsProbersTest {
                     // the client hung up
                 }
             });
-            assertThat(tcp("127.0.0.1:" + plain.getLocalPort(), "").output())
+            assertThat(tcp("127.0.0.1:" + plaintext.getLocalPort(), "").output())
                     .isEqualTo("tls: first record does not look like a TLS handshake");
         }
     }

@@ -30,17 +30,17 @@ class TtlCheckTest {
         return ttl;
     }
 
-    private String shown() {
-        LocalCheck now = state.snapshot().checks().get("x");
-        return now.check().status() + " " + now.check().output();
+    private String statusAndOutput() {
+        LocalCheck current = state.snapshot().checks().get("x");
+        return current.check().status() + " " + current.check().output();
     }
 
     @Test
     void expiresOnceWithoutAnUpdate() {
         start(null);
-        assertThat(shown()).isEqualTo("critical ");
+        assertThat(statusAndOutput()).isEqualTo("critical ");
         timers.advance(Duration.ofSeconds(10));
-        assertThat(shown()).isEqualTo("critical TTL expired");
+        assertThat(statusAndOutput()).isEqualTo("critical TTL expired");
         assertThat(timers.waiting()).isZero();
     }
 
@@ -50,18 +50,18 @@ class TtlCheckTest {
         timers.advance(Duration.ofSeconds(9));
         ttl.update("passing", "fine");
         timers.advance(Duration.ofMillis(9_999));
-        assertThat(shown()).isEqualTo("passing fine");
+        assertThat(statusAndOutput()).isEqualTo("passing fine");
         timers.advance(Duration.ofMillis(1));
-        assertThat(shown()).isEqualTo("critical TTL expired (last output before timeout follows): fine");
+        assertThat(statusAndOutput()).isEqualTo("critical TTL expired (last output before timeout follows): fine");
         ttl.update("warning", "");
         timers.advance(Duration.ofSeconds(10));
-        assertThat(shown()).isEqualTo("critical TTL expired");
+        assertThat(statusAndOutput()).isEqualTo("critical TTL expired");
     }
 
     @Test
     void truncatesOutputAndPersistsTheExpiryTime() {
         start(null).update("passing", "longoutput");
-        assertThat(shown()).isEqualTo("passing longo ... (captured 5 of 10 bytes)");
+        assertThat(statusAndOutput()).isEqualTo("passing longo ... (captured 5 of 10 bytes)");
         assertThat(persisted)
                 .containsExactly(new CheckState("x", "longo ... (captured 5 of 10 bytes)", "passing", 1_010));
     }
@@ -70,9 +70,9 @@ class TtlCheckTest {
     void resumedCheckKeepsItsRemainingTtl() {
         start(new CheckState("x", "before", "passing", 1_004));
         timers.advance(Duration.ofMillis(3_999));
-        assertThat(shown()).isEqualTo("critical ");
+        assertThat(statusAndOutput()).isEqualTo("critical ");
         timers.advance(Duration.ofMillis(1));
-        assertThat(shown()).isEqualTo("critical TTL expired (last output before timeout follows): before");
+        assertThat(statusAndOutput()).isEqualTo("critical TTL expired (last output before timeout follows): before");
         assertThat(TtlCheck.remaining(new CheckState("x", "", "", 9_999), Duration.ofSeconds(10), 1_000_000))
                 .hasSeconds(10);
     }
@@ -83,12 +83,12 @@ class TtlCheckTest {
         ttl.stop();
         ttl.update("passing", "late");
         timers.advance(Duration.ofSeconds(20));
-        assertThat(shown()).isEqualTo("critical ");
+        assertThat(statusAndOutput()).isEqualTo("critical ");
 
         TtlCheck old = start(null);
-        LocalCheck again = CheckTypes.local("\"TTL\":\"10s\"");
-        state.update(snapshot -> snapshot.with(again));
+        LocalCheck replacement = CheckTypes.local("\"TTL\":\"10s\"");
+        state.update(snapshot -> snapshot.with(replacement));
         old.update("passing", "of another registration");
-        assertThat(shown()).isEqualTo("critical ");
+        assertThat(statusAndOutput()).isEqualTo("critical ");
     }
 }

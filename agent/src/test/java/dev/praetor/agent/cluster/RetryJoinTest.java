@@ -16,7 +16,7 @@ class RetryJoinTest {
 
     private final ManualTimers timers = new ManualTimers(new ManualClock());
     private final List<List<String>> joins = new ArrayList<>();
-    private final List<String> ends = new ArrayList<>();
+    private final List<String> fatalErrors = new ArrayList<>();
     private int attempted;
     private int joined;
     private boolean reachable;
@@ -30,7 +30,7 @@ class RetryJoinTest {
                 },
                 timers,
                 () -> attempted++,
-                ends::add);
+                fatalErrors::add);
     }
 
     @Test
@@ -46,7 +46,7 @@ class RetryJoinTest {
         assertThat(joins).hasSize(22);
         assertThat(joined).isEqualTo(1);
         assertThat(attempted).isEqualTo(1);
-        assertThat(ends).isEmpty();
+        assertThat(fatalErrors).isEmpty();
     }
 
     @Test
@@ -63,7 +63,7 @@ class RetryJoinTest {
         retry(2, "a").start(() -> joined++);
         timers.advance(Duration.ofMinutes(10));
         assertThat(joins).hasSize(3);
-        assertThat(ends).containsExactly("agent: max join LAN retry exhausted, exiting");
+        assertThat(fatalErrors).containsExactly("agent: max join LAN retry exhausted, exiting");
     }
 
     @Test
@@ -81,7 +81,7 @@ class RetryJoinTest {
         assertThat(joins).containsExactly(List.of("a"));
         retry(1, "provider=aws tag_key=x").start(() -> joined++);
         timers.advance(Duration.ofMinutes(10));
-        assertThat(ends).hasSize(2);
+        assertThat(fatalErrors).hasSize(2);
     }
 
     @Test

@@ -24,14 +24,14 @@ final class ConfigFixture {
         List<InterfaceAddress> all = new ArrayList<>();
         String first = "";
         for (String entry : entries) {
-            int blank = entry.indexOf(' ');
-            String name = entry.substring(0, blank);
+            int space = entry.indexOf(' ');
+            String name = entry.substring(0, space);
             boolean loopback = name.equals("lo");
             first = first.isEmpty() && !loopback ? name : first;
             all.add(new InterfaceAddress(
                     name,
                     loopback ? Set.of(InterfaceFlag.UP, InterfaceFlag.LOOPBACK) : Set.of(InterfaceFlag.UP),
-                    Subnet.of(InetAddress.ofLiteral(entry.substring(blank + 1)), 24)));
+                    Subnet.of(InetAddress.ofLiteral(entry.substring(space + 1)), 24)));
         }
         return new HostAddresses(new LocalHost(all, first));
     }

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 class DebugConfigTest {
 
     /** Fields that differ between identically configured agents, or are specific to Consul. */
-    private static final List<String> OWN = List.of("ConfigEntryBootstrap", "DataDir", "ACLTokens.DataDir", "NodeID");
+    private static final List<String> IGNORED =
+            List.of("ConfigEntryBootstrap", "DataDir", "ACLTokens.DataDir", "NodeID");
 
     private static byte[] resource(String name) throws IOException {
         try (InputStream in = Objects.requireNonNull(DebugConfigTest.class.getResourceAsStream("self/" + name))) {
@@ -27,10 +28,10 @@ class DebugConfigTest {
         }
     }
 
-    private static Map<String, Object> flat(byte[] json) {
+    private static Map<String, Object> flatten(byte[] json) {
         Map<String, Object> fields = new TreeMap<>();
         collect("", JsonTree.parse(json), fields);
-        OWN.forEach(name -> fields.keySet().removeIf(each -> each.startsWith(name)));
+        IGNORED.forEach(name -> fields.keySet().removeIf(each -> each.startsWith(name)));
         return fields;
     }
 
@@ -52,24 +53,25 @@ class DebugConfigTest {
 
     @Test
     void showsEverySettingAsConsulDoes() throws ConfigException, IOException {
-        String given = new String(resource("everything.hcl"), StandardCharsets.UTF_8);
-        ConfigSources sources = ConfigFixture.sources(false, List.of(), given, "data_dir = \"/tmp\"");
+        String hcl = new String(resource("everything.hcl"), StandardCharsets.UTF_8);
+        ConfigSources sources = ConfigFixture.sources(false, List.of(), hcl, "data_dir = \"/tmp\"");
         RuntimeConfig config = ConfigLoader.load(sources, ConfigFixture.HOST);
-        assertThat(flat(DebugConfig.of(config, "id")).entrySet())
+        assertThat(flatten(DebugConfig.of(config, "id")).entrySet())
                 .containsExactlyInAnyOrderElementsOf(
-                        flat(resource("everything.json")).entrySet());
+                        flatten(resource("everything.json")).entrySet());
     }
 
     @Test
     void hasClientAndDevModeDefaults() throws ConfigException, IOException {
-        String given = "node_name = \"n-1\" bind_addr = \"127.0.0.1\" disable_update_check = true";
+        String hcl = "node_name = \"n-1\" bind_addr = \"127.0.0.1\" disable_update_check = true";
         RuntimeConfig client = ConfigLoader.load(
-                ConfigFixture.sources(false, List.of(), given, "data_dir = \"/tmp\""), ConfigFixture.HOST);
-        assertThat(flat(DebugConfig.of(client, "id")).entrySet())
+                ConfigFixture.sources(false, List.of(), hcl, "data_dir = \"/tmp\""), ConfigFixture.HOST);
+        assertThat(flatten(DebugConfig.of(client, "id")).entrySet())
                 .containsExactlyInAnyOrderElementsOf(
-                        flat(resource("client.json")).entrySet());
-        assertThat(flat(DebugConfig.of(ConfigFixture.dev(given), "id")).entrySet())
-                .containsExactlyInAnyOrderElementsOf(flat(resource("dev.json")).entrySet());
+                        flatten(resource("client.json")).entrySet());
+        assertThat(flatten(DebugConfig.of(ConfigFixture.dev(hcl), "id")).entrySet())
+                .containsExactlyInAnyOrderElementsOf(
+                        flatten(resource("dev.json")).entrySet());
     }
 
     @Test
@@ -84,8 +86,8 @@ class DebugConfigTest {
                 "services = [{ name = \"w\" token = \"s3cr3t\" }]",
                 "connect { ca_config { token = \"s3cr3t\" private_key = \"s3cr3t\" } }",
                 "ui_config { metrics_proxy { base_url = \"http://joe:s3cr3t@127.0.0.1:2\" } }");
-        String shown = new String(DebugConfig.of(config, "id"), StandardCharsets.UTF_8);
-        assertThat(shown)
+        String output = new String(DebugConfig.of(config, "id"), StandardCharsets.UTF_8);
+        assertThat(output)
                 .doesNotContain("s3cr3t")
                 .contains("provider=aws tag_key=hidden access_key_id=hidden secret_access_key=hidden")
                 .contains("http://joe:hidden@127.0.0.1:1/?token=hidden\\u0026a=b")

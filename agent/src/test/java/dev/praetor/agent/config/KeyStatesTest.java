@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class KeyStatesTest {
 
     /** A key and its expected handling. */
-    record Row(String key, String state, String value, String beside) {
+    record Row(String key, String state, String value, String prerequisites) {
 
         static Row parse(String line) {
             String[] columns = (line + " | | | ").split("\\|", -1);
@@ -29,11 +29,11 @@ class KeyStatesTest {
 
         /** The fragment that sets the key. */
         String fragment() {
-            String sample = value.isEmpty() ? sample(Objects.requireNonNull(TABLE.path(plain()))) : value;
-            return nested(plain(), sample);
+            String sample = value.isEmpty() ? sample(Objects.requireNonNull(TABLE.path(path()))) : value;
+            return nested(path(), sample);
         }
 
-        private String plain() {
+        private String path() {
             return key.replace("[]", "");
         }
 
@@ -90,7 +90,7 @@ class KeyStatesTest {
     @MethodSource("rows")
     void documentedStateMatchesBehavior(Row row) throws ConfigException, IOException {
         if (row.state().equals("refused")) {
-            assertThatThrownBy(() -> ConfigFixture.dev(row.beside(), row.fragment()))
+            assertThatThrownBy(() -> ConfigFixture.dev(row.prerequisites(), row.fragment()))
                     .isInstanceOf(ConfigException.class);
             return;
         }
@@ -98,17 +98,18 @@ class KeyStatesTest {
             assertThat(constants(row.value())).contains(row.key());
             return;
         }
-        RuntimeConfig without = ConfigFixture.dev(row.beside());
-        RuntimeConfig with = ConfigFixture.dev(row.beside(), row.fragment());
+        RuntimeConfig without = ConfigFixture.dev(row.prerequisites());
+        RuntimeConfig with = ConfigFixture.dev(row.prerequisites(), row.fragment());
         boolean changes = !typed(with).equals(typed(without));
-        boolean named = with.unbuilt().size() > without.unbuilt().size();
+        boolean warnsUnsupported =
+                with.unimplemented().size() > without.unimplemented().size();
         String warnings = String.join("\n", with.warnings());
         switch (row.state()) {
-            case "works" -> assertThat(changes && !named).isTrue();
-            case "unbuilt" -> assertThat(named).isTrue();
+            case "works" -> assertThat(changes && !warnsUnsupported).isTrue();
+            case "unbuilt" -> assertThat(warnsUnsupported).isTrue();
             case "old" -> assertThat(warnings).contains("deprecated");
             case "enterprise" -> assertThat(warnings).contains("Consul Enterprise");
-            case "none" -> assertThat(changes || named).isFalse();
+            case "none" -> assertThat(changes || warnsUnsupported).isFalse();
             default -> throw new IllegalArgumentException("no such state: " + row.state());
         }
     }

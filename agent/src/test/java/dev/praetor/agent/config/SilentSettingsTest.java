@@ -46,7 +46,7 @@ class SilentSettingsTest {
     }
 
     @Test
-    void warnsOfARepeatedKeyWithoutShowingItsValue() throws IOException, ConfigException {
+    void warnsAboutADuplicateKeyWithoutShowingItsValue() throws IOException, ConfigException {
         assertThat(load("a.json", "{\"service\": {\"name\": \"a\"},\n\"service\": {\"name\": \"b\"}}")
                         .warnings())
                 .containsExactly(directory.resolve("a.json")
@@ -70,11 +70,11 @@ class SilentSettingsTest {
     }
 
     @Test
-    void warnsOfABootstrapEntryThatIsDefinedTwice() throws ConfigException {
+    void warnsAboutADuplicateBootstrapEntry() throws ConfigException {
         String entry = "config_entries { bootstrap { kind = \"service-defaults\" name = \"%s\" } }";
         RuntimeConfig config = ConfigFixture.dev(entry.formatted("web"), entry.formatted("WEB"));
 
-        assertThat(config.consensus().firstEntries())
+        assertThat(config.consensus().bootstrapEntries())
                 .extracting(ConfigEntry::name)
                 .containsExactly("web");
         assertThat(config.warnings())

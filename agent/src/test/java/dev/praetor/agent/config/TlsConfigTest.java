@@ -17,9 +17,9 @@ class TlsConfigTest {
 
     @Test
     void hasDefaults() throws ConfigException {
-        TlsConfig.Listener plain =
+        TlsConfig.Listener defaults =
                 new TlsConfig.Listener("", "", "", "", TlsVersion.TLS_1_2, List.of(), false, false, false, false);
-        assertThat(dev().tls()).isEqualTo(new TlsConfig(plain, plain, plain, "", false));
+        assertThat(dev().tls()).isEqualTo(new TlsConfig(defaults, defaults, defaults, "", false));
     }
 
     @Test
@@ -108,8 +108,8 @@ class TlsConfigTest {
 
     @Test
     void minimumVersionIncludesLaterVersions() {
-        assertThat(TlsVersion.TLS_1_2.protocolsFromHere()).containsExactly("TLSv1.2", "TLSv1.3");
-        assertThat(TlsVersion.TLS_AUTO.protocolsFromHere()).containsExactly("TLSv1.2", "TLSv1.3");
-        assertThat(TlsVersion.TLS_1_0.protocolsFromHere()).hasSize(4);
+        assertThat(TlsVersion.TLS_1_2.enabledProtocols()).containsExactly("TLSv1.2", "TLSv1.3");
+        assertThat(TlsVersion.TLS_AUTO.enabledProtocols()).containsExactly("TLSv1.2", "TLSv1.3");
+        assertThat(TlsVersion.TLS_1_0.enabledProtocols()).hasSize(4);
     }
 }

@@ -52,17 +52,17 @@ class ValidationResultsTest {
         JsonWriter text = new JsonWriter();
         text.any(numbers(config));
         Path file = Files.write(directory.resolve("c.json"), text.toByteArray());
-        String refused = null;
+        String error = null;
         List<String> warnings = List.of();
         try {
             warnings = ConfigLoader.load(
                             ConfigFixture.sources(false, List.of(file.toString())), HostAddresses.ofThisMachine())
                     .warnings();
         } catch (ConfigException e) {
-            refused = e.text();
+            error = e.text();
         }
         Object expected = verdict.get("refused");
-        assertThat(refused)
+        assertThat(error)
                 .as("%s", verdict.get("config"))
                 .isEqualTo(expected == null ? null : expected.toString().replace("{file}", file.toString()));
         if (verdict.get("warnings") instanceof List<?> all) {

@@ -42,7 +42,7 @@ class EventListTest {
         EventList list = EventList.EMPTY.with(event);
 
         assertThat(list.with(event)).isSameAs(list);
-        assertThat(list.with(event.at(3)).events()).hasSize(2);
+        assertThat(list.with(event.withLTime(3)).events()).hasSize(2);
     }
 
     @ParameterizedTest
@@ -59,11 +59,11 @@ class EventListTest {
                 all.add(event);
             }
             list = list.with(event);
-            List<UserEvent> kept = all.subList(Math.max(0, all.size() - 256), all.size());
+            List<UserEvent> retained = all.subList(Math.max(0, all.size() - 256), all.size());
             String name = "n" + random.nextInt(40);
             List<UserEvent> named =
-                    kept.stream().filter(one -> one.name().equals(name)).toList();
-            assertThat(list.events()).as("seed %d", seed).isEqualTo(kept);
+                    retained.stream().filter(one -> one.name().equals(name)).toList();
+            assertThat(list.events()).as("seed %d", seed).isEqualTo(retained);
             assertThat(list.named(name)).as("seed %d", seed).isEqualTo(named);
             assertThat(list.last(name)).as("seed %d", seed).isEqualTo(named.isEmpty() ? null : named.getLast());
         }

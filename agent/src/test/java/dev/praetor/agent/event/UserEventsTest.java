@@ -109,7 +109,7 @@ class UserEventsTest {
     void blocksUntilTheIndexChanges() {
         deliver("a", "", "", "");
         long index = events.find("a", name -> true).index();
-        List<Outcome<UserEvents.Found>> outcomes = new ArrayList<>();
+        List<Outcome<UserEvents.QueryResult>> outcomes = new ArrayList<>();
 
         events.await("a", name -> true, index, Duration.ofSeconds(10)).whenDone(outcomes::add);
         deliver("b", "", "", "");
@@ -125,7 +125,7 @@ class UserEventsTest {
     @Test
     void returnsImmediatelyForADifferentIndex() {
         deliver("a", "", "", "");
-        List<Outcome<UserEvents.Found>> outcomes = new ArrayList<>();
+        List<Outcome<UserEvents.QueryResult>> outcomes = new ArrayList<>();
 
         events.await("a", name -> true, events.find("a", name -> true).index() + 1, Duration.ofSeconds(10))
                 .whenDone(outcomes::add);
@@ -136,19 +136,19 @@ class UserEventsTest {
 
     @Test
     void returnsTheSameResultOnTimeout() {
-        List<Outcome<UserEvents.Found>> outcomes = new ArrayList<>();
+        List<Outcome<UserEvents.QueryResult>> outcomes = new ArrayList<>();
 
         events.await("", name -> true, 1, Duration.ofSeconds(10)).whenDone(outcomes::add);
         timers.advance(Duration.ofSeconds(9));
         assertThat(outcomes).isEmpty();
         timers.advance(Duration.ofSeconds(1));
 
-        assertThat(found(outcomes)).isEqualTo(new UserEvents.Found(1, List.of(), false));
+        assertThat(found(outcomes)).isEqualTo(new UserEvents.QueryResult(1, List.of(), false));
     }
 
     @Test
     void cancelledQueryReleasesItsResources() {
-        Reply<UserEvents.Found> reply = events.await("", name -> true, 1, Duration.ofSeconds(10));
+        Reply<UserEvents.QueryResult> reply = events.await("", name -> true, 1, Duration.ofSeconds(10));
         reply.whenDone(outcome -> {});
 
         reply.cancel();
@@ -173,7 +173,7 @@ class UserEventsTest {
         return new UserEvent("i", "n", null, node, service, tag, 1, 0);
     }
 
-    private static UserEvents.Found found(List<Outcome<UserEvents.Found>> outcomes) {
-        return ((Outcome.Success<UserEvents.Found>) outcomes.getFirst()).value();
+    private static UserEvents.QueryResult found(List<Outcome<UserEvents.QueryResult>> outcomes) {
+        return ((Outcome.Success<UserEvents.QueryResult>) outcomes.getFirst()).value();
     }
 }

@@ -17,12 +17,12 @@ class BlockingQueryLoopTest {
 
     private final ManualClock clock = new ManualClock();
     private final ManualTimers timers = new ManualTimers(clock);
-    private final List<Long> requested = new ArrayList<>();
+    private final List<Long> requestedIndexes = new ArrayList<>();
     private final List<String> notified = new ArrayList<>();
-    private PendingReply<Long> parked = new PendingReply<>();
+    private PendingReply<Long> pending = new PendingReply<>();
     private int cancelled;
 
-    private final BlockingQueryLoop<Long> follower = new BlockingQueryLoop<>(
+    private final BlockingQueryLoop<Long> loop = new BlockingQueryLoop<>(
             new BlockingQueryLoop.Subject<>(this::read, response -> response),
             Duration.ZERO,
             new BlockingQueryLoop.Listener<>() {
@@ -41,9 +41,9 @@ class BlockingQueryLoopTest {
             new Random(1));
 
     private Reply<Long> read(long index) {
-        requested.add(index);
-        parked = new PendingReply<>(() -> cancelled++);
-        return parked;
+        requestedIndexes.add(index);
+        pending = new PendingReply<>(() -> cancelled++);
+        return pending;
     }
 
     private void tick() {
@@ -52,62 +52,62 @@ class BlockingQueryLoopTest {
 
     @Test
     void blocksOnTheLatestIndex() {
-        follower.begin();
-        parked.succeed(5L);
+        loop.begin();
+        pending.succeed(5L);
         tick();
-        parked.succeed(8L);
+        pending.succeed(8L);
         tick();
-        assertThat(requested).containsExactly(0L, 5L, 8L);
+        assertThat(requestedIndexes).containsExactly(0L, 5L, 8L);
         assertThat(notified).containsExactly("answer 5", "answer 8");
     }
 
     @Test
     void restartsWhenTheIndexGoesBackward() {
-        follower.begin();
-        parked.succeed(5L);
+        loop.begin();
+        pending.succeed(5L);
         tick();
-        parked.succeed(3L);
+        pending.succeed(3L);
         tick();
-        assertThat(requested).containsExactly(0L, 5L, 0L);
+        assertThat(requestedIndexes).containsExactly(0L, 5L, 0L);
     }
 
     @Test
     void backsOffAndResetsTheIndexAfterFailures() {
-        follower.begin();
-        parked.succeed(5L);
+        loop.begin();
+        pending.succeed(5L);
         tick();
         for (int failures = 1; failures < 12; failures++) {
-            parked.fail(new IllegalStateException("gone"));
+            pending.fail(new IllegalStateException("gone"));
             long seconds = Math.min(60, 1L << (failures - 1));
-            int before = requested.size();
+            int before = requestedIndexes.size();
             timers.advance(Duration.ofSeconds(seconds).minusMillis(1));
-            assertThat(requested).as("after %s failures", failures).hasSize(before);
+            assertThat(requestedIndexes).as("after %s failures", failures).hasSize(before);
             timers.advance(Duration.ofMillis(seconds * 500 + 1));
-            assertThat(requested).as("after %s failures", failures).hasSize(before + 1);
-            assertThat(requested.getLast()).isZero();
+            assertThat(requestedIndexes).as("after %s failures", failures).hasSize(before + 1);
+            assertThat(requestedIndexes.getLast()).isZero();
         }
         assertThat(notified).contains("gone");
     }
 
     @Test
     void doesNotSpinWhenQueriesReturnImmediatelyUnchanged() {
-        follower.begin();
-        parked.succeed(5L);
+        loop.begin();
+        pending.succeed(5L);
         tick();
-        parked.succeed(5L);
+        pending.succeed(5L);
         timers.advance(Duration.ofMillis(999));
-        assertThat(requested).hasSize(2);
+        assertThat(requestedIndexes).hasSize(2);
         timers.advance(Duration.ofMillis(501));
-        assertThat(requested).hasSize(3);
+        assertThat(requestedIndexes).hasSize(3);
     }
 
     @Test
     void closeCancelsThePendingQuery() {
-        follower.begin();
-        follower.close();
+        loop.begin();
+        loop.close();
         assertThat(cancelled).isEqualTo(1);
         timers.advance(Duration.ofMinutes(2));
-        assertThat(requested).hasSize(1);
+        assertThat(requestedIndexes).hasSize(1);
         assertThat(notified).isEmpty();
     }
 }

@@ -131,17 +131,17 @@ class BrokenRequestTest {
     @Test
     void respondsToATruncatedRequest() throws IOException {
         try (RawClient client = server.connect()) {
-            assertThat(client.send("GET /v1/exact HT").sendNothingMore().readAll())
+            assertThat(client.send("GET /v1/exact HT").shutdownOutput().readAll())
                     .startsWith("HTTP/1.1 400 Bad Request\r\n");
         }
         try (RawClient client = server.connect()) {
             String head = "PUT /v1/echo/a HTTP/1.1\r\n" + HOST + "Content-Length: 5\r\n\r\n";
-            assertThat(client.send(head + "hel").sendNothingMore().readAll())
+            assertThat(client.send(head + "hel").shutdownOutput().readAll())
                     .startsWith("HTTP/1.1 500")
                     .endsWith("unexpected EOF");
         }
         try (RawClient client = server.connect()) {
-            assertThat(client.sendNothingMore().readAll()).isEmpty();
+            assertThat(client.shutdownOutput().readAll()).isEmpty();
         }
     }
 

@@ -203,23 +203,23 @@ class DispatchTest {
 
     @Test
     void blocksEndpointsAndRestrictsWriters() {
-        HttpSettings plain = HttpSettings.defaults();
+        HttpSettings defaults = HttpSettings.defaults();
         HttpSettings settings = new HttpSettings(
                 List.of(new Response.Header("X-Mine", "yes")),
                 List.of("/v1/exact"),
                 List.of(AddressRange.parse("10.99.0.0/16")),
                 0,
                 true,
-                plain.discoveryMaxStale(),
-                plain.kvMaxValueSize(),
-                plain.txnMaxRequestLength(),
+                defaults.discoveryMaxStale(),
+                defaults.kvMaxValueSize(),
+                defaults.txnMaxRequestLength(),
                 0,
-                plain.handshakeTimeout(),
+                defaults.handshakeTimeout(),
                 false,
                 true,
                 "deny",
                 true,
-                plain.queryTimes(),
+                defaults.queryTimes(),
                 null);
         try (TestServer strict = new TestServer(settings)) {
             assertThat(strict.call("OPTIONS", "/v1/exact"))

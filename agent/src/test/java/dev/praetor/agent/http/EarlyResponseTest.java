@@ -64,12 +64,12 @@ final class EarlyResponseTest {
     void drainsPlainHttpOnTheHttpsPort() throws IOException, TlsException {
         ServerTls tls = ServerTls.of(TlsLibrary.fastest(), null, List.of(), List.of("TLSv1.3"), List.of(), false);
 
-        assertThat(responseBeforeBody(server.secure(() -> tls), HEAD)).endsWith("to an HTTPS server.\n");
+        assertThat(responseBeforeBody(server.bindTls(() -> tls), HEAD)).endsWith("to an HTTPS server.\n");
     }
 
     @Test
     void drainsTheRequestOfAClientWithTooManyConnections() throws IOException {
-        List<RawClient> clients = parkAllThatMay();
+        List<RawClient> clients = fillConnectionLimit();
         try {
             // Connect sequentially, more often than the linger limit, so each connection must release its permit.
             for (int i = 0; i < HttpServer.MAX_REJECTED + 10; i++) {
@@ -98,7 +98,7 @@ final class EarlyResponseTest {
         }
     }
 
-    private List<RawClient> parkAllThatMay() {
+    private List<RawClient> fillConnectionLimit() {
         int limit = HttpSettings.defaults().maxConnectionsPerClient();
         List<RawClient> clients = new ArrayList<>();
         for (int i = 0; i < limit; i++) {

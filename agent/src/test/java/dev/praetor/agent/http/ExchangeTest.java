@@ -88,7 +88,7 @@ class ExchangeTest {
     }
 
     @Test
-    void reassemblesRequestsThatComeByteByByte() throws IOException {
+    void reassemblesRequestsThatArriveByteByByte() throws IOException {
         try (RawClient client = server.connect()) {
             for (char c : (put("/v1/echo/slow", "body") + get("/v1/exact")).toCharArray()) {
                 client.send(String.valueOf(c));
@@ -143,7 +143,7 @@ class ExchangeTest {
     }
 
     @Test
-    void letsTheEndpointRefuseALargeBodyAfterItsOtherChecks() {
+    void letsTheEndpointRejectALargeBodyAfterItsOtherChecks() {
         String rejection = "too large, max size: 100 bytes. See"
                 + " https://developer.hashicorp.com/docs/agent/config/config-files#kv_max_value_size.";
 
@@ -193,8 +193,8 @@ class ExchangeTest {
 
         assertThat(response.contains("Content-Encoding: gzip\r\n")).isEqualTo(compressed);
         byte[] body = response.substring(response.indexOf("\r\n\r\n") + 4).getBytes(StandardCharsets.ISO_8859_1);
-        byte[] plain = compressed ? new GZIPInputStream(new ByteArrayInputStream(body)).readAllBytes() : body;
-        assertThat(plain).hasSize(1400);
+        byte[] decoded = compressed ? new GZIPInputStream(new ByteArrayInputStream(body)).readAllBytes() : body;
+        assertThat(decoded).hasSize(1400);
     }
 
     @Test
@@ -241,7 +241,7 @@ class ExchangeTest {
     @Test
     void finishesAWriteAfterAHalfClose() throws IOException {
         try (RawClient client = server.connect()) {
-            client.send(put("/v1/wait", "x")).sendNothingMore();
+            client.send(put("/v1/wait", "x")).shutdownOutput();
             awaitParked(1);
             nextParked().succeed(Responses.TRUE);
 
@@ -274,8 +274,8 @@ class ExchangeTest {
             clients.add(server.connect().send(get("/v1/wait?index=7")));
         }
         awaitParked(200);
-        try (RawClient one = server.connect()) {
-            assertThat(one.readAll())
+        try (RawClient excess = server.connect()) {
+            assertThat(excess.readAll())
                     .startsWith("HTTP/1.1 429 Too Many Requests\r\n")
                     .endsWith("Your IP is issuing too many concurrent connections, please rate limit your calls\n");
         }

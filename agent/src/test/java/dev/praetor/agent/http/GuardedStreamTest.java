@@ -31,12 +31,12 @@ class GuardedStreamTest {
         handler.handle(null).whenDone(outcome -> response.set(((Outcome.Success<Response>) outcome).value()));
         return response.get().stream().begin(new Streaming.Output() {
             @Override
-            public boolean offer(byte[] piece) {
+            public boolean offer(byte[] chunk) {
                 return true;
             }
 
             @Override
-            public boolean put(byte[] piece) {
+            public boolean put(byte[] chunk) {
                 return true;
             }
 

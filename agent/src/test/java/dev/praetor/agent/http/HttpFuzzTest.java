@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Seeded fuzzing: no input may crash or hang the server, or affect the next client's connection. */
 class HttpFuzzTest {
-    private static final List<String> PIECES = List.of(
+    private static final List<String> FRAGMENTS = List.of(
             "GET",
             "PUT",
             "DELETE",
@@ -63,11 +63,11 @@ class HttpFuzzTest {
 
     private static final String CHARACTERS = "/.%2Ffa?&=;+ \u00e9\u0001*:";
 
-    private static final String GOOD = "PUT /v1/echo/k HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\n\r\nhello";
+    private static final String VALID_REQUEST = "PUT /v1/echo/k HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\n\r\nhello";
 
     private static byte[] noise(Random random) {
         return switch (random.nextInt(3)) {
-            case 0 -> pieces(random);
+            case 0 -> randomFragments(random);
             case 1 -> mutated(random);
             default -> {
                 byte[] bytes = new byte[random.nextInt(300)];
@@ -77,16 +77,16 @@ class HttpFuzzTest {
         };
     }
 
-    private static byte[] pieces(Random random) {
+    private static byte[] randomFragments(Random random) {
         StringBuilder text = new StringBuilder();
         for (int i = random.nextInt(25); i > 0; i--) {
-            text.append(PIECES.get(random.nextInt(PIECES.size())));
+            text.append(FRAGMENTS.get(random.nextInt(FRAGMENTS.size())));
         }
         return text.toString().getBytes(StandardCharsets.ISO_8859_1);
     }
 
     private static byte[] mutated(Random random) {
-        byte[] bytes = GOOD.repeat(1 + random.nextInt(3)).getBytes(StandardCharsets.ISO_8859_1);
+        byte[] bytes = VALID_REQUEST.repeat(1 + random.nextInt(3)).getBytes(StandardCharsets.ISO_8859_1);
         for (int i = random.nextInt(4); i >= 0; i--) {
             bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(256);
         }
@@ -99,17 +99,17 @@ class HttpFuzzTest {
         Random random = new Random(seed);
         for (int round = 0; round < 20_000; round++) {
             byte[] bytes = noise(random);
-            String whole = parse(bytes, random.nextLong(), false);
-            String pieces = parse(bytes, random.nextLong(), true);
+            String unfragmented = parse(bytes, random.nextLong(), false);
+            String fragmented = parse(bytes, random.nextLong(), true);
 
-            assertThat(pieces)
+            assertThat(fragmented)
                     .as("seed %d, round %d: %s", seed, round, new String(bytes, StandardCharsets.ISO_8859_1))
-                    .isEqualTo(whole);
+                    .isEqualTo(unfragmented);
         }
     }
 
     /** Returns the parser's results for input that arrives whole or in fragments. */
-    private static String parse(byte[] bytes, long seed, boolean inPieces) {
+    private static String parse(byte[] bytes, long seed, boolean fragment) {
         Random random = new Random(seed);
         RequestParser parser = new RequestParser(1 << 20);
         StringBuilder seen = new StringBuilder();
@@ -121,7 +121,7 @@ class HttpFuzzTest {
                 if (at == bytes.length) {
                     return seen.toString();
                 }
-                int count = inPieces ? 1 + random.nextInt(Math.min(7, bytes.length - at)) : bytes.length - at;
+                int count = fragment ? 1 + random.nextInt(Math.min(7, bytes.length - at)) : bytes.length - at;
                 in.writeBytes(bytes, at, count);
                 at += count;
                 continue;
@@ -151,12 +151,12 @@ class HttpFuzzTest {
                 try (RawClient noisy = server.connect()) {
                     noisy.send(bytes);
                     if (random.nextBoolean()) {
-                        noisy.sendNothingMore();
+                        noisy.shutdownOutput();
                         noisy.readAll();
                     }
                 }
                 try (RawClient good = server.connect()) {
-                    assertThat(good.send(GOOD).readResponse())
+                    assertThat(good.send(VALID_REQUEST).readResponse())
                             .as("seed %d, round %d", seed, round)
                             .endsWith("\r\n\r\nPUT k hello");
                 }

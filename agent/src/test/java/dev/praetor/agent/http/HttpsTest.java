@@ -43,34 +43,34 @@ final class HttpsTest {
     private static final List<String> VERSIONS = List.of("TLSv1.2", "TLSv1.3");
 
     private final TlsLibrary library;
-    private final EphemeralCa authority = new EphemeralCa("authority");
-    private final EphemeralCa stranger = new EphemeralCa("authority");
-    private final Identity identity = authority.issue("server", "127.0.0.1");
-    private final TestServer server = new TestServer(patient(Duration.ofSeconds(30)));
+    private final EphemeralCa ca = new EphemeralCa("authority");
+    private final EphemeralCa otherCa = new EphemeralCa("authority");
+    private final Identity identity = ca.issue("server", "127.0.0.1");
+    private final TestServer server = new TestServer(withHandshakeTimeout(Duration.ofSeconds(30)));
 
     HttpsTest(TlsLibrary library) {
         assumeThat(library).isLessThanOrEqualTo(TlsLibrary.fastest());
         this.library = library;
     }
 
-    private static HttpSettings patient(Duration handshake) {
-        HttpSettings plain = HttpSettings.defaults();
+    private static HttpSettings withHandshakeTimeout(Duration handshake) {
+        HttpSettings defaults = HttpSettings.defaults();
         return new HttpSettings(
                 List.of(),
                 List.of(),
                 List.of(),
                 0,
                 true,
-                plain.discoveryMaxStale(),
-                plain.kvMaxValueSize(),
-                plain.txnMaxRequestLength(),
+                defaults.discoveryMaxStale(),
+                defaults.kvMaxValueSize(),
+                defaults.txnMaxRequestLength(),
                 3,
                 handshake,
                 false,
                 true,
                 "allow",
                 false,
-                plain.queryTimes(),
+                defaults.queryTimes(),
                 null);
     }
 
@@ -83,15 +83,15 @@ final class HttpsTest {
         return ServerTls.of(
                 library,
                 identity,
-                List.of(authority.certificate()),
+                List.of(ca.certificate()),
                 versions.length == 0 ? VERSIONS : List.of(versions),
                 List.of(),
                 verify);
     }
 
-    private HttpClient client(@Nullable Identity shown) throws TlsException {
+    private HttpClient client(@Nullable Identity clientIdentity) throws TlsException {
         return HttpClient.newBuilder()
-                .sslContext(TlsContexts.of(shown, List.of(authority.certificate())))
+                .sslContext(TlsContexts.of(clientIdentity, List.of(ca.certificate())))
                 .build();
     }
 
@@ -104,9 +104,9 @@ final class HttpsTest {
     }
 
     @Test
-    void servesRequestsOfOneConnectionAndLargeBodies() throws Exception {
+    void servesKeepAliveRequestsAndLargeBodies() throws Exception {
         ServerTls tls = tls(false);
-        InetSocketAddress address = server.secure(() -> tls);
+        InetSocketAddress address = server.bindTls(() -> tls);
         try (HttpClient client = client(null)) {
             assertThat(get(client, address, "/v1/exact").body()).isEqualTo("\"exact\"");
             HttpResponse<String> large = get(client, address, "/v1/large?size=3000000");
@@ -126,24 +126,24 @@ final class HttpsTest {
     @Test
     void rejectsClientsWithoutATrustedCertificateWhenItVerifies() throws Exception {
         ServerTls tls = tls(true);
-        InetSocketAddress address = server.secure(() -> tls);
-        try (HttpClient known = client(authority.issue("client", "127.0.0.1"));
-                HttpClient unknown = client(stranger.issue("client", "127.0.0.1"));
-                HttpClient bare = client(null)) {
+        InetSocketAddress address = server.bindTls(() -> tls);
+        try (HttpClient known = client(ca.issue("client", "127.0.0.1"));
+                HttpClient unknown = client(otherCa.issue("client", "127.0.0.1"));
+                HttpClient anonymous = client(null)) {
             assertThat(get(known, address, "/v1/exact").statusCode()).isEqualTo(200);
             assertThatThrownBy(() -> get(unknown, address, "/v1/exact")).isInstanceOf(IOException.class);
-            assertThatThrownBy(() -> get(bare, address, "/v1/exact")).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> get(anonymous, address, "/v1/exact")).isInstanceOf(IOException.class);
         }
     }
 
     /** Only a full handshake presents the certificate, which may have expired since the session began. */
     @Test
-    void resumesNoSessionOfClientsWithCertificates() throws Exception {
-        ServerTls asking = tls(true);
+    void doesNotResumeSessionsWithClientCertificates() throws Exception {
+        ServerTls verifying = tls(true);
         ServerTls open = tls(false);
         for (String version : VERSIONS) {
-            assertThat(resumes(server.secure(() -> open), version)).as(version).isTrue();
-            assertThat(resumes(server.secure(() -> asking), version))
+            assertThat(resumes(server.bindTls(() -> open), version)).as(version).isTrue();
+            assertThat(resumes(server.bindTls(() -> verifying), version))
                     .as(version)
                     .isFalse();
         }
@@ -151,7 +151,7 @@ final class HttpsTest {
 
     /** Whether a client's second connection resumes the first one's session, detected by a value bound to it. */
     private boolean resumes(InetSocketAddress address, String version) throws Exception {
-        SSLContext context = TlsContexts.of(authority.issue("client", "127.0.0.1"), List.of(authority.certificate()));
+        SSLContext context = TlsContexts.of(ca.issue("client", "127.0.0.1"), List.of(ca.certificate()));
         boolean known = false;
         for (int i = 0; i < 2; i++) {
             try (SSLSocket socket =
@@ -172,8 +172,8 @@ final class HttpsTest {
     @Test
     void isRejectedByClientsThatDoNotTrustItsCa() throws Exception {
         ServerTls tls = tls(false);
-        InetSocketAddress address = server.secure(() -> tls);
-        SSLContext other = TlsContexts.of(null, List.of(stranger.certificate()));
+        InetSocketAddress address = server.bindTls(() -> tls);
+        SSLContext other = TlsContexts.of(null, List.of(otherCa.certificate()));
         try (HttpClient client = HttpClient.newBuilder().sslContext(other).build()) {
             assertThatThrownBy(() -> get(client, address, "/v1/exact")).isInstanceOf(IOException.class);
         }
@@ -182,8 +182,8 @@ final class HttpsTest {
     @Test
     void enforcesTheMinimumTlsVersion() throws Exception {
         ServerTls tls = tls(false, "TLSv1.3");
-        InetSocketAddress address = server.secure(() -> tls);
-        SSLContext context = TlsContexts.of(null, List.of(authority.certificate()));
+        InetSocketAddress address = server.bindTls(() -> tls);
+        SSLContext context = TlsContexts.of(null, List.of(ca.certificate()));
         try (SSLSocket old = (SSLSocket) context.getSocketFactory().createSocket()) {
             old.connect(address);
             old.setEnabledProtocols(new String[] {"TLSv1.2"});
@@ -197,11 +197,11 @@ final class HttpsTest {
     }
 
     @Test
-    void offersOnlyTheConfiguredSuitesOfTls12() throws Exception {
+    void offersOnlyTheConfiguredTls12Suites() throws Exception {
         ServerTls tls = ServerTls.of(
                 library, identity, List.of(), VERSIONS, List.of("TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384"), false);
-        InetSocketAddress address = server.secure(() -> tls);
-        SSLContext context = TlsContexts.of(null, List.of(authority.certificate()));
+        InetSocketAddress address = server.bindTls(() -> tls);
+        SSLContext context = TlsContexts.of(null, List.of(ca.certificate()));
         try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket()) {
             socket.connect(address);
             socket.setEnabledProtocols(new String[] {"TLSv1.2"});
@@ -213,10 +213,10 @@ final class HttpsTest {
     @Test
     void presentsTheNewCertificateAfterAReload() throws Exception {
         AtomicReference<ServerTls> current = new AtomicReference<>(tls(false));
-        InetSocketAddress address = server.secure(current::get);
-        Identity renewed = authority.issue("renewed", "127.0.0.1");
+        InetSocketAddress address = server.bindTls(current::get);
+        Identity renewed = ca.issue("renewed", "127.0.0.1");
         current.set(ServerTls.of(library, renewed, List.of(), VERSIONS, List.of(), false));
-        SSLContext context = TlsContexts.of(null, List.of(authority.certificate()));
+        SSLContext context = TlsContexts.of(null, List.of(ca.certificate()));
         try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket()) {
             socket.connect(address);
             socket.startHandshake();
@@ -232,9 +232,9 @@ final class HttpsTest {
     }
 
     @Test
-    void tellsPlainHttpThatItCameToTheWrongPort() throws Exception {
+    void rejectsPlainHttpWithAnExplanation() throws Exception {
         ServerTls tls = tls(false);
-        InetSocketAddress address = server.secure(() -> tls);
+        InetSocketAddress address = server.bindTls(() -> tls);
         for (String start : List.of("GET / HTTP/1.1\r\nHost: x\r\n\r\n", "HEAD /", "POST /", "PUT /v1", "OPTIONS *")) {
             assertThat(responseTo(address, start))
                     .isEqualTo("HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n");
@@ -247,7 +247,7 @@ final class HttpsTest {
     @Test
     void failsEveryHandshakeWithoutACertificate() throws Exception {
         ServerTls none = ServerTls.of(library, null, List.of(), VERSIONS, List.of(), false);
-        InetSocketAddress address = server.secure(() -> none);
+        InetSocketAddress address = server.bindTls(() -> none);
         try (HttpClient client = client(null)) {
             assertThatThrownBy(() -> get(client, address, "/v1/exact")).isInstanceOf(IOException.class);
         }
@@ -257,8 +257,8 @@ final class HttpsTest {
     @Test
     void closesOnHandshakeTimeout() throws Exception {
         ServerTls tls = tls(false);
-        try (TestServer impatient = new TestServer(patient(Duration.ofMillis(200)))) {
-            InetSocketAddress address = impatient.secure(() -> tls);
+        try (TestServer shortTimeout = new TestServer(withHandshakeTimeout(Duration.ofMillis(200)))) {
+            InetSocketAddress address = shortTimeout.bindTls(() -> tls);
             for (String start : List.of("", "GET", "\u0016", "\u0016\u0003\u0001")) {
                 assertThat(responseTo(address, start)).doesNotContain("HTTP");
             }
@@ -268,9 +268,9 @@ final class HttpsTest {
     @Test
     void handshakeTimeoutSparesEstablishedConnections() throws Exception {
         ServerTls tls = tls(false);
-        try (TestServer hasty = new TestServer(patient(Duration.ofSeconds(2)));
+        try (TestServer shortTimeout = new TestServer(withHandshakeTimeout(Duration.ofSeconds(2)));
                 HttpClient client = client(null)) {
-            InetSocketAddress address = hasty.secure(() -> tls);
+            InetSocketAddress address = shortTimeout.bindTls(() -> tls);
             var waiting = client.sendAsync(
                     java.net.http.HttpRequest.newBuilder(
                                     URI.create("https://127.0.0.1:" + address.getPort() + "/v1/wait?index=1"))
@@ -279,7 +279,7 @@ final class HttpsTest {
             // Outlast the handshake timeout, shown by a second, idle client being disconnected.
             assertThat(responseTo(address, "")).isEmpty();
             assertThat(waiting).isNotDone();
-            hasty.parked.element().succeed(Response.json("7".getBytes(StandardCharsets.UTF_8)));
+            shortTimeout.parked.element().succeed(Response.json("7".getBytes(StandardCharsets.UTF_8)));
             assertThat(waiting.get().body()).isEqualTo("7");
         }
     }
@@ -287,19 +287,19 @@ final class HttpsTest {
     @Test
     void closesConnectionsOverThePerClientLimit() throws Exception {
         ServerTls tls = tls(false);
-        InetSocketAddress address = server.secure(() -> tls);
+        InetSocketAddress address = server.bindTls(() -> tls);
         SSLSocketFactory sockets =
-                TlsContexts.of(null, List.of(authority.certificate())).getSocketFactory();
-        List<Socket> counted = new ArrayList<>();
+                TlsContexts.of(null, List.of(ca.certificate())).getSocketFactory();
+        List<Socket> accepted = new ArrayList<>();
         try {
             for (int i = 0; i < 3; i++) {
                 SSLSocket socket = (SSLSocket) sockets.createSocket(address.getHostString(), address.getPort());
-                counted.add(socket);
+                accepted.add(socket);
                 socket.startHandshake();
             }
             assertThat(responseTo(address, "")).isEmpty();
         } finally {
-            for (Socket each : counted) {
+            for (Socket each : accepted) {
                 each.close();
             }
         }
@@ -309,7 +309,7 @@ final class HttpsTest {
     @Test
     void survivesNoise() throws Exception {
         ServerTls tls = tls(false);
-        InetSocketAddress address = server.secure(() -> tls);
+        InetSocketAddress address = server.bindTls(() -> tls);
         long seed = Long.getLong("praetor.seed", 1);
         Random random = new Random(seed);
         for (int i = 0; i < 60; i++) {
@@ -323,7 +323,7 @@ final class HttpsTest {
                 noise[4] = (byte) random.nextInt(40);
             }
             try (RawClient client = new RawClient(address)) {
-                client.send(noise).sendNothingMore().readAll();
+                client.send(noise).shutdownOutput().readAll();
             } catch (IOException closed) {
                 assertThat(closed).as("seed %d", seed).isNotNull();
             }

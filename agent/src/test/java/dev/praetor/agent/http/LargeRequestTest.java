@@ -22,9 +22,9 @@ final class LargeRequestTest {
         RequestParser parser = new RequestParser(HttpSettings.DEFAULT_MAX_HEADER_BYTES);
         parser.advance(ascii("PUT /v1/x HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n"));
         parser.collectBody(HttpServerContext.MAX_BODY);
-        ByteBuf some = ascii("1\r\nx\r\n".repeat(10_000));
+        ByteBuf batch = ascii("1\r\nx\r\n".repeat(10_000));
         for (int sent = 0; sent < chunks; sent += 10_000) {
-            assertThat(parser.advance(some.readerIndex(0))).isEqualTo(RequestParser.Step.MORE);
+            assertThat(parser.advance(batch.readerIndex(0))).isEqualTo(RequestParser.Step.MORE);
         }
         assertThat(parser.advance(ascii("0\r\n\r\n"))).isEqualTo(RequestParser.Step.COMPLETE);
         assertThat(parser.body()).hasSize(chunks);
@@ -33,12 +33,12 @@ final class LargeRequestTest {
     /** Copying the buffered data for each read would move about ten terabytes. */
     @Test
     void buffersMillionsOfTinyReads() {
-        int pieces = 5_000_000;
+        int reads = 5_000_000;
         ReceivedBytes received = new ReceivedBytes(UnpooledByteBufAllocator.DEFAULT);
-        for (int i = 0; i < pieces; i++) {
+        for (int i = 0; i < reads; i++) {
             received.add(Unpooled.wrappedBuffer(new byte[] {(byte) i}));
         }
-        assertThat(received.count()).isEqualTo(pieces);
+        assertThat(received.count()).isEqualTo(reads);
         received.release();
     }
 
@@ -53,13 +53,13 @@ final class LargeRequestTest {
                 RawClient first = server.connect();
                 RawClient second = server.connect();
                 RawClient third = server.connect()) {
-            BlockingQueue<String> refused = new LinkedBlockingQueue<>();
+            BlockingQueue<String> rejections = new LinkedBlockingQueue<>();
             for (RawClient client : List.of(first, second, third)) {
                 client.send("PUT /v1/echo/x HTTP/1.1\r\nHost: x\r\nContent-Length: " + 4 * MEGABYTE + "\r\n\r\n");
                 client.send(new byte[3 * MEGABYTE]);
-                Thread.ofVirtual().start(() -> refused.add(client.readAll()));
+                Thread.ofVirtual().start(() -> rejections.add(client.readAll()));
             }
-            assertThat(refused.take())
+            assertThat(rejections.take())
                     .startsWith("HTTP/1.1 503 Service Unavailable\r\n")
                     .contains("Too many large requests at once: requests in progress use 8388608 bytes");
             assertThat(server.call("PUT", "/v1/echo/x")).startsWith("HTTP/1.1 200 OK");
@@ -69,23 +69,23 @@ final class LargeRequestTest {
     /** The second client sends its request on the same event loop while the first of 10,000 is being served. */
     @Test
     void servesOtherClientsBetweenPipelinedRequests() throws Exception {
-        int ahead = 10_000;
+        int pipelined = 10_000;
         try (TestServer server = new TestServer(HttpSettings.defaults(), 1, BodyMemory.ofProcess());
                 RawClient greedy = server.connect();
                 RawClient other = server.connect()) {
-            server.whenCalled = () -> {
-                server.whenCalled = () -> {};
+            server.onCall = () -> {
+                server.onCall = () -> {};
                 other.send("GET /v1/call?name=other HTTP/1.1\r\nHost: x\r\n\r\n");
             };
             Thread sending = Thread.ofVirtual()
-                    .start(() -> greedy.send("GET /v1/call?name=greedy HTTP/1.1\r\nHost: x\r\n\r\n".repeat(ahead)));
+                    .start(() -> greedy.send("GET /v1/call?name=greedy HTTP/1.1\r\nHost: x\r\n\r\n".repeat(pipelined)));
             Thread reading = Thread.ofVirtual().start(greedy::readAll);
             other.readResponse();
             List<String> calls = List.copyOf(server.calls);
-            greedy.sendNothingMore();
+            greedy.shutdownOutput();
             sending.join();
             reading.join();
-            assertThat(calls.indexOf("other")).isBetween(1, ahead / 10);
+            assertThat(calls.indexOf("other")).isBetween(1, pipelined / 10);
         }
     }
 }

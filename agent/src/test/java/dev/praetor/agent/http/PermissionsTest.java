@@ -87,8 +87,8 @@ class PermissionsTest {
     private final LocalState state = new LocalState();
     private final UserEvents events = new UserEvents("n", state, timers, Runnable::run);
     private final Routes routes = new Routes();
-    private final Router nobody = new Nobody();
-    private final AgentCache cache = new AgentCache(nobody, Clock.SYSTEM, timers, new Random(1), 10);
+    private final Router noLeader = new NoLeader();
+    private final AgentCache cache = new AgentCache(noLeader, Clock.SYSTEM, timers, new Random(1), 10);
     private final LocalComponents local = new LocalComponents(
             NODE,
             state,
@@ -96,7 +96,7 @@ class PermissionsTest {
             SyncSettings.DEFAULTS,
             SidecarSettings.DEFAULTS,
             DefinitionStore.NONE,
-            nobody,
+            noLeader,
             new AgentTokens(null),
             AclObserver.NONE,
             timers,
@@ -109,7 +109,7 @@ class PermissionsTest {
     private String base;
 
     /** A line of the table. */
-    private record Row(String request, String body, String rule, String access, String without, String further) {
+    private record Row(String request, String body, String rule, String access, String whenDenied, String extraRules) {
 
         static Row of(String line) {
             String[] cells = Stream.of(line.split("\\|", -1)).map(String::strip).toArray(String[]::new);
@@ -136,14 +136,14 @@ class PermissionsTest {
     }
 
     /** Fails every RPC. */
-    private static final class Nobody implements Router {
+    private static final class NoLeader implements Router {
         @Override
         public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
             return Reply.failed(new RpcException("No cluster leader"));
         }
     }
 
-    private static final class Alone implements AgentDescription {
+    private static final class StandaloneAgent implements AgentDescription {
 
         private final Pools pools = Pools.standalone(member("n"), member("n.dc1"));
 
@@ -209,14 +209,14 @@ class PermissionsTest {
     @BeforeAll
     void start() throws IOException {
         LiveSettings settings = new LiveSettings(HttpSettings.defaults());
-        Api servers = new Api(nobody, cache, settings, "dc1", "n", () -> "");
+        Api servers = new Api(noLeader, cache, settings, "dc1", "n", () -> "");
         AclGuard guard = new AclGuard(PermissionsTest::permissions, servers.parameters()::token, "n");
         api = local.api(servers.parameters(), guard);
         AgentRoutes.registerLocal(routes, api);
         AgentRoutes.registerSelf(
                 routes,
                 api,
-                new Alone(),
+                new StandaloneAgent(),
                 () -> Reply.of(Done.DONE),
                 new AgentTokens(null),
                 metrics,
@@ -312,7 +312,7 @@ class PermissionsTest {
                     && Objects.requireNonNull(LEVELS.get(level)) >= Objects.requireNonNull(LEVELS.get(row.access()));
             for (String rules : rules(row, level)) {
                 prepare();
-                assertThat(outcome(row, rules + " " + row.further()))
+                assertThat(outcome(row, rules + " " + row.extraRules()))
                         .as("%s with: %s", row, rules)
                         .isEqualTo(allowed ? "" : expected(row));
             }
@@ -337,10 +337,10 @@ class PermissionsTest {
     }
 
     private static String expected(Row row) {
-        if (row.without().equals("hidden")) {
+        if (row.whenDenied().equals("hidden")) {
             return "hidden";
         }
-        String name = row.without().contains(": ") ? row.without().split(": ", -1)[1] : row.name();
+        String name = row.whenDenied().contains(": ") ? row.whenDenied().split(": ", -1)[1] : row.name();
         return "Permission denied: token with AccessorID 'a' lacks permission '" + row.resource() + ":" + row.access()
                 + "'" + (name.isEmpty() ? "" : " on \"" + name + "\"");
     }

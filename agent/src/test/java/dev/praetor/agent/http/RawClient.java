@@ -33,7 +33,7 @@ final class RawClient implements AutoCloseable {
     RawClient send(byte[] bytes) {
         try {
             sendOrFail(bytes);
-        } catch (IOException hungUp) {
+        } catch (IOException closed) {
             return this;
         }
         return this;
@@ -44,7 +44,7 @@ final class RawClient implements AutoCloseable {
         socket.getOutputStream().write(bytes);
     }
 
-    RawClient sendNothingMore() throws IOException {
+    RawClient shutdownOutput() throws IOException {
         socket.shutdownOutput();
         return this;
     }
@@ -54,12 +54,12 @@ final class RawClient implements AutoCloseable {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         try {
             InputStream in = socket.getInputStream();
-            byte[] some = new byte[8192];
-            for (int n = in.read(some); n >= 0; n = in.read(some)) {
-                all.write(some, 0, n);
+            byte[] buffer = new byte[8192];
+            for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
+                all.write(buffer, 0, n);
             }
-        } catch (SocketTimeoutException tooLong) {
-            throw new AssertionError("the server neither answered nor closed; so far: " + all, tooLong);
+        } catch (SocketTimeoutException timeout) {
+            throw new AssertionError("the server neither answered nor closed; so far: " + all, timeout);
         } catch (IOException reset) {
             return all.toString(StandardCharsets.ISO_8859_1);
         }

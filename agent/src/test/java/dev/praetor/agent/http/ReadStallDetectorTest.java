@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Test;
 final class ReadStallDetectorTest {
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private boolean unfinished = true;
-    private int givenUp;
-    private final ReadStallDetector watch =
-            new ReadStallDetector(channel.eventLoop(), () -> unfinished, () -> givenUp++);
+    private int timeouts;
+    private final ReadStallDetector detector =
+            new ReadStallDetector(channel.eventLoop(), () -> unfinished, () -> timeouts++);
 
     @BeforeEach
     void begin() {
-        watch.received(1);
-        watch.afterRead();
+        detector.received(1);
+        detector.afterRead();
     }
 
     @AfterEach
@@ -27,7 +27,7 @@ final class ReadStallDetectorTest {
         channel.finishAndReleaseAll();
     }
 
-    private void waitHalfAMinute() {
+    private void advanceOneTimeout() {
         channel.advanceTimeBy(ReadStallDetector.TIMEOUT_SECONDS, TimeUnit.SECONDS);
         channel.runScheduledPendingTasks();
     }
@@ -35,23 +35,23 @@ final class ReadStallDetectorTest {
     @Test
     void waitsForAClientThatSendsSlowly() {
         for (int halfMinute = 0; halfMinute < 20; halfMinute++) {
-            watch.received(1);
-            waitHalfAMinute();
+            detector.received(1);
+            advanceOneTimeout();
         }
-        assertThat(givenUp).isZero();
+        assertThat(timeouts).isZero();
     }
 
     @Test
     void timesOutWhenNoDataArrives() {
-        waitHalfAMinute();
-        assertThat(givenUp).isEqualTo(1);
+        advanceOneTimeout();
+        assertThat(timeouts).isEqualTo(1);
     }
 
     @Test
     void stopsOnceTheRequestIsComplete() {
         unfinished = false;
-        waitHalfAMinute();
-        waitHalfAMinute();
-        assertThat(givenUp).isZero();
+        advanceOneTimeout();
+        advanceOneTimeout();
+        assertThat(timeouts).isZero();
     }
 }

@@ -26,7 +26,7 @@ class RequestMemoryTest {
     }
 
     @Test
-    void aParkedRequestHoldsTheMemoryOfItsHeadUntilItIsAnswered() {
+    void aBlockedRequestHoldsItsHeadMemoryUntilTheResponse() {
         String query = "?tag=" + "x".repeat(120_000);
         try (TestServer server = new TestServer(HttpSettings.defaults(), 1, new BodyMemory(LIMIT));
                 RawClient first = server.connect()) {

@@ -16,7 +16,7 @@ class SharedBodyTest {
     private final SharedBody shared = new SharedBody();
 
     @Test
-    void copiesABodyWhenItIsSentAgainAndOnlyOnce() {
+    void copiesABodyOnceOnItsSecondUse() {
         byte[] body = body(200_000);
         assertThat(shared.of(body, ALLOCATOR)).isNull();
         ByteBuf copy = shared.of(body, ALLOCATOR);
@@ -43,9 +43,9 @@ class SharedBodyTest {
         shared.of(body(100_000), ALLOCATOR);
         channel.flush();
         ByteArrayOutputStream received = new ByteArrayOutputStream();
-        for (ByteBuf piece = channel.readOutbound(); piece != null; piece = channel.readOutbound()) {
-            received.writeBytes(ByteBufUtil.getBytes(piece));
-            piece.release();
+        for (ByteBuf chunk = channel.readOutbound(); chunk != null; chunk = channel.readOutbound()) {
+            received.writeBytes(ByteBufUtil.getBytes(chunk));
+            chunk.release();
         }
         assertThat(received.toByteArray()).isEqualTo(body);
         assertThat(copy.refCnt()).isZero();

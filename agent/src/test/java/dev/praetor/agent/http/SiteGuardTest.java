@@ -46,9 +46,9 @@ final class SiteGuardTest {
     }
 
     private static String call(TestServer server, String method, String host, String... headers) {
-        String more = headers.length == 0 ? "" : String.join("\r\n", headers) + "\r\n";
+        String extraHeaders = headers.length == 0 ? "" : String.join("\r\n", headers) + "\r\n";
         return server.exchange(
-                method + " /v1/echo/k HTTP/1.1\r\nHost: " + host + "\r\n" + more + "Connection: close\r\n\r\n");
+                method + " /v1/echo/k HTTP/1.1\r\nHost: " + host + "\r\n" + extraHeaders + "Connection: close\r\n\r\n");
     }
 
     @ParameterizedTest

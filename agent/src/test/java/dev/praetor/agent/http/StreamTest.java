@@ -18,7 +18,7 @@ final class StreamTest {
         server.close();
     }
 
-    private Streaming.Output begun(RawClient client, String version) {
+    private Streaming.Output startStream(RawClient client, String version) {
         client.send("GET /v1/stream HTTP/" + version + "\r\nHost: x\r\n\r\n");
         await().until(() -> !server.streams.isEmpty());
         return server.streams.remove();
@@ -27,7 +27,7 @@ final class StreamTest {
     @Test
     void streamsChunksAndServesTheNextRequest() throws Exception {
         try (RawClient client = server.connect()) {
-            Streaming.Output output = begun(client, "1.1");
+            Streaming.Output output = startStream(client, "1.1");
             assertThat(client.readResponse())
                     .startsWith("HTTP/1.1 200 OK\r\n")
                     .contains("Transfer-Encoding: chunked\r\n")
@@ -48,7 +48,7 @@ final class StreamTest {
     @Test
     void endsWithTheConnectionForHttp10() {
         try (RawClient client = server.connect()) {
-            Streaming.Output output = begun(client, "1.0");
+            Streaming.Output output = startStream(client, "1.0");
             output.offer(LINE);
             output.end();
             assertThat(client.readAll()).doesNotContain("chunked").endsWith("\r\n\r\nline\n");
@@ -56,10 +56,10 @@ final class StreamTest {
     }
 
     @Test
-    void stopsTheSourceWhenTheClientHangsUp() {
+    void stopsTheSourceWhenTheClientDisconnects() {
         Streaming.Output output;
         try (RawClient client = server.connect()) {
-            output = begun(client, "1.1");
+            output = startStream(client, "1.1");
             output.offer(LINE);
         }
         await().until(() -> server.streamsStopped.get() == 1);
@@ -69,8 +69,8 @@ final class StreamTest {
     @Test
     void stopsTheSourceWhenTheClientClosesItsSide() throws Exception {
         try (RawClient client = server.connect()) {
-            begun(client, "1.1");
-            client.sendNothingMore();
+            startStream(client, "1.1");
+            client.shutdownOutput();
             await().until(() -> server.streamsStopped.get() == 1);
             client.readAll();
         }
@@ -78,7 +78,7 @@ final class StreamTest {
 
     /** Chunks keep arriving during shutdown, as log lines do. The client must still see the connection close. */
     @Test
-    void hangsUpWhenTheServerCloses() throws Exception {
+    void disconnectsWhenTheServerCloses() throws Exception {
         for (int round = 0; round < 20; round++) {
             TestServer closing = new TestServer();
             try (RawClient client = closing.connect()) {
@@ -100,14 +100,14 @@ final class StreamTest {
     @Test
     void dropsChunksForASlowClient() {
         try (RawClient client = server.connect()) {
-            Streaming.Output output = begun(client, "1.1");
-            byte[] piece = new byte[64 * 1024];
-            int taken = 0;
-            while (output.offer(piece) && taken < 10_000) {
-                taken++;
+            Streaming.Output output = startStream(client, "1.1");
+            byte[] chunk = new byte[64 * 1024];
+            int accepted = 0;
+            while (output.offer(chunk) && accepted < 10_000) {
+                accepted++;
             }
             // Half a MiB waits in the queue; the rest is in the socket's buffers.
-            assertThat(taken).isBetween(8, 9_999);
+            assertThat(accepted).isBetween(8, 9_999);
         }
         await().until(() -> server.streamsStopped.get() == 1);
     }
@@ -115,7 +115,7 @@ final class StreamTest {
     @Test
     void stopsTheSourceWhenTheServerCloses() {
         try (RawClient client = server.connect()) {
-            begun(client, "1.1");
+            startStream(client, "1.1");
             server.close();
             await().until(() -> server.streamsStopped.get() == 1);
         }

@@ -28,13 +28,13 @@ final class TestServer implements AutoCloseable {
     final InetSocketAddress address;
     final Queue<Streaming.Output> streams = new ConcurrentLinkedQueue<>();
     final AtomicInteger streamsStopped = new AtomicInteger();
-    final Queue<String> uploadProblems = new ConcurrentLinkedQueue<>();
+    final Queue<String> uploadErrors = new ConcurrentLinkedQueue<>();
     final Semaphore uploadGate = new Semaphore(0);
     final AtomicLong uploaded = new AtomicLong();
     /** The names passed to {@code /v1/call}, in order. */
     final Queue<String> calls = new ConcurrentLinkedQueue<>();
     /** Runs within each of these requests, on their event loop. */
-    volatile Runnable whenCalled = () -> {};
+    volatile Runnable onCall = () -> {};
 
     private final HttpServer server;
     private final LiveSettings live;
@@ -62,7 +62,7 @@ final class TestServer implements AutoCloseable {
                 "/v1/both/", List.of("GET"), request -> Reply.of(Response.json("2".getBytes(StandardCharsets.UTF_8))));
         routes.route("/v1/call", List.of("GET"), request -> {
             calls.add(request.parameters().text("name"));
-            whenCalled.run();
+            onCall.run();
             return Reply.of(Responses.TRUE);
         });
         routes.route("/v1/wait", List.of("GET", "PUT"), this::park);
@@ -105,19 +105,19 @@ final class TestServer implements AutoCloseable {
         Thread.ofPlatform().daemon().start(() -> {
             CRC32 sum = new CRC32();
             long length = 0;
-            byte[] piece = new byte[7_000];
+            byte[] buffer = new byte[7_000];
             try (InputStream in = request.bodyStream()) {
                 if (request.argumentText().equals("gated")) {
                     uploadGate.acquireUninterruptibly();
                 }
-                for (int count = in.read(piece); count >= 0; count = in.read(piece)) {
-                    sum.update(piece, 0, count);
+                for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+                    sum.update(buffer, 0, count);
                     length += count;
                     uploaded.set(length);
                 }
                 reply.succeed(Response.text(200, length + " " + sum.getValue()));
             } catch (IOException e) {
-                uploadProblems.add(String.valueOf(e.getMessage()));
+                uploadErrors.add(String.valueOf(e.getMessage()));
                 reply.fail(new HttpError(500, String.valueOf(e.getMessage())));
             }
         });
@@ -144,7 +144,7 @@ final class TestServer implements AutoCloseable {
     }
 
     /** Serves TLS on an additional port. */
-    InetSocketAddress secure(Supplier<ServerTls> tls) {
+    InetSocketAddress bindTls(Supplier<ServerTls> tls) {
         try {
             return server.bind(new InetSocketAddress("127.0.0.1", 0), tls);
         } catch (IOException cause) {
@@ -175,8 +175,9 @@ final class TestServer implements AutoCloseable {
 
     /** Sends a request without a body and returns the full response. */
     String call(String method, String target, String... headers) {
-        String more = headers.length == 0 ? "" : String.join("\r\n", headers) + "\r\n";
-        return exchange(method + " " + target + " HTTP/1.1\r\nHost: x\r\n" + more + "Connection: close\r\n\r\n");
+        String extraHeaders = headers.length == 0 ? "" : String.join("\r\n", headers) + "\r\n";
+        return exchange(
+                method + " " + target + " HTTP/1.1\r\nHost: x\r\n" + extraHeaders + "Connection: close\r\n\r\n");
     }
 
     void stopListening() {

@@ -44,10 +44,10 @@ final class UnixSocketTest {
     }
 
     @Test
-    void servesASocketInPlaceOfAnOldFile() throws IOException {
+    void replacesAStaleSocketFile() throws IOException {
         Path socket = directory.resolve("http.sock");
         Files.writeString(socket, "left behind");
-        server.bind(socket, UnixSocketFile.PLAIN);
+        server.bind(socket, UnixSocketFile.DEFAULT);
         assertThat(call(socket, "GET")).startsWith("HTTP/1.1 200").endsWith("GET a ");
     }
 
@@ -74,35 +74,35 @@ final class UnixSocketTest {
     @Test
     void reportsBindFailures() {
         Path nowhere = directory.resolve("none/http.sock");
-        assertThatThrownBy(() -> server.bind(nowhere, UnixSocketFile.PLAIN))
+        assertThatThrownBy(() -> server.bind(nowhere, UnixSocketFile.DEFAULT))
                 .hasMessage("listen unix " + nowhere + ": bind: no such file or directory");
         Path tooLong = directory.resolve("a".repeat(200));
-        assertThatThrownBy(() -> server.bind(tooLong, UnixSocketFile.PLAIN))
+        assertThatThrownBy(() -> server.bind(tooLong, UnixSocketFile.DEFAULT))
                 .hasMessageStartingWith("listen unix " + tooLong + ": bind: ");
     }
 
     /** As in Consul, which cannot tell where the client is. */
     @Test
     void rejectsWritesWhenWritersAreRestrictedToNetworks() throws IOException {
-        HttpSettings plain = HttpSettings.defaults();
+        HttpSettings defaults = HttpSettings.defaults();
         Path socket = directory.resolve("http.sock");
-        server.bind(socket, UnixSocketFile.PLAIN);
+        server.bind(socket, UnixSocketFile.DEFAULT);
         server.reload(new HttpSettings(
                 List.of(),
                 List.of(),
                 List.of(AddressRange.parse("127.0.0.0/8")),
                 0,
                 true,
-                plain.discoveryMaxStale(),
-                plain.kvMaxValueSize(),
-                plain.txnMaxRequestLength(),
+                defaults.discoveryMaxStale(),
+                defaults.kvMaxValueSize(),
+                defaults.txnMaxRequestLength(),
                 0,
-                plain.handshakeTimeout(),
+                defaults.handshakeTimeout(),
                 false,
                 true,
                 "allow",
                 false,
-                plain.queryTimes(),
+                defaults.queryTimes(),
                 null));
         assertThat(call(socket, "PUT"))
                 .startsWith("HTTP/1.1 500")

@@ -97,7 +97,7 @@ final class UploadTest {
     }
 
     @Test
-    void letsTheClientWaitForASlowEndpoint() throws Exception {
+    void appliesBackpressureForASlowEndpoint() throws Exception {
         byte[] body = body(40_000_000);
         try (Socket socket = connect()) {
             send(socket, "PUT /v1/upload/gated HTTP/1.1\r\nHost: x\r\nContent-Length: " + body.length + "\r\n\r\n");
@@ -134,8 +134,8 @@ final class UploadTest {
                 send(socket, "PUT /v1/upload/a HTTP/1.1\r\nHost: x\r\n" + head + "\r\n\r\n5\r\nabcde\r\n");
             }
         }
-        await().until(() -> server.uploadProblems.size() == 2);
-        assertThat(server.uploadProblems).containsOnly("unexpected EOF");
+        await().until(() -> server.uploadErrors.size() == 2);
+        assertThat(server.uploadErrors).containsOnly("unexpected EOF");
     }
 
     @Test
@@ -153,8 +153,8 @@ final class UploadTest {
 
     @Test
     void aLosslessSourceBlocksOnItsClient() throws Exception {
-        byte[] piece = new byte[64 << 10];
-        int pieces = 400;
+        byte[] chunk = new byte[64 << 10];
+        int chunks = 400;
         try (Socket socket = connect()) {
             send(socket, "GET /v1/stream HTTP/1.0\r\nHost: x\r\n\r\n");
             await().until(() -> !server.streams.isEmpty());
@@ -162,8 +162,8 @@ final class UploadTest {
             CompletableFuture<Boolean> sent = CompletableFuture.supplyAsync(() -> {
                 try {
                     boolean all = true;
-                    for (int count = 0; count < pieces; count++) {
-                        all &= output.put(piece);
+                    for (int count = 0; count < chunks; count++) {
+                        all &= output.put(chunk);
                     }
                     output.end();
                     return all;
@@ -174,7 +174,7 @@ final class UploadTest {
             assertThat(sent).isNotDone();
             byte[] received = socket.getInputStream().readAllBytes();
             assertThat(sent.get()).isTrue();
-            assertThat(received.length).isGreaterThan(pieces * piece.length);
+            assertThat(received.length).isGreaterThan(chunks * chunk.length);
         }
     }
 
@@ -186,10 +186,10 @@ final class UploadTest {
             await().until(() -> !server.streams.isEmpty());
             output = server.streams.remove();
         }
-        byte[] piece = new byte[64 << 10];
+        byte[] chunk = new byte[64 << 10];
         CompletableFuture<Void> ended = CompletableFuture.runAsync(() -> {
             try {
-                while (output.put(piece)) {
+                while (output.put(chunk)) {
                     // Loop until the disconnect is detected.
                 }
             } catch (InterruptedException stopped) {

@@ -12,25 +12,25 @@ import org.junit.jupiter.api.Test;
 
 /** Uses virtual time and a socket that accepts only as many bytes as the test allows. */
 final class WriteStallDetectorTest {
-    private static final int PIECE = 1000;
+    private static final int CHUNK_SIZE = 1000;
 
     private final Socket channel = new Socket();
 
     /** A socket whose client reads only when the test lets it. */
     private static final class Socket extends EmbeddedChannel {
-        private int taken;
+        private int writable;
 
         @Override
         protected void doWrite(ChannelOutboundBuffer buffer) {
-            while (taken > 0 && buffer.current() instanceof ByteBuf next) {
-                int count = Math.min(taken, next.readableBytes());
+            while (writable > 0 && buffer.current() instanceof ByteBuf next) {
+                int count = Math.min(writable, next.readableBytes());
                 buffer.removeBytes(count);
-                taken -= count;
+                writable -= count;
             }
         }
 
-        void take(int bytes) {
-            taken = bytes;
+        void acceptBytes(int bytes) {
+            writable = bytes;
             flush();
         }
     }
@@ -41,67 +41,67 @@ final class WriteStallDetectorTest {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the test controls when the write completes
-    private void writePiece() {
-        channel.write(Unpooled.wrappedBuffer(new byte[PIECE]));
+    private void writeChunk() {
+        channel.write(Unpooled.wrappedBuffer(new byte[CHUNK_SIZE]));
     }
 
-    private void waitHalfAMinute() {
+    private void advanceOneTimeout() {
         channel.advanceTimeBy(WriteStallDetector.TIMEOUT_SECONDS, TimeUnit.SECONDS);
         channel.runScheduledPendingTasks();
     }
 
-    private WriteStallDetector watchedWith(int pieces) {
-        for (int i = 0; i < pieces; i++) {
-            writePiece();
+    private WriteStallDetector detectorWithBacklog(int chunks) {
+        for (int i = 0; i < chunks; i++) {
+            writeChunk();
         }
         channel.flush();
-        WriteStallDetector watch = WriteStallDetector.of(channel);
-        watch.afterFlush();
-        return watch;
+        WriteStallDetector detector = WriteStallDetector.of(channel);
+        detector.afterFlush();
+        return detector;
     }
 
     /** A large response is refilled as it is sent, so the backlog is the same after an hour as at the start. */
     @Test
     void keepsASlowReader() {
-        WriteStallDetector watch = watchedWith(3);
+        WriteStallDetector detector = detectorWithBacklog(3);
         for (int halfMinute = 0; halfMinute < 120; halfMinute++) {
-            channel.take(PIECE);
-            writePiece();
+            channel.acceptBytes(CHUNK_SIZE);
+            writeChunk();
             channel.flush();
-            watch.afterFlush();
-            waitHalfAMinute();
+            detector.afterFlush();
+            advanceOneTimeout();
             assertThat(channel.isOpen()).isTrue();
         }
     }
 
     @Test
     void countsPartialWrites() {
-        watchedWith(3);
+        detectorWithBacklog(3);
         for (int halfMinute = 0; halfMinute < 5; halfMinute++) {
-            channel.take(1);
-            waitHalfAMinute();
+            channel.acceptBytes(1);
+            advanceOneTimeout();
             assertThat(channel.isOpen()).isTrue();
         }
     }
 
     @Test
     void closesWhenTheClientStopsReading() {
-        WriteStallDetector watch = watchedWith(3);
-        channel.take(PIECE);
-        waitHalfAMinute();
-        writePiece();
+        WriteStallDetector detector = detectorWithBacklog(3);
+        channel.acceptBytes(CHUNK_SIZE);
+        advanceOneTimeout();
+        writeChunk();
         channel.flush();
-        watch.afterFlush();
-        waitHalfAMinute();
+        detector.afterFlush();
+        advanceOneTimeout();
         assertThat(channel.isOpen()).isFalse();
     }
 
     @Test
     void stopsOnceEverythingIsSent() {
-        watchedWith(3);
-        channel.take(3 * PIECE);
-        waitHalfAMinute();
-        waitHalfAMinute();
+        detectorWithBacklog(3);
+        channel.acceptBytes(3 * CHUNK_SIZE);
+        advanceOneTimeout();
+        advanceOneTimeout();
         assertThat(channel.isOpen()).isTrue();
     }
 }

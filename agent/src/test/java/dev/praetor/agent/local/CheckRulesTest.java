@@ -74,14 +74,14 @@ class CheckRulesTest {
         "UDP,H2PING,UDP,udp",
         "GRPC,H2PING,GRPC,grpc"
     })
-    void runsTheFirstKindButReportsGrpcAsTheType(String one, String other, CheckKind running, String shown) {
+    void runsTheFirstKindButReportsGrpcAsTheType(String one, String other, CheckKind running, String reportedType) {
         Probe probe = check("\"" + one + "\":\"a:1\",\"" + other + "\":\"b:1\"").probe();
         assertThat(CheckKind.running(probe)).isEqualTo(running);
-        assertThat(CheckKind.shown(probe).word()).isEqualTo(shown);
+        assertThat(CheckKind.reported(probe).apiName()).isEqualTo(reportedType);
     }
 
     @Test
-    void understandsSnakeCaseWhereConsulDoes() {
+    void acceptsSnakeCaseWhereConsulDoes() {
         CheckDefinition check = check(
                 "\"ttl\":\"1h\",\"service_id\":\"s\",\"tls_skip_verify\":true,\"tcp_use_tls\":true,"
                     + "\"tls_server_name\":\"n\",\"deregister_critical_service_after\":\"2m\",\"disable_redirects\":true");
@@ -95,8 +95,8 @@ class CheckRulesTest {
 
     @ParameterizedTest
     @CsvSource({"passing,true", "warning,true", "critical,true", "Passing,false", "fine,false", "maintenance,false"})
-    void acceptsOnlyThreeStatuses(String status, boolean known) {
-        assertThat(CheckRules.isStatus(status)).isEqualTo(known);
+    void acceptsOnlyThreeStatuses(String status, boolean valid) {
+        assertThat(CheckRules.isStatus(status)).isEqualTo(valid);
         assertThat(CheckRules.isStatus("")).isTrue();
         assertThat(CheckRules.isExplicitStatus("")).isFalse();
     }

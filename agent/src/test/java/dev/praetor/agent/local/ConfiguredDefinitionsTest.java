@@ -38,7 +38,7 @@ class ConfiguredDefinitionsTest {
     }
 
     @Test
-    void ordersChecksAsListThenSingleOne() {
+    void ordersTheCheckListBeforeTheSingleCheck() {
         ServiceDefinition service = ConfiguredDefinitions.service(
                 tree("{\"name\":\"w\",\"check\":{\"notes\":\"c\"},\"checks\":[{\"notes\":\"a\"},{}]}"));
         assertThat(service.allChecks()).extracting(CheckType::notes).containsExactly("a", "", "c");

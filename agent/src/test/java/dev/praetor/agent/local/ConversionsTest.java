@@ -26,7 +26,7 @@ class ConversionsTest {
     }
 
     @Test
-    void addsTaggedAddressesForAnIpAddressAndKeepsGivenOnes() {
+    void addsTaggedAddressesForAnIpAndKeepsExplicitOnes() {
         assertThat(service("{\"Name\":\"v\",\"Address\":\"2001:db8::1\",\"Port\":1}")
                         .taggedAddresses())
                 .containsOnlyKeys("lan_ipv6", "wan_ipv6")
@@ -43,7 +43,7 @@ class ConversionsTest {
     }
 
     @Test
-    void numbersSeveralChecksAndKeepsGivenIds() {
+    void numbersMultipleChecksAndKeepsExplicitIds() {
         NodeService service = service("{\"ID\":\"w1\",\"Name\":\"web\",\"Tags\":[\"a\"]}");
         CheckType ttl = ServiceRulesTest.service("{\"Check\":{\"TTL\":\"1h\"}}").check();
         assertThat(Conversions.serviceCheck("n", service, ttl, 1, 1).checkId()).isEqualTo("service:w1");

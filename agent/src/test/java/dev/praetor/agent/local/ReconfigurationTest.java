@@ -50,7 +50,7 @@ class ReconfigurationTest {
                 .whenDone(outcome -> {});
     }
 
-    private void show(String check, String status) {
+    private void setStatus(String check, String status) {
         state.update(snapshot -> snapshot.with(snapshot.checks().get(check).with(status, "said", null)));
     }
 
@@ -59,7 +59,7 @@ class ReconfigurationTest {
         List<String> services = List.of("{\"name\":\"w\",\"checks\":[{\"id\":\"a\",\"ttl\":\"1h\"}]}");
         List<String> checks = List.of("{\"id\":\"c\",\"name\":\"c\",\"ttl\":\"1h\"}");
         reconfigure(services, checks);
-        show("a", "passing");
+        setStatus("a", "passing");
         LocalSnapshot before = state.snapshot();
         runners.calls.clear();
         reconfigure(services, checks);
@@ -70,7 +70,7 @@ class ReconfigurationTest {
     @Test
     void changedCheckKeepsItsStatusDespiteTheInitialStatus() {
         reconfigure(List.of("{\"name\":\"w\",\"check\":{\"id\":\"a\",\"ttl\":\"1h\"}}"), List.of());
-        show("a", "passing");
+        setStatus("a", "passing");
         runners.calls.clear();
         reconfigure(
                 List.of(
@@ -127,11 +127,11 @@ class ReconfigurationTest {
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void alwaysConvergesToTheLastConfiguration(long seed) {
         Random random = new Random(seed);
-        Set<String> clients = new HashSet<>();
+        Set<String> apiServices = new HashSet<>();
         for (int round = 0; round < 200; round++) {
             if (random.nextInt(5) == 0) {
                 String id = "api" + random.nextInt(3);
-                clients.add(id);
+                apiServices.add(id);
                 registrar
                         .registerService(ServiceRulesTest.service("{\"Name\":\"" + id + "\"}"), "", Origin.API, false)
                         .whenDone(outcome -> {});
@@ -157,7 +157,7 @@ class ReconfigurationTest {
                     .forEach((id, check) -> statuses.put(id, check.check().status()));
             reconfigure(List.copyOf(services.values()), nodeChecks);
             Set<String> expected = new HashSet<>(services.keySet());
-            expected.addAll(clients);
+            expected.addAll(apiServices);
             assertThat(state.snapshot().services().keySet())
                     .as("seed %d, round %d", seed, round)
                     .isEqualTo(expected);
@@ -169,7 +169,7 @@ class ReconfigurationTest {
                     .forEach((id, check) -> assertThat(check.check().status())
                             .as("seed %d, round %s, %s", seed, statuses, id)
                             .isEqualTo(statuses.getOrDefault(id, "critical")));
-            checks.stream().filter(id -> random.nextBoolean()).forEach(id -> show(id, "passing"));
+            checks.stream().filter(id -> random.nextBoolean()).forEach(id -> setStatus(id, "passing"));
         }
     }
 }

@@ -50,16 +50,16 @@ class RegistrarTest {
     }
 
     private void register(String json, boolean replace) {
-        done(registrar.registerService(ServiceRulesTest.service(json), "", Origin.API, replace));
+        assertSucceeds(registrar.registerService(ServiceRulesTest.service(json), "", Origin.API, replace));
     }
 
-    private static void done(Reply<Done> reply) {
+    private static void assertSucceeds(Reply<Done> reply) {
         List<Outcome<Done>> outcomes = new ArrayList<>();
         reply.whenDone(outcomes::add);
         assertThat(outcomes).containsExactly(new Outcome.Success<>(Done.DONE));
     }
 
-    private void show(String check, String status) {
+    private void setStatus(String check, String status) {
         state.update(snapshot -> snapshot.with(snapshot.checks().get(check).with(status, "output", null)));
     }
 
@@ -71,7 +71,7 @@ class RegistrarTest {
     void anExistingCheckKeepsItsStatusAndOutput() {
         register("{\"Name\":\"one\",\"Check\":{\"TTL\":\"1h\"}}");
         assertThat(status("service:one")).isEqualTo("critical");
-        show("service:one", "passing");
+        setStatus("service:one", "passing");
         register("{\"Name\":\"one\",\"Check\":{\"TTL\":\"2h\",\"Status\":\"warning\"},\"Tags\":[\"again\"]}");
         assertThat(state.snapshot().check("service:one").check())
                 .extracting(HealthCheck::status, HealthCheck::output, HealthCheck::serviceTags)
@@ -82,10 +82,10 @@ class RegistrarTest {
     @Test
     void registeringAFailedCheckAgainDoesNotRestartItsDeregistrationTimeout() {
         CheckDefinition check = CheckTypes.definition("\"TTL\":\"1h\",\"Status\":\"passing\"");
-        done(registrar.registerCheck(check, "", Origin.API));
+        assertSucceeds(registrar.registerCheck(check, "", Origin.API));
         assertThat(status("x")).isEqualTo("passing");
         state.update(snapshot -> snapshot.with(snapshot.check("x").with("critical", "down", 7L)));
-        done(registrar.registerCheck(check, "", Origin.API));
+        assertSucceeds(registrar.registerCheck(check, "", Origin.API));
         assertThat(state.snapshot().check("x"))
                 .extracting(
                         each -> each.check().status(), each -> each.check().output(), LocalCheck::criticalSinceNanos)
@@ -95,7 +95,7 @@ class RegistrarTest {
     @Test
     void aCheckOfAnotherKindStartsWithTheGivenStatus() {
         register("{\"Name\":\"one\",\"Check\":{\"TCP\":\"127.0.0.1:1\",\"Interval\":\"1h\"}}");
-        show("service:one", "critical");
+        setStatus("service:one", "critical");
         register("{\"Name\":\"one\",\"Check\":{\"TTL\":\"1h\",\"Status\":\"passing\"}}");
         assertThat(status("service:one")).isEqualTo("passing");
     }
@@ -104,7 +104,7 @@ class RegistrarTest {
     void aServiceCheckWithTheMaintenanceIdDoesNotBlockNodeMaintenance() {
         register(
                 "{\"Name\":\"web\",\"Check\":{\"CheckID\":\"_node_maintenance\",\"TTL\":\"1h\",\"Status\":\"passing\"}}");
-        done(registrar.nodeMaintenance(true, "new disk", ""));
+        assertSucceeds(registrar.nodeMaintenance(true, "new disk", ""));
         assertThat(state.snapshot().check("_node_maintenance").check())
                 .extracting(HealthCheck::status, HealthCheck::serviceId)
                 .containsExactly("critical", "");
@@ -138,7 +138,7 @@ class RegistrarTest {
         assertThatThrownBy(() -> registrar.registerCheck(check, "", Origin.API))
                 .hasMessage("ServiceID \"web\" does not exist");
         register("{\"Name\":\"web\",\"Tags\":[\"t\"]}");
-        done(registrar.registerCheck(check, "", Origin.API));
+        assertSucceeds(registrar.registerCheck(check, "", Origin.API));
         assertThat(state.snapshot().checks().get("x").check().serviceName()).isEqualTo("web");
         assertThat(state.snapshot().checks().get("x").check().serviceTags()).containsExactly("t");
     }
@@ -147,7 +147,7 @@ class RegistrarTest {
     void removesAServiceWithItsChecksAndForgetsThem() {
         register("{\"Name\":\"web\",\"Check\":{\"TTL\":\"1h\"}}");
         written.clear();
-        done(registrar.deregisterService("web"));
+        assertSucceeds(registrar.deregisterService("web"));
         assertThat(state.snapshot().services()).isEmpty();
         assertThat(state.snapshot().checks()).isEmpty();
         assertThat(written)
@@ -158,14 +158,14 @@ class RegistrarTest {
 
     @Test
     void keepsTheFirstMaintenanceReason() {
-        done(registrar.nodeMaintenance(true, "new disk", ""));
-        done(registrar.nodeMaintenance(true, "again", ""));
+        assertSucceeds(registrar.nodeMaintenance(true, "new disk", ""));
+        assertSucceeds(registrar.nodeMaintenance(true, "again", ""));
         assertThat(state.snapshot().checks().get("_node_maintenance").check().notes())
                 .isEqualTo("new disk");
-        done(registrar.nodeMaintenance(false, "", ""));
-        done(registrar.nodeMaintenance(false, "", ""));
+        assertSucceeds(registrar.nodeMaintenance(false, "", ""));
+        assertSucceeds(registrar.nodeMaintenance(false, "", ""));
         assertThat(state.snapshot().checks()).isEmpty();
-        done(registrar.nodeMaintenance(true, "", ""));
+        assertSucceeds(registrar.nodeMaintenance(true, "", ""));
         assertThat(state.snapshot().checks().get("_node_maintenance").check().notes())
                 .isEqualTo("Maintenance mode is enabled for this node, but no reason was provided."
                         + " This is a default message.");
@@ -175,7 +175,8 @@ class RegistrarTest {
     @Test
     void persistsOnlyApiRegistrations() {
         register("{\"Name\":\"api\"}");
-        done(registrar.registerService(ServiceRulesTest.service("{\"Name\":\"file\"}"), "", Origin.CONFIG, false));
+        assertSucceeds(
+                registrar.registerService(ServiceRulesTest.service("{\"Name\":\"file\"}"), "", Origin.CONFIG, false));
         assertThat(written).hasSize(2);
         assertThat(written.get(0)).isInstanceOf(StoreChange.PutService.class);
         assertThat(written.get(1)).isEqualTo(new StoreChange.DropService("file"));
@@ -187,7 +188,7 @@ class RegistrarTest {
         clock.advance(Duration.ofSeconds(1));
         long removed = clock.nanoTime();
         written.clear();
-        done(registrar.deregisterService("web", removed));
+        assertSucceeds(registrar.deregisterService("web", removed));
         assertThat(state.snapshot().services()).isEmpty();
         assertThat(state.snapshot().checks()).isEmpty();
         assertThat(written)
@@ -195,40 +196,41 @@ class RegistrarTest {
 
         clock.advance(Duration.ofNanos(1));
         register("{\"Name\":\"web\"}");
-        done(registrar.deregisterService("web", removed));
+        assertSucceeds(registrar.deregisterService("web", removed));
         assertThat(state.snapshot().services()).containsOnlyKeys("web");
     }
 
     @Test
     void registrationTimeSurvivesARestart() {
-        LocalService kept =
+        LocalService persisted =
                 new LocalService(Conversions.service(ServiceRulesTest.service("{\"Name\":\"kept\"}")), "", Origin.API);
         long anHourAgo = clock.wallMillis() - Duration.ofHours(1).toMillis();
         registrar.restore(
-                new StoredDefinitions(List.of(kept), List.of(), List.of(), List.of(), Map.of("kept", anHourAgo)), 0);
-        done(registrar.deregisterService(
+                new StoredDefinitions(List.of(persisted), List.of(), List.of(), List.of(), Map.of("kept", anHourAgo)),
+                0);
+        assertSucceeds(registrar.deregisterService(
                 "kept", clock.nanoTime() - Duration.ofHours(2).toNanos()));
         assertThat(state.snapshot().services()).containsOnlyKeys("kept");
-        done(registrar.deregisterService(
+        assertSucceeds(registrar.deregisterService(
                 "kept", clock.nanoTime() - Duration.ofMinutes(30).toNanos()));
         assertThat(state.snapshot().services()).isEmpty();
     }
 
     @Test
     void configurationOverridesRestoredDefinitions() {
-        LocalService kept =
+        LocalService persisted =
                 new LocalService(Conversions.service(ServiceRulesTest.service("{\"Name\":\"kept\"}")), "", Origin.API);
         LocalService shadowed = new LocalService(
                 Conversions.service(ServiceRulesTest.service("{\"Name\":\"both\",\"Port\":1}")), "", Origin.API);
         LocalCheck valid = CheckTypes.local("\"TTL\":\"1h\",\"ID\":\"valid\"").with("passing", "old", null);
         LocalCheck expired =
                 CheckTypes.local("\"TTL\":\"1h\",\"ID\":\"expired\"").with("passing", "old", null);
-        done(registrar.registerService(
+        assertSucceeds(registrar.registerService(
                 ServiceRulesTest.service("{\"Name\":\"both\",\"Port\":2}"), "", Origin.CONFIG, false));
         runners.calls.clear();
         registrar.restore(
                 new StoredDefinitions(
-                        List.of(kept, shadowed),
+                        List.of(persisted, shadowed),
                         List.of(valid, expired),
                         List.of(
                                 new CheckState("valid", "fine", "warning", 1_001),

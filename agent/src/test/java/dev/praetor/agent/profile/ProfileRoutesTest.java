@@ -115,10 +115,10 @@ class ProfileRoutesTest {
         symbol?0x1234 | num_symbols: 1
         '' | <html>
         """)
-    void servesProfilesAsText(String path, String beginning) throws Exception {
+    void servesProfilesAsText(String path, String prefix) throws Exception {
         HttpResponse<byte[]> response = get(path);
         assertThat(response.statusCode()).isEqualTo(200);
-        assertThat(text(response)).startsWith(beginning);
+        assertThat(text(response)).startsWith(prefix);
         assertThat(response.headers().firstValue("Content-Type").orElse("")).startsWith("text/");
     }
 
@@ -161,7 +161,7 @@ class ProfileRoutesTest {
     }
 
     @Test
-    void followsTheConfiguration() throws Exception {
+    void returnsNotFoundWhenDisabled() throws Exception {
         enabled.set(false);
         try {
             for (String path : List.of("", "heap", "cmdline", "nope", "trace?seconds=0.1")) {
@@ -183,8 +183,8 @@ class ProfileRoutesTest {
         // Whichever request arrives first succeeds, and the other is rejected while it runs.
         HttpResponse<byte[]> second = get("profile?seconds=2");
         assertThat(List.of(first.get().statusCode(), second.statusCode())).containsExactlyInAnyOrder(200, 500);
-        HttpResponse<byte[]> refused = second.statusCode() == 500 ? second : first.get();
-        assertThat(text(refused)).isEqualTo("Could not enable CPU profiling: cpu profiling already in use\n");
+        HttpResponse<byte[]> rejected = second.statusCode() == 500 ? second : first.get();
+        assertThat(text(rejected)).isEqualTo("Could not enable CPU profiling: cpu profiling already in use\n");
         for (String path : List.of("heap?seconds=1", "goroutine?seconds=1", "block?seconds=1")) {
             HttpResponse<byte[]> delta = get(path);
             assertThat(delta.statusCode()).isEqualTo(200);
@@ -203,7 +203,7 @@ class ProfileRoutesTest {
                 new ProfileExecutor(blocking, timers),
                 Duration.ofHours(1),
                 () -> {
-                    FlightRecording recording = RecordedEventType.PROCESSOR.start();
+                    FlightRecording recording = RecordedEventType.CPU.start();
                     started.countDown();
                     return recording;
                 },

@@ -86,7 +86,7 @@ class ProfileTest {
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void roundTripsCollectedSamples(long seed) throws IOException {
         Random random = new Random(seed);
-        Profile profile = new Profile(ProfileKind.PROCESSOR);
+        Profile profile = new Profile(ProfileKind.CPU);
         Map<List<String>, List<Long>> expected = new HashMap<>();
         for (int i = 0; i < random.nextInt(500); i++) {
             List<Frame> stack = new ArrayList<>();

@@ -20,7 +20,7 @@ class DataDirectoryTest {
 
     private static final Duration WEEK = Duration.ofDays(7);
     private static final String ID = "11111111-2222-3333-4444-555555555555";
-    private static final String MADE = "60707c5c-93a3-5790-6fe1-18861b0fb271";
+    private static final String GENERATED = "60707c5c-93a3-5790-6fe1-18861b0fb271";
 
     @TempDir
     Path parent;
@@ -28,7 +28,7 @@ class DataDirectoryTest {
     @Test
     void isAccessibleOnlyToItsOwner() throws StartException, IOException {
         Path directory = parent.resolve("a/b");
-        DataDirectory.open(directory).nodeId("", MADE);
+        DataDirectory.open(directory).nodeId("", GENERATED);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory)))
                 .isEqualTo("rwx------");
         Path id = directory.resolve("node-id");
@@ -39,10 +39,10 @@ class DataDirectoryTest {
 
     @Test
     void keepsItsNodeId() throws StartException {
-        String created = DataDirectory.open(parent).nodeId("", MADE);
-        assertThat(DataDirectory.open(parent).nodeId("", MADE)).isEqualTo(created);
-        assertThat(DataDirectory.open(parent).nodeId(ID, MADE)).isEqualTo(ID);
-        assertThat(DataDirectory.open(parent).nodeId("", MADE)).isEqualTo(ID);
+        String created = DataDirectory.open(parent).nodeId("", GENERATED);
+        assertThat(DataDirectory.open(parent).nodeId("", GENERATED)).isEqualTo(created);
+        assertThat(DataDirectory.open(parent).nodeId(ID, GENERATED)).isEqualTo(ID);
+        assertThat(DataDirectory.open(parent).nodeId("", GENERATED)).isEqualTo(ID);
     }
 
     @Test
@@ -50,27 +50,27 @@ class DataDirectoryTest {
         Path file = parent.resolve("node-id");
         for (String empty : List.of("", "\n", "\0".repeat(36))) {
             Files.writeString(file, empty);
-            assertThat(DataDirectory.open(parent).nodeId("", MADE)).isEqualTo(MADE);
-            assertThat(file).hasContent(MADE);
+            assertThat(DataDirectory.open(parent).nodeId("", GENERATED)).isEqualTo(GENERATED);
+            assertThat(file).hasContent(GENERATED);
         }
         for (String repeated : List.of(ID + ID, ID + "\n" + ID + "\n")) {
             Files.writeString(file, repeated);
-            assertThat(DataDirectory.open(parent).nodeId("", MADE)).isEqualTo(ID);
+            assertThat(DataDirectory.open(parent).nodeId("", GENERATED)).isEqualTo(ID);
         }
     }
 
     @Test
     void namesANodeIdFileThatCannotBeRecovered() throws IOException {
         Path file = parent.resolve("node-id");
-        for (String damaged : List.of(ID.substring(0, 20), ID + "\n" + MADE)) {
+        for (String damaged : List.of(ID.substring(0, 20), ID + "\n" + GENERATED)) {
             Files.writeString(file, damaged);
-            assertThatThrownBy(() -> DataDirectory.open(parent).nodeId("", MADE))
+            assertThatThrownBy(() -> DataDirectory.open(parent).nodeId("", GENERATED))
                     .hasMessageContaining(file + "; write the node's ID into the file, or delete the file");
         }
 
         Files.writeString(file, "");
         Files.createDirectory(parent.resolve("consensus"));
-        assertThatThrownBy(() -> DataDirectory.open(parent).nodeId("", MADE))
+        assertThatThrownBy(() -> DataDirectory.open(parent).nodeId("", GENERATED))
                 .hasMessageContaining(file + "; write this server's ID into the file");
         assertThat(file).isEmptyFile();
     }
@@ -93,11 +93,11 @@ class DataDirectoryTest {
 
     @Test
     void rejectsInvalidUuids() {
-        assertThatThrownBy(() -> NodeId.checked("12"))
+        assertThatThrownBy(() -> NodeId.validate("12"))
                 .hasMessage("failed to setup node ID: specified NodeID is invalid: uuid string is wrong length");
-        assertThatThrownBy(() -> NodeId.checked(ID.replace('-', '0')))
+        assertThatThrownBy(() -> NodeId.validate(ID.replace('-', '0')))
                 .hasMessage("failed to setup node ID: specified NodeID is invalid: uuid is improperly formatted");
-        assertThatThrownBy(() -> NodeId.checked(ID.substring(0, 35) + "g"))
+        assertThatThrownBy(() -> NodeId.validate(ID.substring(0, 35) + "g"))
                 .hasMessage(
                         "failed to setup node ID: specified NodeID is invalid: encoding/hex: invalid byte: U+0067 'g'");
     }

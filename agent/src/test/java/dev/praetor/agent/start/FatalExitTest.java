@@ -12,17 +12,17 @@ import org.junit.jupiter.api.Test;
 
 class FatalExitTest {
 
-    private final CompletableFuture<ShutdownMode> ending = new CompletableFuture<>();
+    private final CompletableFuture<ShutdownMode> shutdown = new CompletableFuture<>();
     private final List<Runnable> scheduled = new ArrayList<>();
     private final AtomicInteger halts = new AtomicInteger();
-    private final FatalExit exit = new FatalExit(ending, scheduled::add, halts::incrementAndGet);
+    private final FatalExit exit = new FatalExit(shutdown, scheduled::add, halts::incrementAndGet);
 
     @Test
     void exitsWithStatusThreeEvenIfTheShutdownHangs() {
         exit.fatal("cannot append to the Raft log", new IOException("No space left on device"));
         exit.fatal("cannot write the Raft term", null);
 
-        assertThat(ending).isCompletedWithValue(ShutdownMode.now(3));
+        assertThat(shutdown).isCompletedWithValue(ShutdownMode.now(3));
         assertThat(halts).hasValue(0);
         scheduled.forEach(Runnable::run);
         assertThat(halts).hasValue(1);
@@ -32,16 +32,16 @@ class FatalExitTest {
     void keepsStatusOneWhenJoinAttemptsAreExhausted() {
         exit.fatal("exhausted", new JoinExhaustedException("exhausted"));
 
-        assertThat(ending).isCompletedWithValue(ShutdownMode.now(1));
+        assertThat(shutdown).isCompletedWithValue(ShutdownMode.now(1));
     }
 
     @Test
     void keepsTheStatusOfAShutdownThatHasBegun() {
-        ending.complete(ShutdownMode.leave());
+        shutdown.complete(ShutdownMode.leave());
 
         exit.fatal("cannot append to the Raft log", null);
 
-        assertThat(ending).isCompletedWithValue(ShutdownMode.leave());
+        assertThat(shutdown).isCompletedWithValue(ShutdownMode.leave());
         assertThat(scheduled).isEmpty();
     }
 }

@@ -19,19 +19,19 @@ class FileWatchTest {
     @TempDir
     Path directory;
 
-    private static FileFingerprints marks(String mark) {
-        return new FileFingerprints(Map.of(Path.of("a.hcl"), mark));
+    private static FileFingerprints fingerprints(String fingerprint) {
+        return new FileFingerprints(Map.of(Path.of("a.hcl"), fingerprint));
     }
 
     @Test
     void reportsAChangeOnceItHasSettled() {
-        Deque<FileFingerprints> looks = new ArrayDeque<>();
-        for (String mark : List.of("1", "1", "2", "3", "3", "3", "1", "3", "3")) {
-            looks.add(marks(mark));
+        Deque<FileFingerprints> polls = new ArrayDeque<>();
+        for (String fingerprint : List.of("1", "1", "2", "3", "3", "3", "1", "3", "3")) {
+            polls.add(fingerprints(fingerprint));
         }
-        FileWatch watch = new FileWatch(looks::remove);
+        FileWatch watch = new FileWatch(polls::remove);
         List<Boolean> notified = new ArrayList<>();
-        while (!looks.isEmpty()) {
+        while (!polls.isEmpty()) {
             notified.add(watch.changed());
         }
         assertThat(notified).containsExactly(false, false, false, true, false, false, false, false);
@@ -39,15 +39,15 @@ class FileWatchTest {
 
     @Test
     void detectsFileChangesAndSwappedSymlinks() throws IOException {
-        Path inside = Files.createDirectory(directory.resolve("conf.d"));
+        Path configDirectory = Files.createDirectory(directory.resolve("conf.d"));
         Path version = Files.writeString(directory.resolve("v1"), "a = 1");
         Path next = Files.writeString(directory.resolve("v2"), "a = 2");
         Path link = Files.createSymbolicLink(directory.resolve("c.hcl"), version);
-        List<Path> watched = List.of(inside, link, directory.resolve("later.pem"));
+        List<Path> watched = List.of(configDirectory, link, directory.resolve("later.pem"));
         FileFingerprints first = FileFingerprints.of(watched);
         assertThat(FileFingerprints.of(watched)).isEqualTo(first);
 
-        Path added = Files.writeString(inside.resolve("b.json"), "{}");
+        Path added = Files.writeString(configDirectory.resolve("b.json"), "{}");
         FileFingerprints second = FileFingerprints.of(watched);
         assertThat(second).isNotEqualTo(first);
 

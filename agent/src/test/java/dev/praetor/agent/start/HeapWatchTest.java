@@ -10,12 +10,12 @@ class HeapWatchTest {
 
     private final HeapWatch watch = new HeapWatch(0);
     private long now;
-    private long collecting;
+    private long gcMillis;
 
-    private Verdict check(long data, long collected) {
+    private Verdict check(long liveBytes, long gcDelta) {
         now += 5_000;
-        collecting += collected;
-        return watch.check(data, 1_200, collecting, now);
+        gcMillis += gcDelta;
+        return watch.check(liveBytes, 1_200, gcMillis, now);
     }
 
     @Test

@@ -32,7 +32,7 @@ class ServiceManagerTest {
     @TempDir
     private Path directory;
 
-    private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
     private EventLoopGroup loop;
 
     @BeforeEach
@@ -89,7 +89,7 @@ class ServiceManagerTest {
                 .handler(new SimpleChannelInboundHandler<DomainDatagramPacket>() {
                     @Override
                     protected void channelRead0(ChannelHandlerContext context, DomainDatagramPacket packet) {
-                        heard.add(packet.content().toString(StandardCharsets.US_ASCII));
+                        received.add(packet.content().toString(StandardCharsets.US_ASCII));
                     }
                 })
                 .bind(new DomainSocketAddress(path))
@@ -97,6 +97,6 @@ class ServiceManagerTest {
     }
 
     private String next() throws InterruptedException {
-        return heard.poll(30, TimeUnit.SECONDS);
+        return received.poll(30, TimeUnit.SECONDS);
     }
 }

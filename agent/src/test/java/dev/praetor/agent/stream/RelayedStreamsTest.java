@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 final class RelayedStreamsTest {
 
-    private final List<Status> ends = new ArrayList<>();
+    private final List<Status> statuses = new ArrayList<>();
 
     private final Responder responder = new Responder() {
         @Override
@@ -45,7 +45,7 @@ final class RelayedStreamsTest {
 
         @Override
         public void end(Status status) {
-            ends.add(status);
+            statuses.add(status);
         }
 
         @Override
@@ -72,7 +72,7 @@ final class RelayedStreamsTest {
                     },
                     new Dialer(loops, TransportSecurity.PLAIN));
             relay.call(subscription("nowhere"), responder);
-            assertThat(ends).containsExactly(new Status(Code.FAILED_PRECONDITION, "No path to datacenter"));
+            assertThat(statuses).containsExactly(new Status(Code.FAILED_PRECONDITION, "No path to datacenter"));
             assertThat(relay.datacenters()).isEmpty();
         }
     }

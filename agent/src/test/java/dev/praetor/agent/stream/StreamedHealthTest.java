@@ -53,7 +53,7 @@ import org.junit.jupiter.api.Test;
 /** A client agent that streams service health from a server with scripted events. */
 final class StreamedHealthTest {
 
-    private static final Duration LONG = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration WAIT = Duration.ofSeconds(30);
     private static final Status ACL_CHANGE = new Status(Code.ABORTED, "ACL change occurred");
     private static final String NO_SERVERS = "No known Consul servers";
@@ -102,7 +102,7 @@ final class StreamedHealthTest {
         health.close();
         port.close();
         loops.close();
-        assertThat(memory.taken()).isZero();
+        assertThat(memory.reserved()).isZero();
     }
 
     /** Returns the IDs of the instances, or the error message. */
@@ -126,11 +126,11 @@ final class StreamedHealthTest {
                             case Outcome.Failure<RpcResponse<IndexedCheckServiceNodes>> failure ->
                                 failure.cause().getMessage();
                         }));
-        return result.orTimeout(LONG.toSeconds(), TimeUnit.SECONDS);
+        return result.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     private static <T> T next(Queue<T> queue) {
-        await().atMost(LONG).pollInterval(Duration.ofMillis(5)).until(() -> !queue.isEmpty());
+        await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(5)).until(() -> !queue.isEmpty());
         return queue.remove();
     }
 
@@ -152,7 +152,7 @@ final class StreamedHealthTest {
         return stream;
     }
 
-    private Responder followDatabase() {
+    private Responder subscribeToDb() {
         CompletableFuture<Object> first = read("db", 1, false);
         Responder stream = snapshot(10, "db1");
         assertThat(first.join()).isEqualTo(List.of("db1"));
@@ -166,7 +166,7 @@ final class StreamedHealthTest {
 
     @Test
     void aNarrowedTokenWakesReadersAtTheSameIndex() {
-        Responder stream = followDatabase();
+        Responder stream = subscribeToDb();
         CompletableFuture<Object> cache = read("db", 10, true);
         CompletableFuture<Object> blocking = read("db", 10, false);
         stream.end(ACL_CHANGE);
@@ -177,7 +177,7 @@ final class StreamedHealthTest {
 
     @Test
     void aCacheThatMissedTheSnapshotIsRefreshed() {
-        followDatabase().end(ACL_CHANGE);
+        subscribeToDb().end(ACL_CHANGE);
         CompletableFuture<Object> blocking = read("db", 10, false);
         snapshot(10);
         blocking.join();
@@ -188,7 +188,7 @@ final class StreamedHealthTest {
 
     @Test
     void anUnchangedSnapshotDoesNotWakeBlockingQueries() {
-        Responder stream = followDatabase();
+        Responder stream = subscribeToDb();
         CompletableFuture<Object> blocking = read("db", 10, false);
         CompletableFuture<Object> cache = read("db", 10, true);
         stream.end(new Status(Code.UNAVAILABLE, "shutting down"));
@@ -199,7 +199,7 @@ final class StreamedHealthTest {
 
     @Test
     void aCacheDoesNotBlockOnOldInstancesWhenNoStreamReplacesThem() {
-        Responder stream = followDatabase();
+        Responder stream = subscribeToDb();
         CompletableFuture<Object> cache = read("db", 10, true);
         reachable = false;
         stream.end(ACL_CHANGE);
@@ -211,13 +211,13 @@ final class StreamedHealthTest {
 
     @Test
     void servesTheLastKnownInstancesUntilAServerIsBack() {
-        loseServers(followDatabase());
+        loseServers(subscribeToDb());
         next(queries).reply().fail(new RpcException(NO_SERVERS));
         assertThat(read("db", 1, false)).isCompletedWithValue(List.of("db1"));
 
         CompletableFuture<Object> blocking = read("db", 10, false);
         reachable = true;
-        await().atMost(LONG).until(() -> timers.waiting() == 3);
+        await().atMost(TIMEOUT).until(() -> timers.waiting() == 3);
         timers.advance(Duration.ofSeconds(8));
         snapshot(11, "db1", "db2");
         assertThat(blocking.join()).isEqualTo(List.of("db1", "db2"));
@@ -225,9 +225,9 @@ final class StreamedHealthTest {
 
     @Test
     void dropsTheLastKnownInstancesWhenAServerRejectsTheToken() {
-        loseServers(followDatabase());
+        loseServers(subscribeToDb());
         next(queries).reply().fail(new RpcException("ACL not found"));
-        await().atMost(LONG).until(() -> memory.taken() == 0);
+        await().atMost(TIMEOUT).until(() -> memory.reserved() == 0);
         CompletableFuture<Object> blocking = read("db", 1, false);
         next(queries).reply().fail(new RpcException("ACL not found"));
         assertThat(blocking.join()).isEqualTo("ACL not found");
@@ -242,11 +242,11 @@ final class StreamedHealthTest {
         assertThat(read("db", 2, false)).isNotDone();
         assertThat(queries).hasSize(1);
         assertThat(first).isNotDone();
-        assertThat(memory.taken()).isLessThan(10_000);
+        assertThat(memory.reserved()).isLessThan(10_000);
     }
 
     @Test
-    void followsOnlyAsManyServicesAsFit() {
+    void streamsOnlyAsManyServicesAsFit() {
         for (int count = 0; count < 100; count++) {
             assertThat(read("service" + count, 1, false)).isNotDone();
         }
@@ -254,9 +254,9 @@ final class StreamedHealthTest {
     }
 
     @Test
-    void doesNotFollowAServiceWithAVeryLongName() {
+    void doesNotStreamAServiceWithAVeryLongName() {
         assertThat(read("x".repeat(2000), 1, false)).isNotDone();
         assertThat(queries).hasSize(1);
-        assertThat(memory.taken()).isZero();
+        assertThat(memory.reserved()).isZero();
     }
 }

@@ -39,9 +39,9 @@ class AntiEntropyTest {
     private final FakeStore store = new FakeStore();
     private final AgentTokens tokens = new AgentTokens(null);
     private final List<String> blocked = new ArrayList<>();
-    private final AntiEntropy antiEntropy = beginningRoundsOn(Runnable::run);
+    private final AntiEntropy antiEntropy = withExecutor(Runnable::run);
 
-    private AntiEntropy beginningRoundsOn(Executor executor) {
+    private AntiEntropy withExecutor(Executor executor) {
         return new AntiEntropy(
                 SyncSettings.DEFAULTS,
                 node,
@@ -60,8 +60,8 @@ class AntiEntropyTest {
     private record Blocked(List<String> blocked) implements AclObserver {
 
         @Override
-        public void blocked(String what) {
-            blocked.add(what);
+        public void blocked(String operation) {
+            blocked.add(operation);
         }
     }
 
@@ -135,7 +135,7 @@ class AntiEntropyTest {
     @Test
     void closeSkipsAPendingRound() {
         List<Runnable> rounds = new ArrayList<>();
-        AntiEntropy closed = beginningRoundsOn(rounds::add);
+        AntiEntropy closed = withExecutor(rounds::add);
         closed.start(List.of(), (id, nanos) -> Reply.of(Done.DONE));
         assertThat(rounds).hasSize(1);
         closed.close();

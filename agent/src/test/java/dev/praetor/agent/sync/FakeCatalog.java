@@ -59,22 +59,22 @@ final class FakeCatalog implements Router {
     @SuppressWarnings("unchecked") // the method determines the response type
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         if (!holding) {
-            return (Reply<RpcResponse<R>>) (Reply<?>) response(method, request);
+            return (Reply<RpcResponse<R>>) (Reply<?>) respond(method, request);
         }
         PendingReply<RpcResponse<R>> pending = new PendingReply<>();
-        held.add(() -> ((Reply<RpcResponse<R>>) (Reply<?>) response(method, request)).whenDone(pending::complete));
+        held.add(() -> ((Reply<RpcResponse<R>>) (Reply<?>) respond(method, request)).whenDone(pending::complete));
         return pending;
     }
 
     /** Releases the held responses. */
     void release() {
         holding = false;
-        List<Runnable> now = new ArrayList<>(held);
+        List<Runnable> toRelease = new ArrayList<>(held);
         held.clear();
-        now.forEach(Runnable::run);
+        toRelease.forEach(Runnable::run);
     }
 
-    private Reply<? extends RpcResponse<?>> response(Method<?, ?> method, Object request) {
+    private Reply<? extends RpcResponse<?>> respond(Method<?, ?> method, Object request) {
         if (failure != null) {
             return Reply.failed(new RpcException(failure));
         }

@@ -55,9 +55,9 @@ class SyncPlanTest {
         return comparison(local, remote, id -> true);
     }
 
-    private static SyncPlan comparison(LocalSnapshot local, RemoteView remote, Predicate<String> mayWait) {
+    private static SyncPlan comparison(LocalSnapshot local, RemoteView remote, Predicate<String> canDefer) {
         return SyncPlan.of(
-                local, remote, SyncPlan.everything(local, remote), new SyncPlan.Rules(mayWait, service -> false));
+                local, remote, SyncPlan.everything(local, remote), new SyncPlan.Rules(canDefer, service -> false));
     }
 
     private static List<SyncStep> steps(LocalSnapshot local, RemoteView remote) {
@@ -65,7 +65,7 @@ class SyncPlanTest {
     }
 
     @Test
-    void equalStatesNeedNothing() {
+    void equalStatesNeedNoWrites() {
         assertThat(plan(local(List.of(), List.of()), remote(List.of(), List.of()))
                         .isEmpty())
                 .isTrue();
@@ -208,7 +208,7 @@ class SyncPlanTest {
                 remote(List.of(), List.of()),
                 new LocalChange(Set.of("other"), Set.of()),
                 new SyncPlan.Rules(id -> true, service -> false));
-        assertThat(plan.subjects()).isEqualTo(new LocalChange(Set.of("other"), Set.of()));
+        assertThat(plan.affected()).isEqualTo(new LocalChange(Set.of("other"), Set.of()));
     }
 
     @Test

@@ -81,21 +81,21 @@ class TagOverridesTest {
         start();
     }
 
-    private void change(String... tags) {
+    private void overrideInCatalog(String... tags) {
         catalog.services.computeIfPresent(
                 "web",
-                (id, known) ->
-                        NodeServiceBuilder.from(known).tags(List.of(tags)).build());
+                (id, existing) ->
+                        NodeServiceBuilder.from(existing).tags(List.of(tags)).build());
     }
 
-    private void compareAll() {
+    private void runFullSync() {
         agent.timers.advance(Duration.ofMinutes(2));
     }
 
     private void assertTags(String... tags) {
         assertThat(catalog.services.get("web").tags()).containsExactly(tags);
-        NodeService shown = agent.local.snapshot().services().get("web").service();
-        assertThat(shown.tags()).containsExactly(tags);
+        NodeService localService = agent.local.snapshot().services().get("web").service();
+        assertThat(localService.tags()).containsExactly(tags);
     }
 
     @Test
@@ -104,10 +104,10 @@ class TagOverridesTest {
         register("replica");
         register("master");
         assertTags("master");
-        compareAll();
+        runFullSync();
         assertTags("master");
         register("replica");
-        compareAll();
+        runFullSync();
         assertTags("replica");
     }
 
@@ -115,14 +115,14 @@ class TagOverridesTest {
     void aChangeInTheCatalogStaysUntilTheAgentMakesAnother() {
         start();
         register("replica");
-        change("drained");
-        compareAll();
+        overrideInCatalog("drained");
+        runFullSync();
         assertTags("drained");
         register("replica");
-        compareAll();
+        runFullSync();
         assertTags("drained");
         register("master");
-        compareAll();
+        runFullSync();
         assertTags("master");
     }
 
@@ -130,9 +130,9 @@ class TagOverridesTest {
     void localChangeOverridesAnUnseenCatalogChange() {
         start();
         register("replica");
-        change("drained");
+        overrideInCatalog("drained");
         register("master");
-        compareAll();
+        runFullSync();
         assertTags("master");
     }
 
@@ -143,7 +143,7 @@ class TagOverridesTest {
         catalog.failure = "No cluster leader";
         register("master");
         catalog.failure = null;
-        compareAll();
+        runFullSync();
         assertTags("master");
     }
 
@@ -155,8 +155,8 @@ class TagOverridesTest {
         register("master");
         register("replica");
         catalog.failure = null;
-        change("master");
-        compareAll();
+        overrideInCatalog("master");
+        runFullSync();
         assertTags("replica");
     }
 
@@ -164,18 +164,18 @@ class TagOverridesTest {
     void syncingOtherFieldsKeepsCatalogTags() {
         start();
         reload(1, "replica");
-        change("drained");
+        overrideInCatalog("drained");
         reload(2, "replica");
         assertTags("drained");
         assertThat(catalog.services.get("web").port()).isEqualTo(2);
         catalog.services.computeIfPresent(
                 "web",
-                (id, known) -> NodeServiceBuilder.from(known)
+                (id, existing) -> NodeServiceBuilder.from(existing)
                         .port(3)
                         .meta(Map.of("k", "v"))
                         .tags(List.of("busy"))
                         .build());
-        compareAll();
+        runFullSync();
         assertTags("busy");
         assertThat(catalog.services.get("web").port()).isEqualTo(2);
         assertThat(catalog.services.get("web").meta()).isNullOrEmpty();
@@ -186,12 +186,12 @@ class TagOverridesTest {
         start();
         reload(1, "replica");
         reload(1, "master");
-        compareAll();
+        runFullSync();
         assertTags("master");
-        change("drained");
-        compareAll();
+        overrideInCatalog("drained");
+        runFullSync();
         reload(1, "master");
-        compareAll();
+        runFullSync();
         assertTags("drained");
     }
 
@@ -200,7 +200,7 @@ class TagOverridesTest {
         restart("replica");
         restart("master");
         assertTags("master");
-        change("drained");
+        overrideInCatalog("drained");
         restart("master");
         assertTags("drained");
         restart("replica");
@@ -210,7 +210,7 @@ class TagOverridesTest {
     @Test
     void keepsCatalogTagsWhenNoneWereRecorded() {
         restart("replica");
-        change("drained");
+        overrideInCatalog("drained");
         store.sentTags.clear();
         restart("replica");
         assertTags("drained");
@@ -222,7 +222,7 @@ class TagOverridesTest {
         register("replica");
         assertThat(store.sentTags).containsOnlyKeys("web");
         agent.registrar.deregisterService("web");
-        compareAll();
+        runFullSync();
         assertThat(store.sentTags).isEmpty();
     }
 }

@@ -173,7 +173,7 @@ class TelemetryTest {
     }
 
     /** Returns the same response to every call. */
-    private record Answering(Object response) implements Router {
+    private record FixedRouter(Object response) implements Router {
         @Override
         @SuppressWarnings("unchecked") // each test passes a response of the right type
         public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
@@ -185,7 +185,7 @@ class TelemetryTest {
 
     private void call(Object response, ServiceSpecificRequest request) {
         List<Outcome<?>> outcomes = new ArrayList<>();
-        new MeteredRouter(new MeteredServer(new Answering(response), metrics), metrics, "n")
+        new MeteredRouter(new MeteredServer(new FixedRouter(response), metrics), metrics, "n")
                 .call(CatalogMethods.SERVICE_NODES, request, Caller.SELF)
                 .whenDone(outcomes::add);
         assertThat(outcomes).hasSize(1);
@@ -193,11 +193,11 @@ class TelemetryTest {
 
     @Test
     void countsServiceQueriesAndMisses() {
-        Object nothing = new IndexedServiceNodes(List.of(), QueryMetaCodec.ZERO);
+        Object empty = new IndexedServiceNodes(List.of(), QueryMetaCodec.ZERO);
         Object one = new IndexedServiceNodes(List.of(ServiceNodeCodec.ZERO), QueryMetaCodec.ZERO);
         ServiceSpecificRequestBuilder web = new ServiceSpecificRequestBuilder().serviceName("web");
         call(one, web.build());
-        call(nothing, web.build());
+        call(empty, web.build());
         call(one, web.tagFilter(true).serviceTags(List.of("a", "b")).build());
         call(
                 one,
@@ -218,14 +218,14 @@ class TelemetryTest {
     @Test
     void boundsMetricsForUnknownServiceNames() {
         CatalogTelemetry catalog = new CatalogTelemetry(metrics);
-        Object nothing = new IndexedServiceNodes(List.of(), QueryMetaCodec.ZERO);
+        Object empty = new IndexedServiceNodes(List.of(), QueryMetaCodec.ZERO);
         for (int number = 0; number < 10_100; number++) {
             catalog.count(
                     "catalog",
                     new ServiceSpecificRequestBuilder()
                             .serviceName("guess" + number)
                             .build(),
-                    nothing);
+                    empty);
         }
         // Two counters per service: queries and misses.
         assertThat(json()).contains("\"guess4999\"").doesNotContain("\"guess5000\"");

@@ -22,35 +22,35 @@ class CertificateExpiryMonitorTest {
 
     private static final Instant END = Instant.parse("2026-12-01T12:00:00Z");
 
-    private static String notice(Duration left) {
-        return String.valueOf(new CertificateExpiry("cert_file", "/etc/s1.pem", END).notice(END.minus(left)));
+    private static String warning(Duration remaining) {
+        return String.valueOf(new CertificateExpiry("cert_file", "/etc/s1.pem", END).warning(END.minus(remaining)));
     }
 
     @Test
     void warnsWithinThirtyDaysOfExpiry() {
-        assertThat(notice(Duration.ofDays(30))).isEqualTo("null");
-        assertThat(notice(Duration.ofDays(29)))
+        assertThat(warning(Duration.ofDays(30))).isEqualTo("null");
+        assertThat(warning(Duration.ofDays(29)))
                 .isEqualTo("cert_file /etc/s1.pem expires on 2026-12-01; replace it and run reload");
-        assertThat(notice(Duration.ofSeconds(-1)))
+        assertThat(warning(Duration.ofSeconds(-1)))
                 .isEqualTo("cert_file /etc/s1.pem expired on 2026-12-01; replace it and run reload");
     }
 
     @Test
     void usesTheEarliestChainExpiryAndTheLatestCaExpiry() {
-        X509Certificate brief = certificate(Duration.ofDays(1));
-        X509Certificate lasting = certificate(Duration.ofDays(9));
-        List<X509Certificate> both = List.of(lasting, brief);
-        assertThat(CertificateExpiry.ofChain("a", both).end())
-                .isEqualTo(brief.getNotAfter().toInstant());
-        assertThat(CertificateExpiry.ofCas("ca_file", "a", both).end())
-                .isEqualTo(lasting.getNotAfter().toInstant());
+        X509Certificate shortLived = certificate(Duration.ofDays(1));
+        X509Certificate longLived = certificate(Duration.ofDays(9));
+        List<X509Certificate> both = List.of(longLived, shortLived);
+        assertThat(CertificateExpiry.ofChain("a", both).notAfter())
+                .isEqualTo(shortLived.getNotAfter().toInstant());
+        assertThat(CertificateExpiry.ofCas("ca_file", "a", both).notAfter())
+                .isEqualTo(longLived.getNotAfter().toInstant());
     }
 
-    private static X509Certificate certificate(Duration life) {
-        EphemeralCa authority = new EphemeralCa("authority");
-        return authority.sign(
-                EphemeralCa.content("n", Duration.ofHours(-1), life).build(),
-                authority.certificate().getPublicKey());
+    private static X509Certificate certificate(Duration lifetime) {
+        EphemeralCa ca = new EphemeralCa("authority");
+        return ca.sign(
+                EphemeralCa.content("n", Duration.ofHours(-1), lifetime).build(),
+                ca.certificate().getPublicKey());
     }
 
     @Test
@@ -68,16 +68,16 @@ class CertificateExpiryMonitorTest {
                                 Level.WARN,
                                 LogFormat.TEXT,
                                 line -> lines.add(new String(line, StandardCharsets.UTF_8)))) {
-            CertificateExpiryMonitor terms = new CertificateExpiryMonitor(() -> files, clock, timers, metrics);
-            terms.begin();
+            CertificateExpiryMonitor monitor = new CertificateExpiryMonitor(() -> files, clock, timers, metrics);
+            monitor.begin();
             timers.advance(Duration.ofHours(23));
             assertThat(lines).isEmpty();
-            assertThat(terms.stats()).containsEntry("cert_state", "valid");
+            assertThat(monitor.stats()).containsEntry("cert_state", "valid");
             timers.advance(Duration.ofDays(3));
             assertThat(lines).hasSize(2).allMatch(line -> line.contains("cert_file /own.pem expires on "));
             timers.advance(Duration.ofDays(30));
             assertThat(lines.getLast()).contains("cert_file /own.pem expired on ");
-            assertThat(terms.stats()).containsEntry("cert_state", "expired");
+            assertThat(monitor.stats()).containsEntry("cert_state", "expired");
             assertThat(new String(metrics.json(), StandardCharsets.UTF_8))
                     .contains("\"consul.agent.tls.cert.expiry\",\"Value\":-");
         }

@@ -51,15 +51,15 @@ import org.slf4j.event.Level;
  */
 class InternalTlsTest {
 
-    private final EphemeralCa authority = new EphemeralCa("authority");
-    private final EphemeralCa unknown = new EphemeralCa("stranger");
-    private final Identity server = authority.issue("server.dc1.consul", "server.dc1.consul");
-    private final Identity client = authority.issue("client.dc1.consul", "client.dc1.consul");
+    private final EphemeralCa ca = new EphemeralCa("authority");
+    private final EphemeralCa otherCa = new EphemeralCa("stranger");
+    private final Identity server = ca.issue("server.dc1.consul", "server.dc1.consul");
+    private final Identity client = ca.issue("client.dc1.consul", "client.dc1.consul");
     private final Loops loops = Loops.create(1);
     private final List<String> lines = new CopyOnWriteArrayList<>();
     private LogSystem.Attachment log;
     private @Nullable ServerPort port;
-    private volatile TransportSecurity serving = TransportSecurity.PLAIN;
+    private volatile TransportSecurity serverSecurity = TransportSecurity.PLAIN;
     private InetSocketAddress address;
 
     private InternalTls tls(String rules, @Nullable Identity identity, EphemeralCa trusted) throws TlsException {
@@ -93,7 +93,7 @@ class InternalTlsTest {
                 PortProtocol.RAFT,
                 (channel, origin) -> channel.writeAndFlush(Unpooled.copiedBuffer("raft", StandardCharsets.UTF_8)));
         port = new ServerPort(
-                loops, services, () -> PortLimits.DEFAULT, new LiveTransport(() -> serving), RpcObserver.NONE);
+                loops, services, () -> PortLimits.DEFAULT, new LiveTransport(() -> serverSecurity), RpcObserver.NONE);
         address = port.bind(new InetSocketAddress("127.0.0.1", 0));
     }
 
@@ -114,7 +114,7 @@ class InternalTlsTest {
         new Dialer(loops, security).dial(target, PortProtocol.RAFT, new DialListener() {
             @Override
             public void connected(Channel channel) {
-                channel.pipeline().addLast(new Listening(outcome));
+                channel.pipeline().addLast(new FirstBytesHandler(outcome));
             }
 
             @Override
@@ -127,11 +127,11 @@ class InternalTlsTest {
 
     /** Reads the first bytes received. */
     @SuppressWarnings("FutureReturnValueIgnored") // closing has no outcome worth waiting for
-    private static final class Listening extends ChannelInboundHandlerAdapter {
+    private static final class FirstBytesHandler extends ChannelInboundHandlerAdapter {
 
         private final CompletableFuture<String> outcome;
 
-        Listening(CompletableFuture<String> outcome) {
+        FirstBytesHandler(CompletableFuture<String> outcome) {
             this.outcome = outcome;
         }
 
@@ -154,35 +154,35 @@ class InternalTlsTest {
         }
     }
 
-    private void logged(String... words) {
+    private void assertLogged(String... fragments) {
         await().atMost(Duration.ofSeconds(10))
                 .untilAsserted(() -> assertThat(lines)
                         .anySatisfy(line ->
-                                assertThat(line).contains("agent.server.rpc: ").contains(words)));
+                                assertThat(line).contains("agent.server.rpc: ").contains(fragments)));
     }
 
     @Test
     void usesMutualTlsWithFullVerification() throws Exception {
-        serving = tls("incoming outgoing hostname", server, authority);
-        assertThat(raft(serving)).isEqualTo("raft");
+        serverSecurity = tls("incoming outgoing hostname", server, ca);
+        assertThat(raft(serverSecurity)).isEqualTo("raft");
         assertThat(lines).isEmpty();
-        assertThat(serving.offered()).isTrue();
-        assertThat(serving.required()).isTrue();
+        assertThat(serverSecurity.acceptsNativeTls()).isTrue();
+        assertThat(serverSecurity.isRequired()).isTrue();
     }
 
     @Test
     void rejectsPlaintextAndClientsWithoutATrustedCertificate() throws Exception {
-        serving = tls("incoming", server, authority);
+        serverSecurity = tls("incoming", server, ca);
         assertThat(raft(TransportSecurity.PLAIN)).isEmpty();
-        logged("[WARN]", "Non-TLS connection attempted with VerifyIncoming set: conn=from=127.0.0.1:");
-        raft(tls("outgoing", null, authority));
-        logged(
+        assertLogged("[WARN]", "Non-TLS connection attempted with VerifyIncoming set: conn=from=127.0.0.1:");
+        raft(tls("outgoing", null, ca));
+        assertLogged(
                 "[ERROR]",
                 "failed to read byte: conn=from=127.0.0.1:",
                 "error=\"tls: client didn't provide a certificate\"");
         // Use a CA with the same name, so that the client offers its certificate.
-        raft(tls("outgoing", new EphemeralCa("authority").issue("x", "x"), authority));
-        logged(
+        raft(tls("outgoing", new EphemeralCa("authority").issue("x", "x"), ca));
+        assertLogged(
                 "[ERROR]",
                 "failed to read byte: conn=from=127.0.0.1:",
                 "tls: failed to verify certificate: x509: certificate signed by unknown authority");
@@ -196,85 +196,85 @@ class InternalTlsTest {
                 .hosts("server.dc1.consul")
                 .build();
         KeyPair keys = CertificateAuthority.newKeys();
-        Identity expired = new Identity(List.of(authority.sign(old, keys.getPublic())), keys.getPrivate());
-        String words = "cert_file own.pem expired on ";
-        serving = tls("incoming", server, authority);
-        assertThat(raft(tls("outgoing", expired, authority))).startsWith(words);
-        serving = tls("", expired, authority);
-        assertThat(raft(tls("outgoing", client, authority))).contains("certificate has expired or is not yet valid");
-        logged("failed to read byte", words);
+        Identity expired = new Identity(List.of(ca.sign(old, keys.getPublic())), keys.getPrivate());
+        String fragments = "cert_file own.pem expired on ";
+        serverSecurity = tls("incoming", server, ca);
+        assertThat(raft(tls("outgoing", expired, ca))).startsWith(fragments);
+        serverSecurity = tls("", expired, ca);
+        assertThat(raft(tls("outgoing", client, ca))).contains("certificate has expired or is not yet valid");
+        assertLogged("failed to read byte", fragments);
         // Simulate a reload.
-        serving = tls("incoming", server, authority);
-        assertThat(raft(tls("outgoing", client, authority))).isEqualTo("raft");
+        serverSecurity = tls("incoming", server, ca);
+        assertThat(raft(tls("outgoing", client, ca))).isEqualTo("raft");
     }
 
     @Test
     void hostnameVerificationRestrictsRaftToLocalServers() throws Exception {
         for (String rules : List.of("incoming hostname", "hostname")) {
-            serving = tls(rules, server, authority);
+            serverSecurity = tls(rules, server, ca);
             lines.clear();
-            assertThat(raft(tls("hostname", server, authority))).as(rules).isEqualTo("raft");
+            assertThat(raft(tls("hostname", server, ca))).as(rules).isEqualTo("raft");
             assertThat(lines).isEmpty();
-            assertThat(raft(tls("outgoing", client, authority))).as(rules).isEmpty();
-            logged(
+            assertThat(raft(tls("outgoing", client, ca))).as(rules).isEmpty();
+            assertLogged(
                     "AuthorizeServerConn failed certificate validation for certificate with a SAN.DNSName of"
                             + " server.dc1.consul: x509: certificate is valid for client.dc1.consul, not"
                             + " server.dc1.consul: from=127.0.0.1:",
                     "operation=\"raft RPC\"");
         }
-        assertThat(raft(tls("outgoing", null, authority))).isEmpty();
-        logged("client didn't provide a certificate");
+        assertThat(raft(tls("outgoing", null, ca))).isEmpty();
+        assertLogged("client didn't provide a certificate");
         assertThat(raft(TransportSecurity.PLAIN)).isEmpty();
-        logged("connection is not over TLS");
+        assertLogged("connection is not over TLS");
     }
 
     @Test
     void verifiesServersOnOutgoingConnections() throws Exception {
-        serving = tls("", client, authority);
-        assertThat(raft(tls("outgoing", null, authority))).isEqualTo("raft");
-        assertThat(raft(tls("hostname", null, authority)))
+        serverSecurity = tls("", client, ca);
+        assertThat(raft(tls("outgoing", null, ca))).isEqualTo("raft");
+        assertThat(raft(tls("hostname", null, ca)))
                 .isEqualTo("failed to get conn: tls: failed to verify certificate: x509: certificate is valid for"
                         + " client.dc1.consul, not server.dc1.consul");
-        assertThat(raft(tls("outgoing", null, unknown)))
+        assertThat(raft(tls("outgoing", null, otherCa)))
                 .isEqualTo("failed to get conn: x509: certificate signed by unknown authority");
-        serving = tls("", server, authority);
-        assertThat(raft(tls("hostname", null, authority))).isEqualTo("raft");
-        assertThat(raft(tls("", null, authority))).isEqualTo("raft");
+        serverSecurity = tls("", server, ca);
+        assertThat(raft(tls("hostname", null, ca))).isEqualTo("raft");
+        assertThat(raft(tls("", null, ca))).isEqualTo("raft");
     }
 
     @Test
     void cannotServeTlsWithoutACertificate() throws Exception {
-        InternalTls bare = tls("", null, authority);
-        serving = bare;
-        assertThat(bare.hasCertificate()).isFalse();
-        assertThat(bare.offered()).isFalse();
-        assertThatThrownBy(() -> bare.incoming(TransportSecurity.Start.ANNOUNCED))
+        InternalTls withoutCertificate = tls("", null, ca);
+        serverSecurity = withoutCertificate;
+        assertThat(withoutCertificate.hasCertificate()).isFalse();
+        assertThat(withoutCertificate.acceptsNativeTls()).isFalse();
+        assertThatThrownBy(() -> withoutCertificate.newServerEngine(TransportSecurity.Start.ANNOUNCED))
                 .isInstanceOf(SSLException.class)
                 .hasMessage("tls: no certificates configured");
-        assertThat(raft(tls("outgoing", null, authority))).doesNotContain("raft");
-        logged("failed to read byte: conn=from=127.0.0.1:", "error=\"tls: no certificates configured\"");
+        assertThat(raft(tls("outgoing", null, ca))).doesNotContain("raft");
+        assertLogged("failed to read byte: conn=from=127.0.0.1:", "error=\"tls: no certificates configured\"");
     }
 
     @Test
     void requiresCertificatesForNativeTls() throws Exception {
-        InternalTls lax = tls("", server, authority);
-        assertThat(lax.incoming(TransportSecurity.Start.NATIVE).getNeedClientAuth())
+        InternalTls lax = tls("", server, ca);
+        assertThat(lax.newServerEngine(TransportSecurity.Start.NATIVE).getNeedClientAuth())
                 .isTrue();
-        assertThat(lax.incoming(TransportSecurity.Start.ANNOUNCED).getNeedClientAuth())
+        assertThat(lax.newServerEngine(TransportSecurity.Start.ANNOUNCED).getNeedClientAuth())
                 .isFalse();
-        InternalTls strict = tls("incoming", server, authority);
-        assertThat(strict.incoming(TransportSecurity.Start.ANNOUNCED).getNeedClientAuth())
+        InternalTls strict = tls("incoming", server, ca);
+        assertThat(strict.newServerEngine(TransportSecurity.Start.ANNOUNCED).getNeedClientAuth())
                 .isTrue();
-        assertThat(strict.incoming(TransportSecurity.Start.INSECURE).getNeedClientAuth())
+        assertThat(strict.newServerEngine(TransportSecurity.Start.INSECURE).getNeedClientAuth())
                 .isFalse();
     }
 
     @Test
     void reloadAffectsOnlyNewConnections() throws Exception {
-        serving = tls("incoming", server, authority);
+        serverSecurity = tls("incoming", server, ca);
         CompletableFuture<Channel> open = new CompletableFuture<>();
         ServerAddress target = new ServerAddress("dc1", "n", address, true);
-        new Dialer(loops, tls("outgoing", client, authority)).dial(target, PortProtocol.RAFT, new DialListener() {
+        new Dialer(loops, tls("outgoing", client, ca)).dial(target, PortProtocol.RAFT, new DialListener() {
             @Override
             public void connected(Channel channel) {
                 open.complete(channel);
@@ -285,11 +285,11 @@ class InternalTlsTest {
                 open.completeExceptionally(cause);
             }
         });
-        Channel kept = open.get(30, TimeUnit.SECONDS);
-        serving = tls("incoming", unknown.issue("server.dc1.consul", "server.dc1.consul"), unknown);
-        assertThat(raft(tls("outgoing", client, authority))).contains("unknown authority");
-        assertThat(raft(tls("outgoing", unknown.issue("x", "x"), unknown))).isEqualTo("raft");
-        assertThat(kept.isActive()).isTrue();
-        kept.close().sync();
+        Channel established = open.get(30, TimeUnit.SECONDS);
+        serverSecurity = tls("incoming", otherCa.issue("server.dc1.consul", "server.dc1.consul"), otherCa);
+        assertThat(raft(tls("outgoing", client, ca))).contains("unknown authority");
+        assertThat(raft(tls("outgoing", otherCa.issue("x", "x"), otherCa))).isEqualTo("raft");
+        assertThat(established.isActive()).isTrue();
+        established.close().sync();
     }
 }

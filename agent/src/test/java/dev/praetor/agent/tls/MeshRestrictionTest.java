@@ -100,8 +100,8 @@ class MeshRestrictionTest {
     /** Returns the listener's session, or null if either side rejects the other. */
     private static @Nullable SSLSession handshake(InternalTls dialer, InternalTls listener, Start start)
             throws SSLException {
-        SSLEngine client = dialer.connecting(ADDRESS);
-        SSLEngine server = listener.incoming(start);
+        SSLEngine client = dialer.newClientEngine(ADDRESS);
+        SSLEngine server = listener.newServerEngine(start);
         ByteBuffer toServer = ByteBuffer.allocate(1 << 17);
         ByteBuffer toClient = ByteBuffer.allocate(1 << 17);
         try {

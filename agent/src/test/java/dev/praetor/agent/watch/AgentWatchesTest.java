@@ -95,7 +95,7 @@ class AgentWatchesTest {
     }
 
     @Test
-    void runsTheProgramWithEachResultOnItsInput() throws Exception {
+    void runsTheHandlerWithEachResultOnStdin() throws Exception {
         Path seen = directory.resolve("seen");
         watches.replace(List.of(
                 watch(Map.of("args", List.of("/bin/sh", "-c", "(echo index $CONSUL_INDEX; cat) >> '" + seen + "'")))));
@@ -107,7 +107,7 @@ class AgentWatchesTest {
     }
 
     @Test
-    void aFailingProgramIsRunAgainAtTheNextChange() throws Exception {
+    void aFailingHandlerRunsAgainOnTheNextChange() throws Exception {
         Path seen = directory.resolve("seen");
         watches.replace(List.of(watch(Map.of("handler", "echo run >> '" + seen + "'; exit 3"))));
 

@@ -23,8 +23,8 @@ class WatchProgressTest {
     }
 
     private static String notified(Step step) {
-        return step instanceof Step.Tell tell
-                ? tell.index() + " " + new String(tell.result(), StandardCharsets.UTF_8)
+        return step instanceof Step.Notify notification
+                ? notification.index() + " " + new String(notification.result(), StandardCharsets.UTF_8)
                 : step.toString();
     }
 
@@ -36,8 +36,8 @@ class WatchProgressTest {
         assertThat(notified(progress.responded(response(200, "5", "{\"consul\":[]}"))))
                 .isEqualTo("5 {\"consul\":[]}");
         assertThat(progress.last()).isEqualTo("5");
-        assertThat(progress.responded(response(200, "5", "{\"consul\":[]}"))).isInstanceOf(Step.Again.class);
-        assertThat(progress.responded(response(200, "6", "{\"consul\":[]}"))).isInstanceOf(Step.Again.class);
+        assertThat(progress.responded(response(200, "5", "{\"consul\":[]}"))).isInstanceOf(Step.Repeat.class);
+        assertThat(progress.responded(response(200, "6", "{\"consul\":[]}"))).isInstanceOf(Step.Repeat.class);
         assertThat(progress.last()).isEqualTo("6");
         assertThat(notified(progress.responded(response(200, "7", "{\"consul\":[],\"web\":[\"a\"]}"))))
                 .isEqualTo("7 {\"consul\":[],\"web\":[\"a\"]}");
@@ -63,7 +63,7 @@ class WatchProgressTest {
         progress.responded(response(200, "5", "[]"));
 
         List<Duration> pauses = new ArrayList<>();
-        IntStream.range(0, 8).forEach(failure -> pauses.add(((Step.Retry) progress.failed("x")).pause()));
+        IntStream.range(0, 8).forEach(failure -> pauses.add(((Step.Retry) progress.failed("x")).delay()));
 
         assertThat(pauses)
                 .containsExactly(

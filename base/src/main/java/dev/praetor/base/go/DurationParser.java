@@ -4,7 +4,7 @@ package dev.praetor.base.go;
 final class DurationParser {
 
     private final String text;
-    private int at;
+    private int position;
 
     DurationParser(String text) {
         this.text = text;
@@ -14,17 +14,17 @@ final class DurationParser {
         boolean negative = false;
         if (!text.isEmpty() && (text.charAt(0) == '-' || text.charAt(0) == '+')) {
             negative = text.charAt(0) == '-';
-            at = 1;
+            position = 1;
         }
-        if (text.substring(at).equals("0")) {
+        if (text.substring(position).equals("0")) {
             return 0;
         }
-        if (at == text.length()) {
+        if (position == text.length()) {
             throw invalid();
         }
         long sum = 0;
-        while (at < text.length()) {
-            sum += part();
+        while (position < text.length()) {
+            sum += component();
             if (isAboveLimit(sum)) {
                 throw invalid();
             }
@@ -39,34 +39,34 @@ final class DurationParser {
     }
 
     /** One number with its unit, in nanoseconds, at most 2^63. */
-    private long part() {
-        char first = text.charAt(at);
+    private long component() {
+        char first = text.charAt(position);
         if (first != '.' && !isDigit(first)) {
             throw invalid();
         }
-        int start = at;
+        int start = position;
         long whole = 0;
-        while (at < text.length() && isDigit(text.charAt(at))) {
+        while (position < text.length() && isDigit(text.charAt(position))) {
             if (Long.compareUnsigned(whole, Long.MIN_VALUE / -10) > 0) {
                 throw invalid();
             }
-            whole = whole * 10 + (text.charAt(at) - '0');
+            whole = whole * 10 + (text.charAt(position) - '0');
             if (isAboveLimit(whole)) {
                 throw invalid();
             }
-            at++;
+            position++;
         }
-        boolean digitsBefore = at != start;
+        boolean digitsBefore = position != start;
         long fraction = 0;
         double scale = 1;
         boolean digitsAfter = false;
-        if (at < text.length() && text.charAt(at) == '.') {
-            at++;
-            int afterPoint = at;
+        if (position < text.length() && text.charAt(position) == '.') {
+            position++;
+            int afterPoint = position;
             boolean overflow = false;
-            while (at < text.length() && isDigit(text.charAt(at))) {
+            while (position < text.length() && isDigit(text.charAt(position))) {
                 if (!overflow && fraction <= Long.MAX_VALUE / 10) {
-                    long longer = fraction * 10 + (text.charAt(at) - '0');
+                    long longer = fraction * 10 + (text.charAt(position) - '0');
                     overflow = longer < 0;
                     if (!overflow) {
                         fraction = longer;
@@ -75,9 +75,9 @@ final class DurationParser {
                 } else {
                     overflow = true;
                 }
-                at++;
+                position++;
             }
-            digitsAfter = at != afterPoint;
+            digitsAfter = position != afterPoint;
         }
         if (!digitsBefore && !digitsAfter) {
             throw invalid();
@@ -86,14 +86,14 @@ final class DurationParser {
     }
 
     private long inUnit(long whole, long fraction, double scale) {
-        int start = at;
-        while (at < text.length() && text.charAt(at) != '.' && !isDigit(text.charAt(at))) {
-            at++;
+        int start = position;
+        while (position < text.length() && text.charAt(position) != '.' && !isDigit(text.charAt(position))) {
+            position++;
         }
-        if (at == start) {
+        if (position == start) {
             throw new GoParseException("time: missing unit in duration " + GoQuote.duration(text));
         }
-        String name = text.substring(start, at);
+        String name = text.substring(start, position);
         long unit = GoDuration.unit(name);
         if (unit == 0) {
             throw new GoParseException(

@@ -26,7 +26,7 @@ public final class GoAddress {
         }
         try {
             return InetAddress.ofLiteral(text);
-        } catch (IllegalArgumentException noAddress) {
+        } catch (IllegalArgumentException invalid) {
             return null;
         }
     }

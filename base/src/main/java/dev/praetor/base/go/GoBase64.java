@@ -18,7 +18,7 @@ public final class GoBase64 {
 
     private final String text;
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-    private int at;
+    private int position;
 
     private GoBase64(String text) {
         this.text = text;
@@ -34,8 +34,8 @@ public final class GoBase64 {
     private int run() {
         int group = 0;
         int count = 0;
-        while (at < text.length()) {
-            char c = text.charAt(at++);
+        while (position < text.length()) {
+            char c = text.charAt(position++);
             if (c == '\n' || c == '\r') {
                 continue;
             }
@@ -44,7 +44,7 @@ public final class GoBase64 {
             }
             int value = value(c);
             if (value < 0) {
-                return at - 1;
+                return position - 1;
             }
             group = group << 6 | value;
             count++;
@@ -56,27 +56,27 @@ public final class GoBase64 {
                 count = 0;
             }
         }
-        return count == 0 ? -1 : at - count;
+        return count == 0 ? -1 : position - count;
     }
 
     private int padding(int group, int count) {
         int error = -1;
         if (count < 2) {
-            return at - 1;
+            return position - 1;
         }
         if (count == 2) {
             skipLineEnds();
-            if (at == text.length()) {
+            if (position == text.length()) {
                 return text.length();
             }
-            if (text.charAt(at) != '=') {
-                return at - 1;
+            if (text.charAt(position) != '=') {
+                return position - 1;
             }
-            at++;
+            position++;
         }
         skipLineEnds();
-        if (at < text.length()) {
-            error = at;
+        if (position < text.length()) {
+            error = position;
         }
         if (count == 2) {
             out.write(group >> 4);
@@ -88,8 +88,8 @@ public final class GoBase64 {
     }
 
     private void skipLineEnds() {
-        while (at < text.length() && (text.charAt(at) == '\n' || text.charAt(at) == '\r')) {
-            at++;
+        while (position < text.length() && (text.charAt(position) == '\n' || text.charAt(position) == '\r')) {
+            position++;
         }
     }
 

@@ -21,15 +21,15 @@ public final class GoDuration {
     public static long nanoseconds(Duration duration) {
         long seconds = duration.getSeconds();
         if (seconds > Long.MAX_VALUE / SECOND - 1) {
-            return seconds > Long.MAX_VALUE / SECOND ? Long.MAX_VALUE : exactOrLimit(duration);
+            return seconds > Long.MAX_VALUE / SECOND ? Long.MAX_VALUE : saturate(duration);
         }
         if (seconds < Long.MIN_VALUE / SECOND + 1) {
-            return exactOrLimit(duration);
+            return saturate(duration);
         }
         return seconds * SECOND + duration.getNano();
     }
 
-    private static long exactOrLimit(Duration duration) {
+    private static long saturate(Duration duration) {
         BigInteger exact = BigInteger.valueOf(duration.getSeconds())
                 .multiply(BigInteger.valueOf(SECOND))
                 .add(BigInteger.valueOf(duration.getNano()));

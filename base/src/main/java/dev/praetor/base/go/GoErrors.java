@@ -8,7 +8,7 @@ public final class GoErrors {
     private GoErrors() {}
 
     /** Returns the count, then one error per line, then two newlines. */
-    public static String together(List<String> errors) {
+    public static String format(List<String> errors) {
         String head = errors.size() == 1 ? "1 error occurred:" : errors.size() + " errors occurred:";
         return head + "\n\t* " + String.join("\n\t* ", errors) + "\n\n";
     }

@@ -36,7 +36,7 @@ public final class GoHosts {
         } catch (UnknownHostException | SecurityException e) {
             // The JDK's message names neither the host nor the result.
         }
-        throw new UnknownHostException(missing(host));
+        throw new UnknownHostException(noSuchHost(host));
     }
 
     /** Like {@link #lookup}, but returns the first address with the given port. */
@@ -51,20 +51,20 @@ public final class GoHosts {
      * @throws UnknownHostException as {@link #lookup} does
      */
     public static void rejectNumber(String host) throws UnknownHostException {
-        if (GoAddress.parse(host) != null || !isOldAddress(host)) {
+        if (GoAddress.parse(host) != null || !isLegacyAddress(host)) {
             return;
         }
         boolean port = host.matches("[1-9][0-9]{0,4}") && Integer.parseInt(host) <= MAX_PORT;
         throw new UnknownHostException(
-                missing(host) + (port ? " (" + host + " is only a port: use 127.0.0.1:" + host + ")" : ""));
+                noSuchHost(host) + (port ? " (" + host + " is only a port: use 127.0.0.1:" + host + ")" : ""));
     }
 
-    private static String missing(String host) {
+    private static String noSuchHost(String host) {
         return "lookup " + host + ": no such host";
     }
 
     /** Whether the host is a legacy IPv4 address: one to four numbers, with the last filling the remaining bytes. */
-    private static boolean isOldAddress(String host) {
+    private static boolean isLegacyAddress(String host) {
         String[] parts = host.split("\\.", -1);
         if (parts.length > 4) {
             return false;

@@ -44,7 +44,7 @@ public final class GoNumbers {
      *
      * @throws GoParseException {@code strconv.ParseInt: parsing "x": invalid syntax} or {@code …: value out of range}
      */
-    public static long parseIntOfAnyBase(String text, int bits) {
+    public static long parseIntAnyBase(String text, int bits) {
         boolean negative = text.startsWith("-");
         boolean hasSign = negative || text.startsWith("+");
         BigInteger magnitude = magnitude("ParseInt", text, hasSign ? text.substring(1) : text);
@@ -60,7 +60,7 @@ public final class GoNumbers {
      *
      * @throws GoParseException {@code strconv.ParseUint: parsing "x": invalid syntax} or {@code …: value out of range}
      */
-    public static long parseUintOfAnyBase(String text, int bits) {
+    public static long parseUintAnyBase(String text, int bits) {
         BigInteger value = magnitude("ParseUint", text, text);
         if (value.bitLength() > bits) {
             throw outOfRange("ParseUint", text);

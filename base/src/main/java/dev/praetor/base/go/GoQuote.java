@@ -10,7 +10,7 @@ public final class GoQuote {
     /** Quotes like {@code strconv.Quote} and {@code %q}, escaping unprintable characters. */
     public static String quote(String text) {
         StringBuilder quoted = new StringBuilder(text.length() + 2).append('"');
-        text.codePoints().forEach(point -> escape(quoted, point, '"'));
+        text.codePoints().forEach(codePoint -> escape(quoted, codePoint, '"'));
         return quoted.append('"').toString();
     }
 
@@ -33,22 +33,22 @@ public final class GoQuote {
     }
 
     /** One character in single quotes as {@code strconv.QuoteRune} and {@code %q} print it. */
-    public static String quoteCharacter(int point) {
+    public static String quoteCharacter(int codePoint) {
         StringBuilder quoted = new StringBuilder().append('\'');
-        escape(quoted, point, '\'');
+        escape(quoted, codePoint, '\'');
         return quoted.append('\'').toString();
     }
 
-    private static void escape(StringBuilder quoted, int point, char quote) {
-        if (point == quote || point == '\\') {
-            quoted.append('\\').append((char) point);
+    private static void escape(StringBuilder quoted, int codePoint, char quote) {
+        if (codePoint == quote || codePoint == '\\') {
+            quoted.append('\\').append((char) codePoint);
             return;
         }
-        if (isPrintable(point)) {
-            quoted.appendCodePoint(point);
+        if (isPrintable(codePoint)) {
+            quoted.appendCodePoint(codePoint);
             return;
         }
-        switch (point) {
+        switch (codePoint) {
             case 0x07 -> quoted.append("\\a");
             case '\b' -> quoted.append("\\b");
             case '\f' -> quoted.append("\\f");
@@ -57,23 +57,23 @@ public final class GoQuote {
             case '\t' -> quoted.append("\\t");
             case 0x0b -> quoted.append("\\v");
             default -> {
-                if (point < ' ' || point == 0x7f) {
-                    hex(quoted.append("\\x"), point, 2);
-                } else if (point < 0x10000) {
-                    hex(quoted.append("\\u"), Character.isSurrogate((char) point) ? 0xfffd : point, 4);
+                if (codePoint < ' ' || codePoint == 0x7f) {
+                    hex(quoted.append("\\x"), codePoint, 2);
+                } else if (codePoint < 0x10000) {
+                    hex(quoted.append("\\u"), Character.isSurrogate((char) codePoint) ? 0xfffd : codePoint, 4);
                 } else {
-                    hex(quoted.append("\\U"), point, 8);
+                    hex(quoted.append("\\U"), codePoint, 8);
                 }
             }
         }
     }
 
     /** As {@code strconv.IsPrint}: letters, marks, numbers, punctuation, symbols and the ASCII space. */
-    public static boolean isPrintable(int point) {
-        if (point == ' ') {
+    public static boolean isPrintable(int codePoint) {
+        if (codePoint == ' ') {
             return true;
         }
-        return switch (Character.getType(point)) {
+        return switch (Character.getType(codePoint)) {
             case Character.CONTROL,
                     Character.FORMAT,
                     Character.SURROGATE,

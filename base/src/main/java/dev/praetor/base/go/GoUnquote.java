@@ -11,7 +11,7 @@ public final class GoUnquote {
 
     private final String literal;
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    private int at = 1;
+    private int position = 1;
 
     private GoUnquote(String literal) {
         this.literal = literal;
@@ -43,40 +43,40 @@ public final class GoUnquote {
 
     private String interpret() {
         int end = literal.length() - 1;
-        while (at < end) {
-            int point = literal.codePointAt(at);
-            at += Character.charCount(point);
-            if (point == '"' || point == '\n') {
+        while (position < end) {
+            int codePoint = literal.codePointAt(position);
+            position += Character.charCount(codePoint);
+            if (codePoint == '"' || codePoint == '\n') {
                 throw invalid();
             }
-            if (point == '\\') {
+            if (codePoint == '\\') {
                 escape(end);
             } else {
-                append(point);
+                append(codePoint);
             }
         }
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
     private void escape(int end) {
-        if (at >= end) {
+        if (position >= end) {
             throw invalid();
         }
-        char kind = literal.charAt(at++);
+        char kind = literal.charAt(position++);
         switch (kind) {
             case 'x' -> bytes.write(digits(2, 16, end));
             case 'u' -> append(character(digits(4, 16, end)));
             case 'U' -> append(character(digits(8, 16, end)));
             case '0', '1', '2', '3', '4', '5', '6', '7' -> {
-                at--;
+                position--;
                 bytes.write(octal(end));
             }
             default -> {
-                int known = ESCAPES.indexOf(kind);
-                if (known < 0) {
+                int escapeIndex = ESCAPES.indexOf(kind);
+                if (escapeIndex < 0) {
                     throw invalid();
                 }
-                append(ESCAPED.charAt(known));
+                append(ESCAPED.charAt(escapeIndex));
             }
         }
     }
@@ -90,12 +90,12 @@ public final class GoUnquote {
     }
 
     private int digits(int count, int radix, int end) {
-        if (at + count > end) {
+        if (position + count > end) {
             throw invalid();
         }
         long value = 0;
         for (int index = 0; index < count; index++) {
-            char next = literal.charAt(at++);
+            char next = literal.charAt(position++);
             int digit = next < 0x80 ? Character.digit(next, radix) : -1;
             if (digit < 0) {
                 throw invalid();
@@ -105,15 +105,16 @@ public final class GoUnquote {
         return (int) Math.min(value, Integer.MAX_VALUE);
     }
 
-    private static int character(int point) {
-        if (point > Character.MAX_CODE_POINT || point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE) {
+    private static int character(int codePoint) {
+        if (codePoint > Character.MAX_CODE_POINT
+                || codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE) {
             throw invalid();
         }
-        return point;
+        return codePoint;
     }
 
-    private void append(int point) {
-        bytes.writeBytes(Character.toString(point).getBytes(StandardCharsets.UTF_8));
+    private void append(int codePoint) {
+        bytes.writeBytes(Character.toString(codePoint).getBytes(StandardCharsets.UTF_8));
     }
 
     private static GoParseException invalid() {

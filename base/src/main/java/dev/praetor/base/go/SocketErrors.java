@@ -12,41 +12,41 @@ import java.util.regex.Pattern;
 public final class SocketErrors {
 
     /** Maps lowercase fragments of JDK and Netty messages to system messages. */
-    private static final Map<String, String> WORDS = words();
+    private static final Map<String, String> REASONS = reasons();
 
     /** Matches {@code finishConnect(..) failed: } before the reason and {@code : host/10.0.0.1:80} after it. */
-    private static final Pattern AROUND =
+    private static final Pattern DECORATION =
             Pattern.compile("^\\w+\\(\\.\\.\\) failed(?: with error\\(-?\\d+\\))?: |: [^ /]*/[^ ]+:\\d+$");
 
     private SocketErrors() {}
 
-    private static Map<String, String> words() {
-        Map<String, String> words = new LinkedHashMap<>();
-        words.put("in use", "address already in use");
-        words.put("assign requested address", "cannot assign requested address");
-        words.put("refused", "connection refused");
-        words.put("no route", "no route to host");
-        words.put("network is unreachable", "network is unreachable");
-        words.put("permission denied", "permission denied");
-        words.put("reset", "connection reset by peer");
-        words.put("broken pipe", "broken pipe");
-        words.put("connection timed out", "connection timed out");
-        return words;
+    private static Map<String, String> reasons() {
+        Map<String, String> reasons = new LinkedHashMap<>();
+        reasons.put("in use", "address already in use");
+        reasons.put("assign requested address", "cannot assign requested address");
+        reasons.put("refused", "connection refused");
+        reasons.put("no route", "no route to host");
+        reasons.put("network is unreachable", "network is unreachable");
+        reasons.put("permission denied", "permission denied");
+        reasons.put("reset", "connection reset by peer");
+        reasons.put("broken pipe", "broken pipe");
+        reasons.put("connection timed out", "connection timed out");
+        return reasons;
     }
 
     /** The reason alone, such as {@code connection refused}. */
     public static String reason(Throwable cause) {
         if (isEmptyMessage(cause)) {
-            return withoutText(cause);
+            return reasonWithoutMessage(cause);
         }
         String text = String.valueOf(cause.getMessage());
         String lower = text.toLowerCase(Locale.ROOT);
-        for (Map.Entry<String, String> known : WORDS.entrySet()) {
+        for (Map.Entry<String, String> known : REASONS.entrySet()) {
             if (lower.contains(known.getKey())) {
                 return known.getValue();
             }
         }
-        return AROUND.matcher(text).replaceAll("");
+        return DECORATION.matcher(text).replaceAll("");
     }
 
     /** Netty appends the address even to a missing message: {@code null: /10.0.0.1:80}. */
@@ -55,13 +55,13 @@ public final class SocketErrors {
         return text == null || text.isEmpty() || text.startsWith("null: ");
     }
 
-    private static String withoutText(Throwable cause) {
+    private static String reasonWithoutMessage(Throwable cause) {
         if (cause instanceof NoRouteToHostException) {
             // Netty uses one exception for both. A missing route fails immediately, an unreachable host only when the
             // connect finishes.
-            boolean later = Arrays.stream(cause.getStackTrace())
+            boolean failedOnFinish = Arrays.stream(cause.getStackTrace())
                     .anyMatch(frame -> frame.getMethodName().equals("finishConnect"));
-            return later ? "no route to host" : "network is unreachable";
+            return failedOnFinish ? "no route to host" : "network is unreachable";
         }
         return cause instanceof ClosedChannelException
                 ? "use of closed network connection"

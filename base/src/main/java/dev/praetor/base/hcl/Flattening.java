@@ -17,21 +17,21 @@ enum Flattening {
 
     List<Node.Item> of(List<Node.Item> items) {
         List<Node.Item> flat = new ArrayList<>();
-        Deque<Node.Item> waiting = new ArrayDeque<>(items);
-        while (!waiting.isEmpty()) {
-            Node.Item item = waiting.removeFirst();
-            List<Node.Item> parts = parts(item);
+        Deque<Node.Item> pending = new ArrayDeque<>(items);
+        while (!pending.isEmpty()) {
+            Node.Item item = pending.removeFirst();
+            List<Node.Item> parts = expand(item);
             if (parts.isEmpty()) {
-                flat.add(new Node.Item(item.keys(), inside(item.value())));
+                flat.add(new Node.Item(item.keys(), flattenChildren(item.value())));
             } else {
-                parts.reversed().forEach(waiting::addFirst);
+                parts.reversed().forEach(pending::addFirst);
             }
         }
         return flat;
     }
 
     /** Returns the items that an item expands to, or none if it does not expand. */
-    private List<Node.Item> parts(Node.Item item) {
+    private List<Node.Item> expand(Node.Item item) {
         List<Node.Item> parts = new ArrayList<>();
         if (this == WITH_LABELS && item.value() instanceof Node.Braces braces) {
             for (Node.Item inner : braces.items()) {
@@ -42,7 +42,7 @@ enum Flattening {
                 keys.addAll(inner.keys());
                 parts.add(new Node.Item(keys, inner.value()));
             }
-        } else if (item.value() instanceof Node.Listed list) {
+        } else if (item.value() instanceof Node.ListNode list) {
             for (Node element : list.elements()) {
                 if (!(element instanceof Node.Braces)) {
                     return List.of();
@@ -53,13 +53,13 @@ enum Flattening {
         return parts;
     }
 
-    private Node inside(Node node) {
+    private Node flattenChildren(Node node) {
         return switch (node) {
             case Node.Braces braces -> new Node.Braces(braces.position(), of(braces.items()));
-            case Node.Listed list ->
-                new Node.Listed(
+            case Node.ListNode list ->
+                new Node.ListNode(
                         list.position(),
-                        list.elements().stream().map(this::inside).toList());
+                        list.elements().stream().map(this::flattenChildren).toList());
             default -> node;
         };
     }

@@ -11,7 +11,7 @@ public final class HclException extends Exception {
     private final int line;
 
     HclException(String message) {
-        this(message, Position.NOWHERE);
+        this(message, Position.UNKNOWN);
     }
 
     private HclException(String message, Position position) {
@@ -25,13 +25,13 @@ public final class HclException extends Exception {
     }
 
     /** Appends the position, for JSON input, where Consul reports none. */
-    static HclException behind(String message, Position position) {
+    static HclException withPositionSuffix(String message, Position position) {
         return new HclException(
                 message + " (line " + position.line() + ", column " + position.column() + ")", position);
     }
 
     /** Returns a copy with advice appended to the message. */
-    HclException with(String advice) {
+    HclException withAdvice(String advice) {
         return new HclException(text() + advice, new Position(line, 0));
     }
 

@@ -23,18 +23,18 @@ final class HclParser {
      */
     List<Node.Item> parse() throws HclException {
         List<Node.Item> items = null;
-        HclException misplaced = null;
+        HclException syntaxError = null;
         try {
             items = items(false);
         } catch (HclException e) {
-            misplaced = e;
+            syntaxError = e;
         }
-        Input.Fault error = scanner.error();
+        Input.LexicalError error = scanner.error();
         if (error != null) {
             throw HclException.at(error.position(), error.message());
         }
         if (items == null) {
-            throw misplaced == null ? new HclException("nothing read") : misplaced;
+            throw syntaxError == null ? new HclException("nothing read") : syntaxError;
         }
         return items;
     }
@@ -45,7 +45,7 @@ final class HclParser {
         while (true) {
             if (inBraces) {
                 TokenKind kind = tokens.next().kind();
-                tokens.back();
+                tokens.pushBack();
                 if (kind == TokenKind.RBRACE) {
                     return items;
                 }
@@ -56,7 +56,7 @@ final class HclParser {
             }
             items.add(item);
             if (tokens.next().kind() != TokenKind.COMMA) {
-                tokens.back();
+                tokens.pushBack();
             }
         }
     }
@@ -73,7 +73,7 @@ final class HclParser {
             }
         }
         Node value = switch (token.kind()) {
-            case ASSIGN -> assigned(keys, token);
+            case ASSIGN -> assignment(keys, token);
             case LBRACE -> block(keys, token);
             case EOF -> {
                 if (keys.isEmpty()) {
@@ -94,7 +94,7 @@ final class HclParser {
         }
         // Consul looks ahead for a trailing comment here, which affects the lexical error that it reports.
         tokens.next();
-        tokens.back();
+        tokens.pushBack();
         return new Node.Item(keys, value);
     }
 
@@ -103,12 +103,12 @@ final class HclParser {
     }
 
     private static HclException noValue(List<Token> keys, Token token) {
-        String shown = keys.stream().map(Token::text).collect(Collectors.joining(" "));
+        String keyText = keys.stream().map(Token::text).collect(Collectors.joining(" "));
         return HclException.at(
-                token.position(), "key '" + shown + "' expected start of object ('{') or assignment ('=')");
+                token.position(), "key '" + keyText + "' expected start of object ('{') or assignment ('=')");
     }
 
-    private Node assigned(List<Token> keys, Token sign) throws HclException {
+    private Node assignment(List<Token> keys, Token sign) throws HclException {
         if (keys.size() > 1) {
             throw HclException.at(sign.position(), "nested object expected: LBRACE got: ASSIGN");
         }
@@ -170,7 +170,7 @@ final class HclParser {
                 case LBRACK -> elements.add(element(token, "list"));
                 case RBRACK -> {
                     tokens.leave();
-                    return new Node.Listed(open.position(), elements);
+                    return new Node.ListNode(open.position(), elements);
                 }
                 default ->
                     throw HclException.at(token.position(), "unexpected token while parsing list: " + token.kind());
@@ -178,11 +178,11 @@ final class HclParser {
         }
     }
 
-    private Node element(Token open, String what) throws HclException {
+    private Node element(Token open, String kind) throws HclException {
         try {
-            return what.equals("object") ? braces(open) : list(open);
+            return kind.equals("object") ? braces(open) : list(open);
         } catch (HclException e) {
-            throw HclException.at(open.position(), "error while trying to parse " + what + " within list: " + e.text());
+            throw HclException.at(open.position(), "error while trying to parse " + kind + " within list: " + e.text());
         }
     }
 }

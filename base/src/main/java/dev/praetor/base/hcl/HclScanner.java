@@ -12,13 +12,13 @@ final class HclScanner implements Scanner {
     }
 
     @Override
-    public Input.@Nullable Fault error() {
+    public Input.@Nullable LexicalError error() {
         return input.error();
     }
 
     @Override
     public Token next() {
-        int character = input.nextAfterBlanks();
+        int character = input.nextNonWhitespace();
         Position position = input.position();
         if (character == Input.END) {
             return new Token(TokenKind.EOF, position, "");
@@ -86,7 +86,7 @@ final class HclScanner implements Scanner {
             return afterZero();
         }
         Digits.mantissa(input, first);
-        return afterWhole(input.next());
+        return afterInteger(input.next());
     }
 
     private TokenKind afterZero() {
@@ -102,7 +102,7 @@ final class HclScanner implements Scanner {
         if (!octal && character != '.' && !Digits.isExponent(character)) {
             input.error("illegal octal number");
         }
-        return afterWhole(character);
+        return afterInteger(character);
     }
 
     private TokenKind hexadecimal() {
@@ -119,7 +119,7 @@ final class HclScanner implements Scanner {
         return TokenKind.NUMBER;
     }
 
-    private TokenKind afterWhole(int character) {
+    private TokenKind afterInteger(int character) {
         if (Digits.isExponent(character)) {
             Digits.exponent(input, character);
             return TokenKind.FLOAT;

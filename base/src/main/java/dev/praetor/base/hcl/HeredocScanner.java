@@ -48,7 +48,7 @@ final class HeredocScanner {
         return TokenKind.HEREDOC;
     }
 
-    private void body(String anchor, int shortest) {
+    private void body(String anchor, int minLength) {
         int lineStart = input.offset();
         while (true) {
             int character = input.next();
@@ -58,7 +58,7 @@ final class HeredocScanner {
             }
             if (character == '\n') {
                 int end = input.offsetBefore();
-                if (end - lineStart >= shortest && isAnchor(input.text(lineStart, end), anchor)) {
+                if (end - lineStart >= minLength && isAnchor(input.text(lineStart, end), anchor)) {
                     return;
                 }
                 lineStart = input.offset();
@@ -100,7 +100,7 @@ final class HeredocScanner {
         int start = 0;
         while (start < lastLine) {
             if (!body.startsWith(margin, start)) {
-                return asWritten(text, from, text.length - firstLine + 1);
+                return trimAnchorIndent(text, from, text.length - firstLine + 1);
             }
             int end = body.indexOf('\n', start) + 1;
             shifted.append(body, start + margin.length(), end);
@@ -110,7 +110,7 @@ final class HeredocScanner {
     }
 
     /** Handles a heredoc with a line indented less than the anchor: only the anchor's indentation is removed. */
-    private static String asWritten(byte[] text, int from, int to) {
+    private static String trimAnchorIndent(byte[] text, int from, int to) {
         int end = to;
         while (end > from && (text[end - 1] == ' ' || text[end - 1] == '\t')) {
             end--;

@@ -15,26 +15,26 @@ final class Input {
     static final int END = -1;
 
     /** A lexical error. */
-    record Fault(Position position, String message) {}
+    record LexicalError(Position position, String message) {}
 
     private static final int REPLACEMENT = 0xfffd;
 
     private final byte[] text;
-    private int at;
+    private int cursor;
     private int line = 1;
     private int column;
     private int lengthOfLastLine;
-    private int previousAt;
+    private int previousOffset;
     private int previousLine = 1;
     private int previousColumn;
-    private @Nullable Fault error;
+    private @Nullable LexicalError error;
 
     Input(byte[] text) {
         this.text = text;
     }
 
     /** Skips spaces, tabs and line breaks, and reads the next character. */
-    int nextAfterBlanks() {
+    int nextNonWhitespace() {
         int character = next();
         while (character == ' ' || character == '\t' || character == '\n' || character == '\r') {
             character = next();
@@ -44,22 +44,23 @@ final class Input {
 
     /** Reads a character. A zero byte reads as the end and invalid UTF-8 as U+FFFD; both record an error. */
     int next() {
-        if (at >= text.length) {
+        if (cursor >= text.length) {
             column++;
             return END;
         }
-        previousAt = at;
+        previousOffset = cursor;
         previousLine = line;
         previousColumn = column;
         column++;
-        int size = GoUtf8.characterLength(text, at, text.length);
+        int size = GoUtf8.characterLength(text, cursor, text.length);
         if (size == 0) {
-            at++;
+            cursor++;
             error("illegal UTF-8 encoding");
             return REPLACEMENT;
         }
-        int character = size == 1 ? text[at] : new String(text, at, size, StandardCharsets.UTF_8).codePointAt(0);
-        at += size;
+        int character =
+                size == 1 ? text[cursor] : new String(text, cursor, size, StandardCharsets.UTF_8).codePointAt(0);
+        cursor += size;
         if (character == '\n') {
             line++;
             lengthOfLastLine = column;
@@ -73,8 +74,8 @@ final class Input {
     }
 
     /** Unreads the last character, which must not be {@link #END}. */
-    void back() {
-        at = previousAt;
+    void unread() {
+        cursor = previousOffset;
         line = previousLine;
         column = previousColumn;
     }
@@ -82,13 +83,13 @@ final class Input {
     /** Unreads a character unless it is {@link #END}. */
     void unreadUnlessEnd(int character) {
         if (character != END) {
-            back();
+            unread();
         }
     }
 
     /** Returns the next byte without consuming it, or {@link #END}. Sufficient for ASCII lookahead. */
     int peek() {
-        return at < text.length ? text[at] & 0xff : END;
+        return cursor < text.length ? text[cursor] & 0xff : END;
     }
 
     /** Returns the position of the last character. */
@@ -101,12 +102,12 @@ final class Input {
 
     /** The number of bytes read. */
     int offset() {
-        return at;
+        return cursor;
     }
 
     /** The number of bytes read before the last character. */
     int offsetBefore() {
-        return previousAt;
+        return previousOffset;
     }
 
     String text(int from, int to) {
@@ -115,11 +116,11 @@ final class Input {
 
     /** Records an error at the last character, replacing any earlier one. */
     void error(String message) {
-        error = new Fault(position(), message);
+        error = new LexicalError(position(), message);
     }
 
     @Nullable
-    Fault error() {
+    LexicalError error() {
         return error;
     }
 }

@@ -25,21 +25,21 @@ final class JsonParser {
      */
     List<Node.Item> parse() throws HclException {
         List<Node.Item> items = null;
-        HclException misplaced = null;
+        HclException syntaxError = null;
         try {
             items = braces(tokens.next()).items();
             if (scanner.error() == null) {
                 requireEnd();
             }
         } catch (HclException e) {
-            misplaced = e;
+            syntaxError = e;
         }
-        Input.Fault error = scanner.error();
+        Input.LexicalError error = scanner.error();
         if (error != null) {
             throw new HclException(error.position() + ": " + error.message());
         }
-        if (misplaced != null || items == null) {
-            throw misplaced == null ? new HclException("nothing read") : misplaced;
+        if (syntaxError != null || items == null) {
+            throw syntaxError == null ? new HclException("nothing read") : syntaxError;
         }
         return items;
     }
@@ -51,12 +51,12 @@ final class JsonParser {
             token = tokens.next();
         }
         if (token.kind() != TokenKind.EOF) {
-            throw misplaced("unexpected closing brace before " + token.text(), token);
+            throw syntaxErrorAt("unexpected closing brace before " + token.text(), token);
         }
     }
 
-    private static HclException misplaced(String message, Token token) {
-        return HclException.behind(message, token.position());
+    private static HclException syntaxErrorAt(String message, Token token) {
+        return HclException.withPositionSuffix(message, token.position());
     }
 
     private Node.Braces braces(Token open) throws HclException {
@@ -72,7 +72,7 @@ final class JsonParser {
             } else if (token.kind() == TokenKind.EOF) {
                 throw notClosed(open);
             } else if (token.kind() != TokenKind.RBRACE) {
-                throw misplaced("a comma is missing before " + token.text(), token);
+                throw syntaxErrorAt("a comma is missing before " + token.text(), token);
             }
         }
         tokens.leave();
@@ -80,7 +80,7 @@ final class JsonParser {
     }
 
     private static HclException notClosed(Token open) {
-        return misplaced("a closing brace is missing for the object that begins", open);
+        return syntaxErrorAt("a closing brace is missing for the object that begins", open);
     }
 
     /** Keys up to their colon. */
@@ -90,7 +90,7 @@ final class JsonParser {
         while (token.kind() == TokenKind.STRING) {
             keys.add(token);
             if (keys.size() > TokenReader.MAX_DEPTH) {
-                throw misplaced("more than " + TokenReader.MAX_DEPTH + " consecutive keys", token);
+                throw syntaxErrorAt("more than " + TokenReader.MAX_DEPTH + " consecutive keys", token);
             }
             token = tokens.next();
         }
@@ -98,7 +98,7 @@ final class JsonParser {
             throw notClosed(open);
         }
         if (token.kind() != TokenKind.COLON || keys.isEmpty()) {
-            throw misplaced("expected: STRING got: " + token.kind(), token);
+            throw syntaxErrorAt("expected: STRING got: " + token.kind(), token);
         }
         return keys;
     }
@@ -110,7 +110,7 @@ final class JsonParser {
             case LBRACE -> braces(token);
             case LBRACK -> list(token);
             case EOF -> throw notClosed(object);
-            default -> throw misplaced("Expected object value, got unknown token: " + token, token);
+            default -> throw syntaxErrorAt("Expected object value, got unknown token: " + token, token);
         };
     }
 
@@ -125,20 +125,20 @@ final class JsonParser {
                 case LBRACK -> inner++;
                 case COMMA -> {}
                 case RBRACK -> {
-                    requireEndOfInput(inner);
-                    return new Node.Listed(open.position(), elements);
+                    closeEnclosingLists(inner);
+                    return new Node.ListNode(open.position(), elements);
                 }
-                default -> throw misplaced("unexpected token while parsing list: " + token.kind(), token);
+                default -> throw syntaxErrorAt("unexpected token while parsing list: " + token.kind(), token);
             }
         }
     }
 
     /** Reads the closing brackets of the lists that enclose a finished one. */
-    private void requireEndOfInput(int lists) throws HclException {
+    private void closeEnclosingLists(int lists) throws HclException {
         for (int open = lists; open > 0; open--) {
             Token token = tokens.next();
             if (token.kind() != TokenKind.RBRACK) {
-                throw misplaced("a list in a list must be its only element, got: " + token.kind(), token);
+                throw syntaxErrorAt("a list in a list must be its only element, got: " + token.kind(), token);
             }
         }
     }

@@ -12,13 +12,13 @@ final class JsonScanner implements Scanner {
     }
 
     @Override
-    public Input.@Nullable Fault error() {
+    public Input.@Nullable LexicalError error() {
         return input.error();
     }
 
     @Override
     public Token next() {
-        int character = input.nextAfterBlanks();
+        int character = input.nextNonWhitespace();
         Position position = input.position();
         if (character == Input.END) {
             return new Token(TokenKind.EOF, position, "");

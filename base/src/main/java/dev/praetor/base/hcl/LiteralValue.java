@@ -11,16 +11,16 @@ final class LiteralValue {
     /** Returns a {@code Long}, {@code Double}, {@code Boolean} or {@code String}. JSON's null is the empty string. */
     static Object of(Token token) throws HclException {
         return switch (token.kind()) {
-            case NUMBER -> whole(token.text());
+            case NUMBER -> integer(token.text());
             case FLOAT -> decimal(token.text());
             case BOOL -> token.text().equals("true");
             default -> text(token);
         };
     }
 
-    static Long whole(String text) throws HclException {
+    static Long integer(String text) throws HclException {
         try {
-            return GoNumbers.parseIntOfAnyBase(text, Long.SIZE);
+            return GoNumbers.parseIntAnyBase(text, Long.SIZE);
         } catch (GoParseException e) {
             throw new HclException(String.valueOf(e.getMessage()));
         }

@@ -18,7 +18,7 @@ sealed interface Node {
     }
 
     /** Values in brackets. */
-    record Listed(Position position, List<Node> elements) implements Node {}
+    record ListNode(Position position, List<Node> elements) implements Node {}
 
     /** Items in braces. */
     record Braces(Position position, List<Item> items) implements Node {}
@@ -28,7 +28,7 @@ sealed interface Node {
 
         @Override
         public Position position() {
-            return Position.NOWHERE;
+            return Position.UNKNOWN;
         }
     }
 

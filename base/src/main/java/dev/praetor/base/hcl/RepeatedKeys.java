@@ -42,7 +42,7 @@ final class RepeatedKeys {
     private void inValue(Node node) {
         if (node instanceof Node.Braces braces) {
             inObject(braces.items());
-        } else if (node instanceof Node.Listed list) {
+        } else if (node instanceof Node.ListNode list) {
             list.elements().forEach(this::inValue);
         }
     }

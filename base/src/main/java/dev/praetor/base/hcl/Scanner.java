@@ -9,5 +9,5 @@ interface Scanner {
     Token next();
 
     /** Returns the last lexical error, or {@code null}. */
-    Input.@Nullable Fault error();
+    Input.@Nullable LexicalError error();
 }

@@ -7,7 +7,7 @@ final class TokenReader {
     static final int MAX_DEPTH = 200;
 
     private final Scanner scanner;
-    private Token current = new Token(TokenKind.ILLEGAL, Position.NOWHERE, "");
+    private Token current = new Token(TokenKind.ILLEGAL, Position.UNKNOWN, "");
     private boolean isPushedBack;
     private int depth;
 
@@ -32,7 +32,7 @@ final class TokenReader {
         return current;
     }
 
-    void back() {
+    void pushBack() {
         isPushedBack = true;
     }
 

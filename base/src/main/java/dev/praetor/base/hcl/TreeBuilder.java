@@ -22,7 +22,7 @@ final class TreeBuilder {
         Map<String, List<Node.Item>> byKey = new HashMap<>();
         for (Node.Item item : items) {
             if (item.keys().isEmpty()) {
-                throw HclException.at(Position.NOWHERE, path + ": map must have string keys");
+                throw HclException.at(Position.UNKNOWN, path + ": map must have string keys");
             }
             byKey.computeIfAbsent(key(item), key -> new ArrayList<>()).add(item);
         }
@@ -50,39 +50,39 @@ final class TreeBuilder {
         return LiteralValue.text(item.keys().getFirst());
     }
 
-    private static Object value(String path, Node node, @Nullable Object before) throws HclException {
-        return switch (before) {
-            case null -> fresh(path, node, false);
-            case Long number -> whole(path, node);
+    private static Object value(String path, Node node, @Nullable Object previous) throws HclException {
+        return switch (previous) {
+            case null -> newValue(path, node, false);
+            case Long number -> integer(path, node);
             case Double number -> decimal(path, node);
             case Boolean bool -> bool(path, node);
             case String text -> text(path, node);
             case HclBlocks blocks -> addBlocks(path, node, blocks);
-            case List<?> list -> addElements(path, node, own(list));
-            default -> throw unknown(path, node);
+            case List<?> list -> addElements(path, node, mutable(list));
+            default -> throw unknownType(path, node);
         };
     }
 
-    private static Object fresh(String path, Node node, boolean inList) throws HclException {
+    private static Object newValue(String path, Node node, boolean inList) throws HclException {
         return switch (node) {
             case Node.Literal literal -> LiteralValue.of(literal.token());
-            case Node.Listed list -> addElements(path, list, new ArrayList<>());
+            case Node.ListNode list -> addElements(path, list, new ArrayList<>());
             case Node.Braces braces -> inList ? map(path, braces.items()) : addBlocks(path, braces, new HclBlocks());
             case Node.Items items -> addBlocks(path, items, new HclBlocks());
             case Node.Item item -> throw new HclException(path + ": cannot decode into interface: *ast.ObjectItem");
         };
     }
 
-    private static Object whole(String path, Node node) throws HclException {
+    private static Object integer(String path, Node node) throws HclException {
         if (node instanceof Node.Literal(Token token)) {
             if (token.kind() == TokenKind.NUMBER) {
-                return LiteralValue.whole(token.text());
+                return LiteralValue.integer(token.text());
             }
             if (token.kind() == TokenKind.STRING) {
-                return LiteralValue.whole(LiteralValue.text(token));
+                return LiteralValue.integer(LiteralValue.text(token));
             }
         }
-        throw unknown(path, node);
+        throw unknownType(path, node);
     }
 
     private static Object decimal(String path, Node node) throws HclException {
@@ -90,14 +90,14 @@ final class TreeBuilder {
                 && (token.kind() == TokenKind.NUMBER || token.kind() == TokenKind.FLOAT)) {
             return LiteralValue.decimal(token.text());
         }
-        throw unknown(path, node);
+        throw unknownType(path, node);
     }
 
     private static Object bool(String path, Node node) throws HclException {
         if (node instanceof Node.Literal(Token token) && token.kind() == TokenKind.BOOL) {
             return LiteralValue.of(token);
         }
-        throw unknown(path, node);
+        throw unknownType(path, node);
     }
 
     private static Object text(String path, Node node) throws HclException {
@@ -109,20 +109,21 @@ final class TreeBuilder {
         throw HclException.at(node.position(), path + ": unknown type for string " + typeName(node));
     }
 
-    private static HclException unknown(String path, Node node) {
+    private static HclException unknownType(String path, Node node) {
         return HclException.at(node.position(), path + ": unknown type " + typeName(node));
     }
 
     private static HclBlocks addBlocks(String path, Node node, HclBlocks blocks) throws HclException {
         int index = 0;
         for (Node element : elements(node)) {
-            String place = path + "[" + index + "]";
+            String elementPath = path + "[" + index + "]";
             switch (element) {
-                case Node.Item item -> blocks.append(map(place, List.of(item)));
-                case Node.Braces braces -> blocks.append(map(place, braces.items()));
+                case Node.Item item -> blocks.append(map(elementPath, List.of(item)));
+                case Node.Braces braces -> blocks.append(map(elementPath, braces.items()));
                 default ->
                     throw HclException.at(
-                            element.position(), place + ": not an object type for map (" + typeName(element) + ")");
+                            element.position(),
+                            elementPath + ": not an object type for map (" + typeName(element) + ")");
             }
             index++;
         }
@@ -130,14 +131,14 @@ final class TreeBuilder {
     }
 
     @SuppressWarnings("unchecked") // only this class creates lists of values
-    private static List<Object> own(List<?> list) {
+    private static List<Object> mutable(List<?> list) {
         return (List<Object>) list;
     }
 
     private static List<Object> addElements(String path, Node node, List<Object> all) throws HclException {
         int index = 0;
         for (Node element : elements(node)) {
-            all.add(fresh(path + "[" + index + "]", element, true));
+            all.add(newValue(path + "[" + index + "]", element, true));
             index++;
         }
         return all;
@@ -146,7 +147,7 @@ final class TreeBuilder {
     /** Returns the elements that a value appends to a list. */
     private static List<? extends Node> elements(Node node) throws HclException {
         return switch (node) {
-            case Node.Listed list -> list.elements();
+            case Node.ListNode list -> list.elements();
             case Node.Items items -> items.items();
             case Node.Braces braces -> List.of(braces);
             default -> throw HclException.at(node.position(), "unknown slice type: " + typeName(node));
@@ -157,7 +158,7 @@ final class TreeBuilder {
     private static String typeName(Node node) {
         return switch (node) {
             case Node.Literal literal -> "*ast.LiteralType";
-            case Node.Listed list -> "*ast.ListType";
+            case Node.ListNode list -> "*ast.ListType";
             case Node.Braces braces -> "*ast.ObjectType";
             case Node.Items items -> "*ast.ObjectList";
             case Node.Item item -> "*ast.ObjectItem";

@@ -11,7 +11,7 @@ final class Unquote {
 
     private final String quoted;
     private final ByteArrayOutputStream out;
-    private int at = 1;
+    private int position = 1;
 
     private Unquote(String quoted) {
         this.quoted = quoted;
@@ -34,32 +34,32 @@ final class Unquote {
     private byte[] run() {
         int braces = 0;
         int end = quoted.length() - 1;
-        while (at < end) {
-            char c = quoted.charAt(at);
-            if (braces == 0 && c == '$' && quoted.charAt(at + 1) == '{') {
+        while (position < end) {
+            char c = quoted.charAt(position);
+            if (braces == 0 && c == '$' && quoted.charAt(position + 1) == '{') {
                 braces = 1;
                 out.writeBytes(new byte[] {'$', '{'});
-                at += 2;
+                position += 2;
             } else if (braces == 0 && c == '\\') {
-                at++;
+                position++;
                 escape();
             } else {
                 braces += braces > 0 && c == '{' ? 1 : braces > 0 && c == '}' ? -1 : 0;
-                int point = quoted.codePointAt(at);
-                write(point);
-                at += Character.charCount(point);
+                int codePoint = quoted.codePointAt(position);
+                write(codePoint);
+                position += Character.charCount(codePoint);
             }
         }
         return out.toByteArray();
     }
 
-    private void write(int point) {
-        out.writeBytes(Character.toString(point).getBytes(StandardCharsets.UTF_8));
+    private void write(int codePoint) {
+        out.writeBytes(Character.toString(codePoint).getBytes(StandardCharsets.UTF_8));
     }
 
     private void escape() {
-        char c = quoted.charAt(at);
-        at++;
+        char c = quoted.charAt(position);
+        position++;
         switch (c) {
             case 'a' -> out.write(7);
             case 'b' -> out.write('\b');
@@ -69,46 +69,46 @@ final class Unquote {
             case 't' -> out.write('\t');
             case 'v' -> out.write(11);
             case 'x' -> out.write((int) number(2, 16));
-            case 'u' -> unit();
+            case 'u' -> unicodeEscape();
             case 'U' -> {
-                long point = number(8, 16);
-                write(point > Character.MAX_CODE_POINT || isSurrogate(point) ? REPLACEMENT : (int) point);
+                long codePoint = number(8, 16);
+                write(codePoint > Character.MAX_CODE_POINT || isSurrogate(codePoint) ? REPLACEMENT : (int) codePoint);
             }
             case '0', '1', '2', '3', '4', '5', '6', '7' -> {
-                at--;
+                position--;
                 out.write((int) number(3, 8));
             }
             default -> out.write(c);
         }
     }
 
-    private static boolean isSurrogate(long point) {
-        return point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE;
+    private static boolean isSurrogate(long codePoint) {
+        return codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE;
     }
 
     /** As in JSON, a surrogate pair is one character and a lone surrogate is invalid. */
-    private void unit() {
+    private void unicodeEscape() {
         char first = (char) number(4, 16);
         if (!Character.isSurrogate(first)) {
             write(first);
             return;
         }
-        if (Character.isHighSurrogate(first) && quoted.startsWith("\\u", at)) {
-            int back = at;
-            at += 2;
+        if (Character.isHighSurrogate(first) && quoted.startsWith("\\u", position)) {
+            int saved = position;
+            position += 2;
             char second = (char) number(4, 16);
             if (Character.isLowSurrogate(second)) {
                 write(Character.toCodePoint(first, second));
                 return;
             }
-            at = back;
+            position = saved;
         }
         write(REPLACEMENT);
     }
 
     private long number(int digits, int radix) {
-        long number = Long.parseLong(quoted, at, at + digits, radix);
-        at += digits;
+        long number = Long.parseLong(quoted, position, position + digits, radix);
+        position += digits;
         return number;
     }
 }

@@ -33,7 +33,7 @@ final class UnquotedText {
         if (!assignment.matches()) {
             return error;
         }
-        return error.with(
+        return error.withAdvice(
                 "; strings need double quotes: \"" + assignment.group(1).replace("'", "") + "\"");
     }
 

@@ -8,19 +8,19 @@ public final class JsonSyntaxException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    private final transient @Nullable TextPosition place;
+    private final transient @Nullable TextPosition position;
 
     public JsonSyntaxException(String message) {
         this(message, null);
     }
 
-    JsonSyntaxException(String message, @Nullable TextPosition place) {
+    JsonSyntaxException(String message, @Nullable TextPosition position) {
         super(message, null, false, false);
-        this.place = place;
+        this.position = position;
     }
 
     /** Returns the message followed by the error's position, if known. */
-    public String located() {
-        return place == null ? String.valueOf(getMessage()) : getMessage() + " (" + place + ")";
+    public String messageWithPosition() {
+        return position == null ? String.valueOf(getMessage()) : getMessage() + " (" + position + ")";
     }
 }

@@ -20,7 +20,7 @@ public final class JsonTree {
     private final byte[] text;
     private final @Nullable List<RepeatedKey> repeated;
     private final List<String> path = new ArrayList<>();
-    private int at;
+    private int position;
     private int depth;
 
     private JsonTree(byte[] text, @Nullable List<RepeatedKey> repeated) {
@@ -46,25 +46,29 @@ public final class JsonTree {
     public static @Nullable Object parse(byte[] text, @Nullable List<RepeatedKey> repeated) {
         JsonTree parser = new JsonTree(text, repeated);
         Object value = parser.value("looking for beginning of value");
-        parser.blanks();
-        if (parser.at < text.length) {
+        parser.skipWhitespace();
+        if (parser.position < text.length) {
             throw parser.unexpected("after top-level value");
         }
         return value;
     }
 
-    private void blanks() {
-        while (at < text.length && (text[at] == ' ' || text[at] == '\t' || text[at] == '\r' || text[at] == '\n')) {
-            at++;
+    private void skipWhitespace() {
+        while (position < text.length
+                && (text[position] == ' '
+                        || text[position] == '\t'
+                        || text[position] == '\r'
+                        || text[position] == '\n')) {
+            position++;
         }
     }
 
-    private JsonSyntaxException unexpected(String where) {
-        if (at >= text.length) {
+    private JsonSyntaxException unexpected(String context) {
+        if (position >= text.length) {
             return new JsonSyntaxException("unexpected end of JSON input", TextPosition.of(text, text.length));
         }
-        int c = text[at] & 0xff;
-        String shown = switch (c) {
+        int c = text[position] & 0xff;
+        String quoted = switch (c) {
             case '\'' -> "'\\''";
             case '\\' -> "'\\\\'";
             case '\n' -> "'\\n'";
@@ -72,7 +76,7 @@ public final class JsonTree {
             case '\t' -> "'\\t'";
             default -> c < 0x20 || c == 0x7f || (c >= 0x80 && c < 0xa0) ? escaped(c) : "'" + (char) c + "'";
         };
-        return new JsonSyntaxException("invalid character " + shown + " " + where, TextPosition.of(text, at));
+        return new JsonSyntaxException("invalid character " + quoted + " " + context, TextPosition.of(text, position));
     }
 
     private static String escaped(int c) {
@@ -83,12 +87,12 @@ public final class JsonTree {
         return "'\\x" + (hex.length() < 2 ? "0" : "") + hex + "'";
     }
 
-    private @Nullable Object value(String where) {
-        blanks();
-        if (at >= text.length) {
-            throw unexpected(where);
+    private @Nullable Object value(String context) {
+        skipWhitespace();
+        if (position >= text.length) {
+            throw unexpected(context);
         }
-        return switch (text[at]) {
+        return switch (text[position]) {
             case '{' -> nested(true);
             case '[' -> nested(false);
             case '"' -> string();
@@ -96,23 +100,23 @@ public final class JsonTree {
             case 'f' -> literal("false", false);
             case 'n' -> literal("null", null);
             case '-', '0', '1', '2', '3', '4', '5', '6', '7', '8', '9' -> number();
-            default -> throw unexpected(where);
+            default -> throw unexpected(context);
         };
     }
 
     private Object nested(boolean object) {
         depth++;
         if (depth > MAX_DEPTH) {
-            throw new JsonSyntaxException("exceeded max depth", TextPosition.of(text, at));
+            throw new JsonSyntaxException("exceeded max depth", TextPosition.of(text, position));
         }
-        at++;
+        position++;
         Object result = object ? object() : array();
         depth--;
         return result;
     }
 
     private void member(Map<String, @Nullable Object> fields, String key) {
-        int start = at;
+        int start = position;
         path.add(key);
         Object value = value("looking for beginning of value");
         if (repeated != null && repeated.size() < RepeatedKey.MAX_REPORTED && fields.containsKey(key)) {
@@ -125,175 +129,184 @@ public final class JsonTree {
 
     private Map<String, @Nullable Object> object() {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        blanks();
-        if (at < text.length && text[at] == '}') {
-            at++;
+        skipWhitespace();
+        if (position < text.length && text[position] == '}') {
+            position++;
             return fields;
         }
         while (true) {
-            blanks();
-            if (at >= text.length || text[at] != '"') {
+            skipWhitespace();
+            if (position >= text.length || text[position] != '"') {
                 throw unexpected("looking for beginning of object key string");
             }
             String key = string();
-            blanks();
-            if (at >= text.length || text[at] != ':') {
+            skipWhitespace();
+            if (position >= text.length || text[position] != ':') {
                 throw unexpected("after object key");
             }
-            at++;
+            position++;
             member(fields, key);
-            blanks();
-            if (at < text.length && text[at] == '}') {
-                at++;
+            skipWhitespace();
+            if (position < text.length && text[position] == '}') {
+                position++;
                 return fields;
             }
-            if (at >= text.length || text[at] != ',') {
+            if (position >= text.length || text[position] != ',') {
                 throw unexpected("after object key:value pair");
             }
-            at++;
+            position++;
         }
     }
 
     private List<@Nullable Object> array() {
         List<@Nullable Object> items = new ArrayList<>();
-        blanks();
-        if (at < text.length && text[at] == ']') {
-            at++;
+        skipWhitespace();
+        if (position < text.length && text[position] == ']') {
+            position++;
             return items;
         }
         while (true) {
             items.add(value("looking for beginning of value"));
-            blanks();
-            if (at < text.length && text[at] == ']') {
-                at++;
+            skipWhitespace();
+            if (position < text.length && text[position] == ']') {
+                position++;
                 return items;
             }
-            if (at >= text.length || text[at] != ',') {
+            if (position >= text.length || text[position] != ',') {
                 throw unexpected("after array element");
             }
-            at++;
+            position++;
         }
     }
 
     private @Nullable Object literal(String word, @Nullable Object value) {
         for (int i = 1; i < word.length(); i++) {
-            at++;
-            if (at >= text.length || text[at] != word.charAt(i)) {
+            position++;
+            if (position >= text.length || text[position] != word.charAt(i)) {
                 throw unexpected("in literal " + word + " (expecting '" + word.charAt(i) + "')");
             }
         }
-        at++;
+        position++;
         return value;
     }
 
     private JsonNumber number() {
-        int start = at;
-        if (text[at] == '-') {
-            at++;
-            if (!digit()) {
+        int start = position;
+        if (text[position] == '-') {
+            position++;
+            if (!atDigit()) {
                 throw unexpected("in numeric literal");
             }
         }
-        if (text[at] == '0') {
-            at++;
+        if (text[position] == '0') {
+            position++;
         } else {
-            digits();
+            skipDigits();
         }
-        if (at < text.length && text[at] == '.') {
-            at++;
-            if (!digit()) {
+        if (position < text.length && text[position] == '.') {
+            position++;
+            if (!atDigit()) {
                 throw unexpected("after decimal point in numeric literal");
             }
-            digits();
+            skipDigits();
         }
-        if (at < text.length && (text[at] == 'e' || text[at] == 'E')) {
-            at++;
-            if (at < text.length && (text[at] == '+' || text[at] == '-')) {
-                at++;
+        if (position < text.length && (text[position] == 'e' || text[position] == 'E')) {
+            position++;
+            if (position < text.length && (text[position] == '+' || text[position] == '-')) {
+                position++;
             }
-            if (!digit()) {
+            if (!atDigit()) {
                 throw unexpected("in exponent of numeric literal");
             }
-            digits();
+            skipDigits();
         }
-        return new JsonNumber(new String(text, start, at - start, StandardCharsets.US_ASCII));
+        return new JsonNumber(new String(text, start, position - start, StandardCharsets.US_ASCII));
     }
 
-    private boolean digit() {
-        return at < text.length && text[at] >= '0' && text[at] <= '9';
+    private boolean atDigit() {
+        return position < text.length && text[position] >= '0' && text[position] <= '9';
     }
 
-    private void digits() {
-        while (digit()) {
-            at++;
+    private void skipDigits() {
+        while (atDigit()) {
+            position++;
         }
     }
 
     private String string() {
-        at++;
-        int start = at;
-        while (at < text.length && text[at] != '"' && text[at] != '\\' && (text[at] & 0xff) >= 0x20) {
-            at++;
+        position++;
+        int start = position;
+        while (position < text.length
+                && text[position] != '"'
+                && text[position] != '\\'
+                && (text[position] & 0xff) >= 0x20) {
+            position++;
         }
-        if (at < text.length && text[at] == '"') {
-            return new String(text, start, at++ - start, StandardCharsets.UTF_8);
+        if (position < text.length && text[position] == '"') {
+            return new String(text, start, position++ - start, StandardCharsets.UTF_8);
         }
         StringBuilder out = new StringBuilder();
         while (true) {
-            out.append(new String(text, start, at - start, StandardCharsets.UTF_8));
-            if (at >= text.length || (text[at] != '"' && text[at] != '\\')) {
+            out.append(new String(text, start, position - start, StandardCharsets.UTF_8));
+            if (position >= text.length || (text[position] != '"' && text[position] != '\\')) {
                 throw unexpected("in string literal");
             }
-            if (text[at] == '"') {
-                at++;
+            if (text[position] == '"') {
+                position++;
                 return out.toString();
             }
-            at++;
+            position++;
             escape(out);
-            start = at;
-            while (at < text.length && text[at] != '"' && text[at] != '\\' && (text[at] & 0xff) >= 0x20) {
-                at++;
+            start = position;
+            while (position < text.length
+                    && text[position] != '"'
+                    && text[position] != '\\'
+                    && (text[position] & 0xff) >= 0x20) {
+                position++;
             }
         }
     }
 
     private void escape(StringBuilder out) {
-        if (at >= text.length) {
+        if (position >= text.length) {
             throw unexpected("in string escape code");
         }
-        switch (text[at]) {
+        switch (text[position]) {
             case 'b' -> out.append('\b');
             case 'f' -> out.append('\f');
             case 'n' -> out.append('\n');
             case 'r' -> out.append('\r');
             case 't' -> out.append('\t');
-            case '\\', '/', '"' -> out.append((char) text[at]);
+            case '\\', '/', '"' -> out.append((char) text[position]);
             case 'u' -> {
                 unicode(out);
                 return;
             }
             default -> throw unexpected("in string escape code");
         }
-        at++;
+        position++;
     }
 
     /** A lone surrogate becomes U+FFFD, as in Go. */
     private void unicode(StringBuilder out) {
-        at++;
+        position++;
         char unit = fourDigits();
         if (!Character.isSurrogate(unit)) {
             out.append(unit);
             return;
         }
-        int back = at;
-        if (Character.isHighSurrogate(unit) && at + 1 < text.length && text[at] == '\\' && text[at + 1] == 'u') {
-            at += 2;
+        int saved = position;
+        if (Character.isHighSurrogate(unit)
+                && position + 1 < text.length
+                && text[position] == '\\'
+                && text[position + 1] == 'u') {
+            position += 2;
             char low = fourDigits();
             if (Character.isLowSurrogate(low)) {
                 out.append(unit).append(low);
                 return;
             }
-            at = back;
+            position = saved;
         }
         out.append('\ufffd');
     }
@@ -301,12 +314,12 @@ public final class JsonTree {
     private char fourDigits() {
         int unit = 0;
         for (int i = 0; i < 4; i++) {
-            int digit = at < text.length ? Character.digit((char) (text[at] & 0x7f), 16) : -1;
-            if (digit < 0 || text[at] < 0) {
+            int digit = position < text.length ? Character.digit((char) (text[position] & 0x7f), 16) : -1;
+            if (digit < 0 || text[position] < 0) {
                 throw unexpected("in \\u hexadecimal character escape");
             }
             unit = unit * 16 + digit;
-            at++;
+            position++;
         }
         return (char) unit;
     }

@@ -26,31 +26,31 @@ final class JsonFormat implements LogFormat {
         fields.put("@message", line.message());
         char separator = '{';
         for (Map.Entry<String, Object> field : fields.entrySet()) {
-            quoted(out.append(separator), field.getKey());
+            appendQuoted(out.append(separator), field.getKey());
             out.append(':');
             Object value = field.getValue();
             if (value instanceof Number || value instanceof Boolean) {
                 out.append(value);
             } else if (value instanceof List<?> list) {
-                list(out, list);
+                appendList(out, list);
             } else {
-                quoted(out, value.toString());
+                appendQuoted(out, value.toString());
             }
             separator = ',';
         }
         out.append("}\n");
     }
 
-    private static void list(StringBuilder out, List<?> items) {
+    private static void appendList(StringBuilder out, List<?> items) {
         char separator = '[';
         for (Object item : items) {
-            quoted(out.append(separator), String.valueOf(item));
+            appendQuoted(out.append(separator), String.valueOf(item));
             separator = ',';
         }
         out.append(items.isEmpty() ? "[]" : "]");
     }
 
-    private static void quoted(StringBuilder out, String text) {
+    private static void appendQuoted(StringBuilder out, String text) {
         out.append('"');
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

@@ -28,9 +28,9 @@ record LogOutputs(List<Output> all, int threshold) {
     }
 
     LogOutputs with(Output output) {
-        List<Output> more = new ArrayList<>(all);
-        more.add(output);
-        return of(more);
+        List<Output> extended = new ArrayList<>(all);
+        extended.add(output);
+        return of(extended);
     }
 
     LogOutputs without(Output output) {
@@ -41,16 +41,16 @@ record LogOutputs(List<Output> all, int threshold) {
 
     /** Formats once per format and hands the line to every output that wants its level. */
     void write(LogLine line) {
-        LogFormat formatted = null;
+        LogFormat lastFormat = null;
         byte @Nullable [] bytes = null;
         for (Output output : all) {
             if (line.level().toInt() < output.level().toInt()) {
                 continue;
             }
-            if (bytes == null || !output.format().equals(formatted)) {
-                formatted = output.format();
+            if (bytes == null || !output.format().equals(lastFormat)) {
+                lastFormat = output.format();
                 StringBuilder text = new StringBuilder(160);
-                formatted.append(text, line);
+                lastFormat.append(text, line);
                 bytes = text.toString().getBytes(StandardCharsets.UTF_8);
             }
             output.sink().write(line.level(), bytes);

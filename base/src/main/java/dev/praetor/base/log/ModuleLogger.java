@@ -21,11 +21,11 @@ final class ModuleLogger extends LegacyAbstractLogger implements LoggingEventAwa
     private static final long serialVersionUID = 1;
 
     private final transient LogSystem system;
-    private final boolean own;
+    private final boolean isPraetorModule;
 
     ModuleLogger(String name, LogSystem system) {
-        this.own = ownModule(name);
-        this.name = own ? name : moduleOfLibrary(name);
+        this.isPraetorModule = isPraetorName(name);
+        this.name = isPraetorModule ? name : moduleOfLibrary(name);
         this.system = system;
     }
 
@@ -37,7 +37,7 @@ final class ModuleLogger extends LegacyAbstractLogger implements LoggingEventAwa
         return name.startsWith("io.netty.") ? "agent.network" : "agent";
     }
 
-    private static boolean ownModule(String name) {
+    private static boolean isPraetorName(String name) {
         return name.equals("agent")
                 || name.startsWith("agent.")
                 || name.equals("connect")
@@ -46,7 +46,7 @@ final class ModuleLogger extends LegacyAbstractLogger implements LoggingEventAwa
 
     private boolean enabled(Level level) {
         int threshold = system.outputs().threshold();
-        if (own || level == Level.ERROR) {
+        if (isPraetorModule || level == Level.ERROR) {
             return level.toInt() >= threshold;
         }
         return level == Level.WARN && threshold <= Level.DEBUG.toInt();
@@ -126,7 +126,7 @@ final class ModuleLogger extends LegacyAbstractLogger implements LoggingEventAwa
                 all.add(new KeyValuePair("stack", text.toString()));
             }
         }
-        Level shown = !own && level == Level.WARN ? Level.DEBUG : level;
-        system.outputs().write(new LogLine(Instant.now(), shown, getName(), message, all));
+        Level effectiveLevel = !isPraetorModule && level == Level.WARN ? Level.DEBUG : level;
+        system.outputs().write(new LogLine(Instant.now(), effectiveLevel, getName(), message, all));
     }
 }

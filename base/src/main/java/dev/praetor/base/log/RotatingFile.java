@@ -102,7 +102,7 @@ public final class RotatingFile implements LogSink, AutoCloseable {
     }
 
     /** Checks once a second whether the path still refers to the open file, and reopens it if not. */
-    private void follow() {
+    private void reopenIfMoved() {
         long now = nanoTime.getAsLong();
         if (now - checkedNanos < CHECK_INTERVAL_NANOS) {
             return;
@@ -112,7 +112,7 @@ public final class RotatingFile implements LogSink, AutoCloseable {
             if (out == null || isMoved()) {
                 reopen();
             }
-        } catch (IOException notNow) {
+        } catch (IOException ignored) {
             // The directory is gone or the disk is full. Keep writing to the open file until the next check.
         }
     }
@@ -120,7 +120,7 @@ public final class RotatingFile implements LogSink, AutoCloseable {
     private boolean isMoved() throws IOException {
         try {
             return !Objects.equals(key, keyOfPath());
-        } catch (NoSuchFileException nothingThere) {
+        } catch (NoSuchFileException missing) {
             return true;
         }
     }
@@ -128,8 +128,8 @@ public final class RotatingFile implements LogSink, AutoCloseable {
     @Override
     public synchronized void write(byte[] line) {
         try {
-            follow();
-            if (out != null && isDue()) {
+            reopenIfMoved();
+            if (out != null && isRotationDue()) {
                 rotate();
             }
             if (out != null) {
@@ -141,7 +141,7 @@ public final class RotatingFile implements LogSink, AutoCloseable {
         }
     }
 
-    private boolean isDue() {
+    private boolean isRotationDue() {
         return (maximumBytes > 0 && bytes >= maximumBytes)
                 || nanoTime.getAsLong() - openedNanos >= maximumAge.toNanos();
     }
@@ -176,8 +176,8 @@ public final class RotatingFile implements LogSink, AutoCloseable {
             }
         }
         old.sort(null);
-        int kept = Math.max(0, maximumFiles);
-        for (int i = 0; i < old.size() - kept; i++) {
+        int retained = Math.max(0, maximumFiles);
+        for (int i = 0; i < old.size() - retained; i++) {
             Files.deleteIfExists(old.get(i));
         }
     }

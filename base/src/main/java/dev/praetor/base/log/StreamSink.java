@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StreamSink implements LogSink, AutoCloseable {
 
-    private static final int LIMIT = 4 * 1024 * 1024;
+    private static final int MAX_BUFFER_BYTES = 4 * 1024 * 1024;
     private static final long PAUSE_NANOS = 2_000_000;
 
     private final OutputStream out;
@@ -23,10 +23,10 @@ public final class StreamSink implements LogSink, AutoCloseable {
     private byte[] pending = new byte[16 * 1024];
     private byte[] spare = new byte[16 * 1024];
     private int length;
-    private long taken;
+    private long accepted;
     private long written;
     private long dropped;
-    private volatile int hurry;
+    private volatile int flushWaiters;
     private boolean closed;
 
     public StreamSink(OutputStream out, String threadName) {
@@ -37,7 +37,7 @@ public final class StreamSink implements LogSink, AutoCloseable {
 
     @Override
     public synchronized void write(byte[] line) {
-        if (closed || length + line.length > LIMIT) {
+        if (closed || length + line.length > MAX_BUFFER_BYTES) {
             dropped++;
             return;
         }
@@ -49,7 +49,7 @@ public final class StreamSink implements LogSink, AutoCloseable {
         System.arraycopy(line, 0, pending, length, line.length);
         boolean wasEmpty = length == 0;
         length += line.length;
-        taken++;
+        accepted++;
         if (wasEmpty) {
             notifyAll();
         }
@@ -58,9 +58,9 @@ public final class StreamSink implements LogSink, AutoCloseable {
     /** Waits up to one second for all earlier lines to be written. */
     @Override
     public synchronized void flush() {
-        long target = taken;
+        long target = accepted;
         long deadline = System.nanoTime() + 1_000_000_000L;
-        hurry++;
+        flushWaiters++;
         LockSupport.unpark(writer);
         try {
             while (written < target && writer.isAlive()) {
@@ -73,7 +73,7 @@ public final class StreamSink implements LogSink, AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            hurry--;
+            flushWaiters--;
         }
     }
 
@@ -97,7 +97,7 @@ public final class StreamSink implements LogSink, AutoCloseable {
                 // The reader is gone. The agent keeps running, as it would if its output had been closed at startup.
             }
             done(batch);
-            if (hurry == 0) {
+            if (flushWaiters == 0) {
                 // Lines that come in a burst share the next write.
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
@@ -129,7 +129,7 @@ public final class StreamSink implements LogSink, AutoCloseable {
             pending = larger;
             length = larger.length;
         }
-        Batch batch = new Batch(pending, length, taken);
+        Batch batch = new Batch(pending, length, accepted);
         pending = spare;
         length = 0;
         return batch;

@@ -22,13 +22,13 @@ public final class SyslogSink implements LogSink, AutoCloseable {
     /** The usual syslog sockets, in the order they are tried. */
     public static final List<String> SOCKETS = List.of("/dev/log", "/var/run/syslog", "/var/run/log");
 
-    private static final int MAX_WAITING = 8192;
-    private static final long PAUSE_MILLIS = 1_000;
+    private static final int QUEUE_CAPACITY = 8192;
+    private static final long RETRY_MILLIS = 1_000;
     private static final long FLUSH_MILLIS = 1_000;
 
     private final List<String> sockets;
     private final SyslogHeader header;
-    private final BlockingQueue<byte[]> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
+    private final BlockingQueue<byte[]> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
     private final AtomicLong dropped = new AtomicLong();
     private final AtomicLong unsent = new AtomicLong();
     private final Thread sender;
@@ -54,7 +54,7 @@ public final class SyslogSink implements LogSink, AutoCloseable {
     @Override
     public void write(Level level, byte[] line) {
         unsent.incrementAndGet();
-        if (closed || !waiting.offer(header.message(level, line, ZonedDateTime.now(ZoneId.systemDefault())))) {
+        if (closed || !queue.offer(header.message(level, line, ZonedDateTime.now(ZoneId.systemDefault())))) {
             unsent.decrementAndGet();
             dropped.incrementAndGet();
         }
@@ -64,15 +64,15 @@ public final class SyslogSink implements LogSink, AutoCloseable {
         SyslogConnection socket = null;
         try {
             while (!closed) {
-                byte[] message = waiting.take();
+                byte[] message = queue.take();
                 socket = deliver(message, socket);
                 unsent.decrementAndGet();
-                long missing = dropped.getAndSet(0);
-                if (missing > 0) {
-                    socket = deliver(note(missing), socket);
+                long droppedCount = dropped.getAndSet(0);
+                if (droppedCount > 0) {
+                    socket = deliver(droppedNotice(droppedCount), socket);
                 }
             }
-        } catch (InterruptedException end) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } finally {
             if (socket != null) {
@@ -81,8 +81,9 @@ public final class SyslogSink implements LogSink, AutoCloseable {
         }
     }
 
-    private byte[] note(long missing) {
-        byte[] text = ("(" + missing + " log lines dropped: syslog is too slow)\n").getBytes(StandardCharsets.UTF_8);
+    private byte[] droppedNotice(long droppedCount) {
+        byte[] text =
+                ("(" + droppedCount + " log lines dropped: syslog is too slow)\n").getBytes(StandardCharsets.UTF_8);
         return header.message(Level.WARN, text, ZonedDateTime.now(ZoneId.systemDefault()));
     }
 
@@ -98,14 +99,14 @@ public final class SyslogSink implements LogSink, AutoCloseable {
                     socket.send(message);
                     connected = true;
                     return socket;
-                } catch (IOException gone) {
+                } catch (IOException disconnected) {
                     connected = false;
                     socket.close();
                 }
             }
             socket = connect();
             if (socket == null) {
-                Thread.sleep(PAUSE_MILLIS);
+                Thread.sleep(RETRY_MILLIS);
             }
         }
     }
@@ -114,7 +115,7 @@ public final class SyslogSink implements LogSink, AutoCloseable {
         for (String path : sockets) {
             try {
                 return SyslogConnection.open(path);
-            } catch (IOException notThere) {
+            } catch (IOException unavailable) {
                 // Try the next socket.
             }
         }

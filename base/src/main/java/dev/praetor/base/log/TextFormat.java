@@ -30,9 +30,9 @@ final class TextFormat implements LogFormat {
             Timestamps.append(out, line.time(), zone.get(), 3, false);
             out.append(label(line.level()));
         }
-        escaped(out, line.module(), false);
+        appendEscaped(out, line.module(), false);
         // A message may contain untrusted text, which must not be able to forge a log line.
-        escaped(out.append(": "), line.message(), false);
+        appendEscaped(out.append(": "), line.message(), false);
         boolean first = true;
         for (KeyValuePair pair : line.pairs()) {
             if (first) {
@@ -40,9 +40,9 @@ final class TextFormat implements LogFormat {
                 first = false;
             }
             if (pair.value instanceof List<?> list) {
-                list(out, pair.key, list);
+                appendList(out, pair.key, list);
             } else {
-                pair(out, pair.key, String.valueOf(pair.value));
+                appendPair(out, pair.key, String.valueOf(pair.value));
             }
         }
         out.append('\n');
@@ -58,10 +58,10 @@ final class TextFormat implements LogFormat {
         };
     }
 
-    private static void pair(StringBuilder out, String key, String value) {
+    private static void appendPair(StringBuilder out, String key, String value) {
         if (value.indexOf('\n') >= 0) {
             out.append("\n  ").append(key).append("=\n");
-            indented(out, value);
+            appendIndented(out, value);
             out.append("  ");
             return;
         }
@@ -71,29 +71,29 @@ final class TextFormat implements LogFormat {
             return;
         }
         out.append('"');
-        escaped(out, value, true);
+        appendEscaped(out, value, true);
         out.append('"');
     }
 
     /** Appends quoted items, as hclog prints a slice of strings. */
-    private static void list(StringBuilder out, String key, List<?> items) {
+    private static void appendList(StringBuilder out, String key, List<?> items) {
         out.append(' ').append(key).append('=');
         char separator = '[';
         for (Object item : items) {
             out.append(separator).append(separator == '[' ? "\"" : " \"");
-            escaped(out, String.valueOf(item), true);
+            appendEscaped(out, String.valueOf(item), true);
             out.append('"');
             separator = ',';
         }
         out.append(items.isEmpty() ? "[]" : "]");
     }
 
-    private static void indented(StringBuilder out, String value) {
+    private static void appendIndented(StringBuilder out, String value) {
         int from = 0;
         while (from < value.length()) {
             int end = value.indexOf('\n', from);
             int to = end < 0 ? value.length() : end;
-            escaped(out.append("  | "), value.substring(from, to), false);
+            appendEscaped(out.append("  | "), value.substring(from, to), false);
             out.append('\n');
             from = to + 1;
         }
@@ -114,7 +114,7 @@ final class TextFormat implements LogFormat {
     }
 
     /** Escapes unprintable characters as hclog does, so that no value can end a line or control a terminal. */
-    private static void escaped(StringBuilder out, String value, boolean quotes) {
+    private static void appendEscaped(StringBuilder out, String value, boolean quotes) {
         for (int i = 0; i < value.length(); i++) {
             char c = value.charAt(i);
             switch (c) {

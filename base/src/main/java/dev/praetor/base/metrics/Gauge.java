@@ -44,7 +44,7 @@ public final class Gauge {
 
     /** Clears the last value if it is older than the retention time. */
     void expire(long nowMillis, long retentionMillis) {
-        note(nowMillis);
+        updateTouchTime(nowMillis);
         if (nowMillis - touchedMillis > retentionMillis) {
             latest = Float.NaN;
         }
@@ -52,12 +52,12 @@ public final class Gauge {
 
     /** Ends the current interval. */
     void rotate(long nowMillis) {
-        note(nowMillis);
+        updateTouchTime(nowMillis);
         complete = current;
         current = Float.NaN;
     }
 
-    private void note(long nowMillis) {
+    private void updateTouchTime(long nowMillis) {
         if (touched) {
             touched = false;
             touchedMillis = nowMillis;

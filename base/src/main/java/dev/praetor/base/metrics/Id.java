@@ -21,17 +21,17 @@ record Id(Kind kind, String name, List<Label> labels) {
     }
 
     static Id of(Kind kind, String name, Label... labels) {
-        Label[] some = labels.length > MAX_LABELS ? Arrays.copyOf(labels, MAX_LABELS) : labels;
-        for (int i = 0; i < some.length; i++) {
-            if (some[i].value().length() > MAX_LENGTH) {
-                some = some.clone();
-                some[i] = new Label(some[i].name(), cut(some[i].value()));
+        Label[] limited = labels.length > MAX_LABELS ? Arrays.copyOf(labels, MAX_LABELS) : labels;
+        for (int i = 0; i < limited.length; i++) {
+            if (limited[i].value().length() > MAX_LENGTH) {
+                limited = limited.clone();
+                limited[i] = new Label(limited[i].name(), truncate(limited[i].value()));
             }
         }
-        return new Id(kind, cut(name), List.of(some));
+        return new Id(kind, truncate(name), List.of(limited));
     }
 
-    private static String cut(String text) {
+    private static String truncate(String text) {
         if (text.length() <= MAX_LENGTH) {
             return text;
         }

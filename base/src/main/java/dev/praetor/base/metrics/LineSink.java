@@ -19,23 +19,23 @@ public final class LineSink implements MetricSink {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
 
-    private static final int MAX_WAITING = 4096;
+    private static final int QUEUE_CAPACITY = 4096;
     private static final int MAX_PACKET = 1400;
     private static final long FLUSH_MILLIS = 100;
     /** The pause after a failure, during which values are dropped. */
     private static final long PAUSE_MILLIS = 1_000;
 
-    private final LineFormat form;
+    private final LineFormat format;
     private final List<String> tags;
     private final Transport transport;
     private final String address;
-    private final BlockingQueue<String> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
+    private final BlockingQueue<String> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
     private final Thread sender;
     private volatile boolean closed;
     private boolean failing;
 
-    private LineSink(LineFormat form, List<String> tags, Transport transport, String address) {
-        this.form = form;
+    private LineSink(LineFormat format, List<String> tags, Transport transport, String address) {
+        this.format = format;
         this.tags = List.copyOf(tags);
         this.transport = transport;
         this.address = address;
@@ -63,7 +63,7 @@ public final class LineSink implements MetricSink {
 
     @Override
     public boolean wantsHost() {
-        return form != LineFormat.DOGSTATSD;
+        return format != LineFormat.DOGSTATSD;
     }
 
     @Override
@@ -83,7 +83,7 @@ public final class LineSink implements MetricSink {
 
     @SuppressWarnings("FutureReturnValueIgnored") // values are dropped when the queue is full
     private void offer(String name, List<Label> labels, double value, String type) {
-        waiting.offer(form.line(name, labels, value, type, tags));
+        queue.offer(format.line(name, labels, value, type, tags));
     }
 
     private void run() {
@@ -91,7 +91,7 @@ public final class LineSink implements MetricSink {
         long started = System.nanoTime();
         try {
             while (!closed) {
-                String line = waiting.poll(FLUSH_MILLIS, TimeUnit.MILLISECONDS);
+                String line = queue.poll(FLUSH_MILLIS, TimeUnit.MILLISECONDS);
                 byte[] bytes = line == null ? new byte[0] : line.getBytes(StandardCharsets.UTF_8);
                 boolean due = System.nanoTime() - started > FLUSH_MILLIS * 1_000_000
                         || packet.size() + bytes.length > MAX_PACKET;
@@ -122,7 +122,7 @@ public final class LineSink implements MetricSink {
             }
             failing = true;
             Thread.sleep(PAUSE_MILLIS);
-            waiting.clear();
+            queue.clear();
         }
     }
 

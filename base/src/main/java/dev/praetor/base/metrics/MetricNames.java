@@ -8,9 +8,9 @@ import java.util.List;
  * @param prefix prepended to every name; may be empty
  * @param host the host name that follows the prefix in gauge names; empty for none
  * @param filters {@code +prefix} or {@code -prefix} rules on full names; the longest match wins
- * @param keepOthers whether to allow names that match no filter
+ * @param allowByDefault whether to allow names that match no filter
  */
-public record MetricNames(String prefix, String host, List<String> filters, boolean keepOthers) {
+public record MetricNames(String prefix, String host, List<String> filters, boolean allowByDefault) {
 
     public MetricNames {
         filters = List.copyOf(filters);
@@ -24,19 +24,19 @@ public record MetricNames(String prefix, String host, List<String> filters, bool
         return counter(host.isEmpty() ? name : host + "." + name);
     }
 
-    String full(Id id) {
+    String fullName(Id id) {
         return id.kind() == Kind.GAUGE ? gauge(id.name()) : counter(id.name());
     }
 
-    boolean keeps(String fullName) {
+    boolean allows(String fullName) {
         String best = "";
-        boolean kept = keepOthers;
+        boolean allowed = allowByDefault;
         for (String filter : filters) {
             if (filter.length() > 1 && filter.length() > best.length() && fullName.startsWith(filter.substring(1))) {
                 best = filter;
-                kept = filter.charAt(0) == '+';
+                allowed = filter.charAt(0) == '+';
             }
         }
-        return kept;
+        return allowed;
     }
 }

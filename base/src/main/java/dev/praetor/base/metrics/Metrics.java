@@ -120,8 +120,8 @@ public final class Metrics implements AutoCloseable {
     }
 
     /** Replaces the name filters. The prefix and host are unchanged. */
-    public void filter(List<String> filters, boolean keepOthers) {
-        MetricNames changed = new MetricNames(names.prefix(), names.host(), filters, keepOthers);
+    public void filter(List<String> filters, boolean allowByDefault) {
+        MetricNames changed = new MetricNames(names.prefix(), names.host(), filters, allowByDefault);
         names = changed;
         if (sinks != null) {
             sinks.names(changed);
@@ -159,24 +159,24 @@ public final class Metrics implements AutoCloseable {
      * Returns the JSON of {@code agent/metrics}: the last complete interval, or the current one if none is complete.
      */
     public byte[] json() {
-        MetricsJson json = new MetricsJson(shownStart());
-        show(json);
+        MetricsJson json = new MetricsJson(reportedStart());
+        report(json);
         return json.text().getBytes(StandardCharsets.UTF_8);
     }
 
     /** The same interval as {@link #json} in lines of text, as Consul prints it on SIGUSR1. */
     public String signalText() {
-        long start = shownStart();
+        long start = reportedStart();
         SignalText text = new SignalText(start, start + INTERVAL_MILLIS);
-        show(text);
+        report(text);
         return text.text();
     }
 
-    private long shownStart() {
+    private long reportedStart() {
         return startMillis - (hasComplete ? INTERVAL_MILLIS : 0);
     }
 
-    private void show(IntervalFormat form) {
+    private void report(IntervalFormat format) {
         requested = true;
         boolean complete = hasComplete;
         if (!complete) {
@@ -184,23 +184,23 @@ public final class Metrics implements AutoCloseable {
         }
         MetricNames current = names;
         gauges.forEach((id, gauge) -> {
-            String name = current.full(id);
-            if (current.keeps(name)) {
-                form.gauge(name, id.labels(), complete ? gauge.complete() : gauge.current());
+            String name = current.fullName(id);
+            if (current.allows(name)) {
+                format.gauge(name, id.labels(), complete ? gauge.complete() : gauge.current());
             }
         });
         BiConsumer<Id, Sample> counter = (id, each) -> {
-            String name = current.full(id);
-            if (current.keeps(name)) {
-                form.counter(name, id.labels(), complete ? each.complete() : each.current());
+            String name = current.fullName(id);
+            if (current.allows(name)) {
+                format.counter(name, id.labels(), complete ? each.complete() : each.current());
             }
         };
         counters.forEach(counter);
         named.counters(counter);
         BiConsumer<Id, Sample> sample = (id, each) -> {
-            String name = current.full(id);
-            if (current.keeps(name)) {
-                form.sample(name, id.labels(), complete ? each.complete() : each.current());
+            String name = current.fullName(id);
+            if (current.allows(name)) {
+                format.sample(name, id.labels(), complete ? each.complete() : each.current());
             }
         };
         samples.forEach(sample);

@@ -20,7 +20,7 @@ final class ProcessMetricsCollector {
 
     /** Receives a metric family and its lines. */
     interface Consumer {
-        void take(String type, String name, String help, String lines);
+        void accept(String type, String name, String help, String lines);
     }
 
     static void collect(Consumer out) {
@@ -30,7 +30,7 @@ final class ProcessMetricsCollector {
         addMetric(out, "gauge", "go_goroutines", "Number of platform threads.", threads);
         addMetric(out, "gauge", "go_threads", "Number of platform threads.", threads);
         String version = Runtime.version().toString();
-        out.take("gauge", "go_info", "Version of the Java runtime.", "go_info{version=\"java" + version + "\"} 1\n");
+        out.accept("gauge", "go_info", "Version of the Java runtime.", "go_info{version=\"java" + version + "\"} 1\n");
         process(out);
     }
 
@@ -63,7 +63,7 @@ final class ProcessMetricsCollector {
             count += Math.max(0, each.getCollectionCount());
             millis += Math.max(0, each.getCollectionTime());
         }
-        out.take(
+        out.accept(
                 "summary",
                 "go_gc_duration_seconds",
                 "Garbage collection pause time, in seconds.",
@@ -115,12 +115,12 @@ final class ProcessMetricsCollector {
                     "process_virtual_memory_bytes",
                     "Virtual memory size, in bytes.",
                     Long.parseLong(pages[0]) * page);
-        } catch (IOException | NumberFormatException elsewhere) {
+        } catch (IOException | NumberFormatException notLinux) {
             // Available only on Linux.
         }
     }
 
     private static void addMetric(Consumer out, String type, String name, String help, Number value) {
-        out.take(type, name, help, name + " " + GoFloat.general(value.doubleValue()) + "\n");
+        out.accept(type, name, help, name + " " + GoFloat.general(value.doubleValue()) + "\n");
     }
 }

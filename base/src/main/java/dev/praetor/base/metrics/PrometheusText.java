@@ -36,11 +36,11 @@ final class PrometheusText {
                             "",
                             declared.type().equals("summary") ? summary(name, "", new double[0], 0, 0) : name + " 0\n");
         }
-        ProcessMetricsCollector.collect(this::plain);
+        ProcessMetricsCollector.collect(this::addProcessMetric);
     }
 
     /** Adds a process metric, without the prefix. */
-    private void plain(String type, String name, String help, String lines) {
+    private void addProcessMetric(String type, String name, String help, String lines) {
         families.put(name, new Family(type, help, new TreeMap<>(Map.of("", lines))));
     }
 
@@ -49,36 +49,36 @@ final class PrometheusText {
      * it would stay at zero and trigger alerts.
      */
     void gauge(Id id, float value) {
-        String full = names.full(id);
-        if (Float.isNaN(value) || !names.keeps(full)) {
+        String fullName = names.fullName(id);
+        if (Float.isNaN(value) || !names.allows(fullName)) {
             return;
         }
-        line(full, id, "gauge", value);
+        line(fullName, id, "gauge", value);
         String declared = names.counter(id.name());
-        if (!full.equals(declared) && families.containsKey(MetricNameSanitizer.prometheus(declared))) {
+        if (!fullName.equals(declared) && families.containsKey(MetricNameSanitizer.prometheus(declared))) {
             line(declared, id, "gauge", value);
         }
     }
 
     void counter(Id id, Sample sample) {
-        String full = names.full(id);
-        if (sample.totalCount() > 0 && names.keeps(full)) {
-            line(full, id, "counter", sample.totalSum());
+        String fullName = names.fullName(id);
+        if (sample.totalCount() > 0 && names.allows(fullName)) {
+            line(fullName, id, "counter", sample.totalSum());
         }
     }
 
-    private void line(String full, Id id, String type, double value) {
-        String name = MetricNameSanitizer.prometheus(full);
+    private void line(String fullName, Id id, String type, double value) {
+        String name = MetricNameSanitizer.prometheus(fullName);
         String labels = labels(id.labels());
-        String shown = labels.isEmpty() ? "" : "{" + labels + "}";
-        put(name, type, labels, name + shown + " " + GoFloat.general(value) + "\n");
+        String labelSet = labels.isEmpty() ? "" : "{" + labels + "}";
+        put(name, type, labels, name + labelSet + " " + GoFloat.general(value) + "\n");
     }
 
     void summary(Id id, Sample sample, long nowNanos) {
-        String full = names.full(id);
+        String fullName = names.fullName(id);
         RecentValues recent = sample.recent();
-        if (sample.totalCount() > 0 && names.keeps(full)) {
-            String name = MetricNameSanitizer.prometheus(full);
+        if (sample.totalCount() > 0 && names.allows(fullName)) {
+            String name = MetricNameSanitizer.prometheus(fullName);
             String labels = labels(id.labels());
             double[] values = recent == null ? new double[0] : recent.since(nowNanos, WINDOW_NANOS);
             put(name, "summary", labels, summary(name, labels, values, sample.totalSum(), sample.totalCount()));
@@ -93,27 +93,27 @@ final class PrometheusText {
 
     private static String summary(String name, String labels, double[] sorted, double sum, long count) {
         StringBuilder out = new StringBuilder(256);
-        String before = labels.isEmpty() ? "" : labels + ",";
+        String labelPrefix = labels.isEmpty() ? "" : labels + ",";
         for (double quantile : QUANTILES) {
             out.append(name)
                     .append('{')
-                    .append(before)
+                    .append(labelPrefix)
                     .append("quantile=\"")
                     .append(quantile)
                     .append("\"} ")
                     .append(GoFloat.general(quantile(sorted, quantile)))
                     .append('\n');
         }
-        String shown = labels.isEmpty() ? "" : "{" + labels + "}";
+        String labelSet = labels.isEmpty() ? "" : "{" + labels + "}";
         out.append(name)
                 .append("_sum")
-                .append(shown)
+                .append(labelSet)
                 .append(' ')
                 .append(GoFloat.general(sum))
                 .append('\n');
         return out.append(name)
                 .append("_count")
-                .append(shown)
+                .append(labelSet)
                 .append(' ')
                 .append(count)
                 .append('\n')

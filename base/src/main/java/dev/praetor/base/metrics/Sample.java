@@ -85,8 +85,8 @@ public final class Sample {
     }
 
     /** Whether both intervals are empty and the last value is at least {@code idleMillis} old. */
-    boolean isUnused(long nowMillis, long keptMillis) {
-        return current.isEmpty() && complete.isEmpty() && nowMillis - touchedMillis >= keptMillis;
+    boolean isUnused(long nowMillis, long idleMillis) {
+        return current.isEmpty() && complete.isEmpty() && nowMillis - touchedMillis >= idleMillis;
     }
 
     /** Ends the current interval. Values added concurrently still count toward it. */

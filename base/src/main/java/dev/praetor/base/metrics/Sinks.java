@@ -23,7 +23,7 @@ final class Sinks {
 
     void emit(Id id, double value) {
         MetricNames current = names;
-        if (!current.keeps(current.full(id))) {
+        if (!current.allows(current.fullName(id))) {
             return;
         }
         for (MetricSink sink : all) {

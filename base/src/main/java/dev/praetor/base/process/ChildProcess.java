@@ -57,12 +57,12 @@ public final class ChildProcess implements AutoCloseable {
             throw new IOException("exec: no command");
         }
         // A program outside the terminal's process group cannot read from it, and a new session has no terminal.
-        boolean shared = streams instanceof ProcessStreams.Inherited && Launcher.isAtTerminal();
-        List<String> line = shared ? command : Launcher.grouped(command);
-        ProcessBuilder builder = new ProcessBuilder(line);
+        boolean shared = streams instanceof ProcessStreams.Inherited && Launcher.hasTerminal();
+        List<String> commandLine = shared ? command : Launcher.grouped(command);
+        ProcessBuilder builder = new ProcessBuilder(commandLine);
         builder.environment().putAll(environment);
         Launcher.requireExecutable(command.getFirst(), builder.environment());
-        boolean grouped = line.size() > command.size();
+        boolean grouped = commandLine.size() > command.size();
         try {
             return switch (streams) {
                 case ProcessStreams.Inherited inherited -> start(builder, grouped, inherited);
@@ -77,7 +77,7 @@ public final class ChildProcess implements AutoCloseable {
     private static ChildProcess start(ProcessBuilder builder, boolean grouped, ProcessStreams.Inherited streams)
             throws IOException {
         builder.redirectOutput(Redirect.INHERIT).redirectError(Redirect.INHERIT);
-        if (streams.ownInput()) {
+        if (streams.inheritInput()) {
             builder.redirectInput(Redirect.INHERIT);
         }
         Process process = builder.start();
@@ -113,8 +113,8 @@ public final class ChildProcess implements AutoCloseable {
         List<NativePipe> pipes = new ArrayList<>();
         boolean started = false;
         try {
-            NativePipe input = added(NativePipe.toChild(), pipes);
-            NativePipe output = added(NativePipe.fromChild(), pipes);
+            NativePipe input = track(NativePipe.toChild(), pipes);
+            NativePipe output = track(NativePipe.fromChild(), pipes);
             List<Transfer> transfers = new ArrayList<>();
             transfers.add(new Transfer.Input(input, streams.input()));
             transfers.add(new Transfer.Output(output, streams.output()));
@@ -122,13 +122,13 @@ public final class ChildProcess implements AutoCloseable {
                     .redirectOutput(output.childEnd())
                     .redirectErrorStream(streams.isMerged());
             if (!streams.isMerged()) {
-                NativePipe errors = added(NativePipe.fromChild(), pipes);
+                NativePipe errors = track(NativePipe.fromChild(), pipes);
                 transfers.add(new Transfer.Output(errors, streams.errors()));
                 builder.redirectError(errors.childEnd());
             }
-            ChildProcess program = new ChildProcess(builder.start(), grouped, transfers);
+            ChildProcess child = new ChildProcess(builder.start(), grouped, transfers);
             started = true;
-            return program;
+            return child;
         } finally {
             for (NativePipe pipe : pipes) {
                 pipe.closeChildEnd();
@@ -139,7 +139,7 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
-    private static NativePipe added(NativePipe pipe, List<NativePipe> pipes) {
+    private static NativePipe track(NativePipe pipe, List<NativePipe> pipes) {
         pipes.add(pipe);
         return pipe;
     }
@@ -154,27 +154,27 @@ public final class ChildProcess implements AutoCloseable {
      * number for a signal.
      */
     public int await() throws InterruptedException {
-        endsBefore(null);
+        awaitExitUntil(null);
         return process.exitValue();
     }
 
     /** Waits up to the given time for the program to exit and its output to drain. Returns whether it exited. */
-    public boolean endsWithin(Duration time) throws InterruptedException {
-        return endsBefore(System.nanoTime() + time.toNanos());
+    public boolean awaitExit(Duration timeout) throws InterruptedException {
+        return awaitExitUntil(System.nanoTime() + timeout.toNanos());
     }
 
-    private boolean endsBefore(@Nullable Long deadline) throws InterruptedException {
+    private boolean awaitExitUntil(@Nullable Long deadline) throws InterruptedException {
         long pause = MIN_POLL_NANOS;
         while (process.isAlive()) {
-            long rest = deadline == null ? Long.MAX_VALUE : deadline - System.nanoTime();
-            if (rest <= 0) {
+            long remaining = deadline == null ? Long.MAX_VALUE : deadline - System.nanoTime();
+            if (remaining <= 0) {
                 return false;
             }
-            if (move()) {
+            if (pump()) {
                 pause = MIN_POLL_NANOS;
                 continue;
             }
-            process.waitFor(isQuiet() ? rest : Math.min(pause, rest), TimeUnit.NANOSECONDS);
+            process.waitFor(isDrained() ? remaining : Math.min(pause, remaining), TimeUnit.NANOSECONDS);
             pause = Math.min(2 * pause, MAX_POLL_NANOS);
         }
         finish();
@@ -182,16 +182,16 @@ public final class ChildProcess implements AutoCloseable {
     }
 
     /** Forwards the available data and returns whether there was any. */
-    private boolean move() {
+    private boolean pump() {
         boolean moved = false;
         for (Transfer transfer : transfers) {
-            moved |= transfer.move();
+            moved |= transfer.pump();
         }
         return moved;
     }
 
-    private boolean isQuiet() {
-        return transfers.stream().allMatch(Transfer::isOver);
+    private boolean isDrained() {
+        return transfers.stream().allMatch(Transfer::isDone);
     }
 
     /** Drains the remaining output and detaches from leftover descendants. */
@@ -199,14 +199,14 @@ public final class ChildProcess implements AutoCloseable {
         transfers.stream().filter(Transfer.Input.class::isInstance).forEach(Transfer::close);
         long deadline = System.nanoTime() + GRACE.toNanos();
         long pause = MIN_POLL_NANOS;
-        while (!isQuiet()) {
-            boolean moved = move();
+        while (!isDrained()) {
+            boolean moved = pump();
             if (System.nanoTime() >= deadline) {
                 if (grouped) {
                     SignalSender.killGroup(process.pid());
                 }
                 transfers.forEach(Transfer::close);
-            } else if (!moved && !isQuiet()) {
+            } else if (!moved && !isDrained()) {
                 TimeUnit.NANOSECONDS.sleep(pause);
                 pause = Math.min(2 * pause, MAX_POLL_NANOS);
             }

@@ -27,20 +27,20 @@ final class Launcher {
     static List<String> grouped(List<String> command) {
         for (Path setsid : SETSID) {
             if (Files.isExecutable(setsid)) {
-                List<String> whole = new ArrayList<>();
-                whole.add(setsid.toString());
-                whole.addAll(command);
-                return whole;
+                List<String> wrapped = new ArrayList<>();
+                wrapped.add(setsid.toString());
+                wrapped.addAll(command);
+                return wrapped;
             }
         }
         return command;
     }
 
     /** Whether this process has a controlling terminal. */
-    static boolean isAtTerminal() {
+    static boolean hasTerminal() {
         try (InputStream terminal = new FileInputStream("/dev/tty")) {
             return terminal.available() >= 0;
-        } catch (IOException none) {
+        } catch (IOException noTerminal) {
             return false;
         }
     }

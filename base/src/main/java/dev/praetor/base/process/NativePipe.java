@@ -15,16 +15,16 @@ import java.nio.ByteBuffer;
  */
 final class NativePipe implements Pipe.Source, Pipe.Sink {
 
-    private static final int PIECE = 8 * 1024;
+    private static final int CHUNK_SIZE = 8 * 1024;
     private static final File DESCRIPTORS = new File("/proc/self/fd");
 
-    private final FileDescriptor own;
-    private final FileDescriptor programs;
-    private final ByteBuf buffer = Unpooled.directBuffer(PIECE, PIECE);
+    private final FileDescriptor parentFd;
+    private final FileDescriptor childFd;
+    private final ByteBuf buffer = Unpooled.directBuffer(CHUNK_SIZE, CHUNK_SIZE);
 
-    private NativePipe(FileDescriptor own, FileDescriptor programs) {
-        this.own = own;
-        this.programs = programs;
+    private NativePipe(FileDescriptor parentFd, FileDescriptor childFd) {
+        this.parentFd = parentFd;
+        this.childFd = childFd;
     }
 
     /** Whether native pipes are available. The first call loads the library. */
@@ -46,7 +46,7 @@ final class NativePipe implements Pipe.Source, Pipe.Sink {
 
     /** Returns the child's end, for redirection at startup. */
     File childEnd() {
-        return new File(DESCRIPTORS, Integer.toString(programs.intValue()));
+        return new File(DESCRIPTORS, Integer.toString(childFd.intValue()));
     }
 
     /**
@@ -54,34 +54,34 @@ final class NativePipe implements Pipe.Source, Pipe.Sink {
      * stream.
      */
     void closeChildEnd() throws IOException {
-        programs.close();
+        childFd.close();
     }
 
     @Override
     public int read(byte[] into) throws IOException {
-        ByteBuffer piece = buffer.internalNioBuffer(0, Math.min(into.length, PIECE));
-        int start = piece.position();
-        int length = own.read(piece, start, piece.limit());
+        ByteBuffer chunk = buffer.internalNioBuffer(0, Math.min(into.length, CHUNK_SIZE));
+        int start = chunk.position();
+        int length = parentFd.read(chunk, start, chunk.limit());
         if (length > 0) {
-            piece.get(start, into, 0, length);
+            chunk.get(start, into, 0, length);
         }
         return length;
     }
 
     @Override
     public int write(byte[] bytes, int from, int length) throws IOException {
-        int part = Math.min(length, PIECE);
-        ByteBuffer piece = buffer.internalNioBuffer(0, part);
-        int start = piece.position();
-        piece.put(start, bytes, from, part);
-        return own.write(piece, start, start + part);
+        int part = Math.min(length, CHUNK_SIZE);
+        ByteBuffer chunk = buffer.internalNioBuffer(0, part);
+        int start = chunk.position();
+        chunk.put(start, bytes, from, part);
+        return parentFd.write(chunk, start, start + part);
     }
 
     @Override
     public void close() throws IOException {
         if (buffer.refCnt() > 0) {
             buffer.release();
-            own.close();
+            parentFd.close();
         }
     }
 }

@@ -4,10 +4,10 @@ package dev.praetor.base.process;
 public sealed interface ProcessStreams {
 
     /** Receives chunks of a program's output on the waiting thread. */
-    interface Printed {
+    interface OutputConsumer {
 
         /** The caller reuses the array after this method returns. */
-        void take(byte[] bytes, int length);
+        void accept(byte[] bytes, int length);
     }
 
     /**
@@ -16,10 +16,10 @@ public sealed interface ProcessStreams {
      * @param input the program's standard input, followed by end of file
      * @param errors receives standard error; pass the same object as {@code output} to keep the two in order
      */
-    record Piped(byte[] input, Printed output, Printed errors) implements ProcessStreams {
+    record Piped(byte[] input, OutputConsumer output, OutputConsumer errors) implements ProcessStreams {
 
         /** Merges standard output and error. */
-        public Piped(byte[] input, Printed output) {
+        public Piped(byte[] input, OutputConsumer output) {
             this(input, output, output);
         }
 
@@ -32,7 +32,7 @@ public sealed interface ProcessStreams {
     /**
      * This process's own output and error stream.
      *
-     * @param ownInput whether the program reads this process's standard input; otherwise {@code input}
+     * @param inheritInput whether the program reads this process's standard input; otherwise {@code input}
      */
-    record Inherited(boolean ownInput, byte[] input) implements ProcessStreams {}
+    record Inherited(boolean inheritInput, byte[] input) implements ProcessStreams {}
 }

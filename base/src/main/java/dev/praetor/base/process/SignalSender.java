@@ -14,7 +14,7 @@ final class SignalSender {
     /** {@code kill} takes milliseconds; this bounds the wait on a stalled machine. */
     private static final int TIMEOUT_SECONDS = 5;
 
-    private static final String EACH = "kill -s \"$0\" -- \"$@\"";
+    private static final String KILL_EACH = "kill -s \"$0\" -- \"$@\"";
 
     private SignalSender() {}
 
@@ -25,7 +25,7 @@ final class SignalSender {
 
     /** Kills the remaining processes of a group, if any. */
     static void killGroup(long group) {
-        send(EACH, "KILL", List.of("-" + group));
+        send(KILL_EACH, "KILL", List.of("-" + group));
     }
 
     /** Signals a process and all descendants that are not orphaned. */
@@ -33,7 +33,7 @@ final class SignalSender {
         List<String> targets = new ArrayList<>();
         targets.add(Long.toString(root.pid()));
         root.descendants().forEach(each -> targets.add(Long.toString(each.pid())));
-        send(EACH, signal, targets);
+        send(KILL_EACH, signal, targets);
     }
 
     private static void send(String script, String signal, List<String> targets) {
@@ -47,7 +47,7 @@ final class SignalSender {
             kill.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (IOException ignored) {
             // without a shell, rely on what the JDK can do
-        } catch (InterruptedException hurry) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }

@@ -6,10 +6,10 @@ import java.io.IOException;
 sealed interface Transfer {
 
     /** Transfers what it can without blocking and returns whether it made progress. */
-    boolean move();
+    boolean pump();
 
     /** Whether the transfer is finished. */
-    boolean isOver();
+    boolean isDone();
 
     /** Closes the pipe, even if the other end is still open. */
     void close();
@@ -17,31 +17,31 @@ sealed interface Transfer {
     /** The program's output. */
     final class Output implements Transfer {
 
-        private static final int PIECE = 8 * 1024;
+        private static final int CHUNK_SIZE = 8 * 1024;
 
         private final Pipe.Source pipe;
-        private final ProcessStreams.Printed receiver;
-        private final byte[] piece = new byte[PIECE];
-        private boolean over;
+        private final ProcessStreams.OutputConsumer receiver;
+        private final byte[] buffer = new byte[CHUNK_SIZE];
+        private boolean done;
 
-        Output(Pipe.Source pipe, ProcessStreams.Printed receiver) {
+        Output(Pipe.Source pipe, ProcessStreams.OutputConsumer receiver) {
             this.pipe = pipe;
             this.receiver = receiver;
         }
 
         @Override
-        public boolean move() {
-            if (over) {
+        public boolean pump() {
+            if (done) {
                 return false;
             }
             int length;
             try {
-                length = pipe.read(piece);
-            } catch (IOException gone) {
+                length = pipe.read(buffer);
+            } catch (IOException closed) {
                 length = -1;
             }
             if (length > 0) {
-                receiver.take(piece, length);
+                receiver.accept(buffer, length);
             }
             if (length < 0) {
                 close();
@@ -50,13 +50,13 @@ sealed interface Transfer {
         }
 
         @Override
-        public boolean isOver() {
-            return over;
+        public boolean isDone() {
+            return done;
         }
 
         @Override
         public void close() {
-            over = true;
+            done = true;
             closeQuietly(pipe);
         }
     }
@@ -66,8 +66,8 @@ sealed interface Transfer {
 
         private final Pipe.Sink pipe;
         private final byte[] bytes;
-        private int moved;
-        private boolean over;
+        private int written;
+        private boolean done;
 
         Input(Pipe.Sink pipe, byte[] bytes) {
             this.pipe = pipe;
@@ -75,32 +75,32 @@ sealed interface Transfer {
         }
 
         @Override
-        public boolean move() {
-            if (over) {
+        public boolean pump() {
+            if (done) {
                 return false;
             }
-            int before = moved;
+            int before = written;
             try {
-                moved += moved == bytes.length ? 0 : pipe.write(bytes, moved, bytes.length - moved);
+                written += written == bytes.length ? 0 : pipe.write(bytes, written, bytes.length - written);
             } catch (IOException unread) {
                 // the program may exit without reading all of its input
                 close();
                 return false;
             }
-            if (moved == bytes.length) {
+            if (written == bytes.length) {
                 close();
             }
-            return moved > before;
+            return written > before;
         }
 
         @Override
-        public boolean isOver() {
-            return over;
+        public boolean isDone() {
+            return done;
         }
 
         @Override
         public void close() {
-            over = true;
+            done = true;
             closeQuietly(pipe);
         }
     }

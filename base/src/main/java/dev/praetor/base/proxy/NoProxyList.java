@@ -19,7 +19,7 @@ final class NoProxyList {
 
     /** An entry of the list. */
     private interface Entry {
-        boolean covers(String host, int port, @Nullable InetAddress address);
+        boolean matches(String host, int port, @Nullable InetAddress address);
     }
 
     private final List<Entry> entries;
@@ -60,35 +60,35 @@ final class NoProxyList {
             return null;
         }
         InetAddress expected = GoAddress.parse(name);
-        return expected == null ? named(name, expectedPort) : addressed(expected, expectedPort);
+        return expected == null ? domainEntry(name, expectedPort) : addressEntry(expected, expectedPort);
     }
 
-    private static Entry addressed(InetAddress expected, String expectedPort) {
-        return (host, port, address) -> expected.equals(address) && fits(expectedPort, port);
+    private static Entry addressEntry(InetAddress expected, String expectedPort) {
+        return (host, port, address) -> expected.equals(address) && portMatches(expectedPort, port);
     }
 
-    private static Entry named(String name, String expectedPort) {
+    private static Entry domainEntry(String name, String expectedPort) {
         String pattern = ascii(name.startsWith("*.") ? name.substring(1) : name);
-        boolean onlyBelow = pattern.startsWith(".");
-        String ending = onlyBelow ? pattern : "." + pattern;
+        boolean subdomainsOnly = pattern.startsWith(".");
+        String suffix = subdomainsOnly ? pattern : "." + pattern;
         return (host, port, address) -> address == null
-                && (host.endsWith(ending) || (!onlyBelow && host.equals(pattern)))
-                && fits(expectedPort, port);
+                && (host.endsWith(suffix) || (!subdomainsOnly && host.equals(pattern)))
+                && portMatches(expectedPort, port);
     }
 
-    private static boolean fits(String expectedPort, int port) {
+    private static boolean portMatches(String expectedPort, int port) {
         return expectedPort.isEmpty() || expectedPort.equals(Integer.toString(port));
     }
 
     /** Whether a host bypasses the proxy. */
-    boolean contain(String host, int port) {
+    boolean contains(String host, int port) {
         int zone = host.indexOf('%');
         InetAddress address = GoAddress.parse(zone < 0 ? host : host.substring(0, zone));
         if (host.equals("localhost") || (address != null && address.isLoopbackAddress())) {
             return true;
         }
         String name = address == null ? ascii(host.strip().toLowerCase(Locale.ROOT)) : host;
-        return entries.stream().anyMatch(entry -> entry.covers(name, port, address));
+        return entries.stream().anyMatch(entry -> entry.matches(name, port, address));
     }
 
     private static String ascii(String name) {

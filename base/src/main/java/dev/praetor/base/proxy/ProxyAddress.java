@@ -52,18 +52,18 @@ public record ProxyAddress(String scheme, String host, int port, String credenti
     }
 
     private static String credentials(Matcher matcher) {
-        String given = matcher.group(2);
-        if (given == null || given.isEmpty()) {
+        String userInfo = matcher.group(2);
+        if (userInfo == null || userInfo.isEmpty()) {
             return "";
         }
-        int colon = given.indexOf(':');
+        int colon = userInfo.indexOf(':');
         if (colon < 0) {
-            return unescaped(given) + ":";
+            return unescape(userInfo) + ":";
         }
-        return unescaped(given.substring(0, colon)) + ":" + unescaped(given.substring(colon + 1));
+        return unescape(userInfo.substring(0, colon)) + ":" + unescape(userInfo.substring(colon + 1));
     }
 
-    private static String unescaped(String part) {
+    private static String unescape(String part) {
         try {
             return URLDecoder.decode(part.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException noEscape) {

@@ -59,6 +59,6 @@ public final class ProxySettings {
             throw new ProxyException(
                     "refusing to use HTTP_PROXY value in CGI environment; see golang.org/s/cgihttpproxy");
         }
-        return exemptions.contain(host, port) ? null : proxy;
+        return exemptions.contains(host, port) ? null : proxy;
     }
 }

@@ -14,13 +14,13 @@ import java.nio.charset.StandardCharsets;
 final class Socks5 {
 
     private static final int VERSION = 5;
-    private static final int WITHOUT_PASSWORD = 0;
-    private static final int WITH_PASSWORD = 2;
+    private static final int AUTH_NONE = 0;
+    private static final int AUTH_PASSWORD = 2;
     private static final int CONNECT = 1;
     private static final int IPV4 = 1;
-    private static final int NAME = 3;
+    private static final int DOMAIN_NAME = 3;
     private static final int IPV6 = 4;
-    private static final int MAX_TEXT_LENGTH = 255;
+    private static final int MAX_FIELD_LENGTH = 255;
 
     private static final String[] REPLY_ERRORS = {
         "",
@@ -38,48 +38,50 @@ final class Socks5 {
 
     /** Performs the handshake on a connection to the proxy. Afterwards the streams lead to the host. */
     static void open(ProxyAddress proxy, String host, int port, InputStream in, OutputStream out) throws IOException {
-        String ends = proxy.host() + ":" + proxy.port() + "->" + host + ":" + port;
-        greet(proxy, ends, in, out);
+        String endpoints = proxy.host() + ":" + proxy.port() + "->" + host + ":" + port;
+        negotiate(proxy, endpoints, in, out);
         ByteArrayOutputStream request = new ByteArrayOutputStream();
         request.write(VERSION);
         request.write(CONNECT);
         request.write(0);
-        request.write(NAME);
+        request.write(DOMAIN_NAME);
         write(request, "host name", host);
         request.write(port >> 8);
         request.write(port);
         out.write(request.toByteArray());
         out.flush();
-        byte[] response = response(in, 4);
+        byte[] response = readFully(in, 4);
         int code = response[1] & 0xff;
         if (code != 0) {
-            throw connectError(ends, code < REPLY_ERRORS.length ? REPLY_ERRORS[code] : "unknown code: " + code);
+            throw connectError(endpoints, code < REPLY_ERRORS.length ? REPLY_ERRORS[code] : "unknown code: " + code);
         }
         int addressLength = switch (response[3]) {
             case IPV4 -> 4;
             case IPV6 -> 16;
-            default -> response(in, 1)[0] & 0xff;
+            default -> readFully(in, 1)[0] & 0xff;
         };
-        response(in, addressLength + 2);
+        readFully(in, addressLength + 2);
     }
 
     /** Negotiates the authentication method and sends the credentials if required. */
-    private static void greet(ProxyAddress proxy, String ends, InputStream in, OutputStream out) throws IOException {
-        boolean named = !proxy.credentials().isEmpty();
+    private static void negotiate(ProxyAddress proxy, String endpoints, InputStream in, OutputStream out)
+            throws IOException {
+        boolean hasCredentials = !proxy.credentials().isEmpty();
         out.write(
-                named
-                        ? new byte[] {VERSION, 2, WITHOUT_PASSWORD, WITH_PASSWORD}
-                        : new byte[] {VERSION, 1, WITHOUT_PASSWORD});
+                hasCredentials
+                        ? new byte[] {VERSION, 2, AUTH_NONE, AUTH_PASSWORD}
+                        : new byte[] {VERSION, 1, AUTH_NONE});
         out.flush();
-        int method = response(in, 2)[1];
-        if (method == WITH_PASSWORD && named) {
-            logIn(proxy, ends, in, out);
-        } else if (method != WITHOUT_PASSWORD) {
-            throw connectError(ends, "no acceptable authentication methods");
+        int method = readFully(in, 2)[1];
+        if (method == AUTH_PASSWORD && hasCredentials) {
+            authenticate(proxy, endpoints, in, out);
+        } else if (method != AUTH_NONE) {
+            throw connectError(endpoints, "no acceptable authentication methods");
         }
     }
 
-    private static void logIn(ProxyAddress proxy, String ends, InputStream in, OutputStream out) throws IOException {
+    private static void authenticate(ProxyAddress proxy, String endpoints, InputStream in, OutputStream out)
+            throws IOException {
         int colon = proxy.credentials().indexOf(':');
         ByteArrayOutputStream request = new ByteArrayOutputStream();
         request.write(1);
@@ -87,21 +89,21 @@ final class Socks5 {
         write(request, "password", proxy.credentials().substring(colon + 1));
         out.write(request.toByteArray());
         out.flush();
-        if (response(in, 2)[1] != 0) {
-            throw connectError(ends, "username/password authentication failed");
+        if (readFully(in, 2)[1] != 0) {
+            throw connectError(endpoints, "username/password authentication failed");
         }
     }
 
     private static void write(ByteArrayOutputStream out, String field, String text) throws ProxyException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        if (bytes.length > MAX_TEXT_LENGTH) {
-            throw new ProxyException("the " + field + " exceeds the SOCKS limit of " + MAX_TEXT_LENGTH + " bytes");
+        if (bytes.length > MAX_FIELD_LENGTH) {
+            throw new ProxyException("the " + field + " exceeds the SOCKS limit of " + MAX_FIELD_LENGTH + " bytes");
         }
         out.write(bytes.length);
         out.writeBytes(bytes);
     }
 
-    private static byte[] response(InputStream in, int length) throws IOException {
+    private static byte[] readFully(InputStream in, int length) throws IOException {
         byte[] response = in.readNBytes(length);
         if (response.length < length) {
             throw new EOFException("unexpected EOF");
@@ -109,7 +111,7 @@ final class Socks5 {
         return response;
     }
 
-    private static ProxyException connectError(String ends, String reason) {
-        return new ProxyException("socks connect tcp " + ends + ": " + reason);
+    private static ProxyException connectError(String endpoints, String reason) {
+        return new ProxyException("socks connect tcp " + endpoints + ": " + reason);
     }
 }

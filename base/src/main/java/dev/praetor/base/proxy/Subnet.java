@@ -24,12 +24,12 @@ record Subnet(InetAddress address, int bits) {
 
     boolean contains(InetAddress other) {
         byte[] network = address.getAddress();
-        byte[] requested = other.getAddress();
-        if (network.length != requested.length) {
+        byte[] candidate = other.getAddress();
+        if (network.length != candidate.length) {
             return false;
         }
         for (int bit = 0; bit < bits; bit++) {
-            if (((network[bit / 8] ^ requested[bit / 8]) >> 7 - bit % 8 & 1) != 0) {
+            if (((network[bit / 8] ^ candidate[bit / 8]) >> 7 - bit % 8 & 1) != 0) {
                 return false;
             }
         }

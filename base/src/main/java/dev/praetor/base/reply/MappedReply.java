@@ -22,10 +22,10 @@ final class MappedReply<T, R> implements Reply<R> {
 
     @Override
     public void whenDone(Consumer<Outcome<R>> consumer) {
-        source.whenDone(outcome -> follow(outcome, consumer));
+        source.whenDone(outcome -> continueWith(outcome, consumer));
     }
 
-    private void follow(Outcome<T> outcome, Consumer<Outcome<R>> consumer) {
+    private void continueWith(Outcome<T> outcome, Consumer<Outcome<R>> consumer) {
         Reply<R> reply;
         try {
             reply = switch (outcome) {
@@ -49,15 +49,15 @@ final class MappedReply<T, R> implements Reply<R> {
 
     @Override
     public void cancel() {
-        Reply<R> following;
+        Reply<R> current;
         synchronized (this) {
             cancelled = true;
-            following = next;
+            current = next;
         }
-        if (following == null) {
+        if (current == null) {
             source.cancel();
         } else {
-            following.cancel();
+            current.cancel();
         }
     }
 }

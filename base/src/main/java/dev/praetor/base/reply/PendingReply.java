@@ -50,21 +50,21 @@ public final class PendingReply<T> implements Reply<T> {
 
     @Override
     public void whenDone(Consumer<Outcome<T>> next) {
-        Outcome<T> known;
+        Outcome<T> completed;
         synchronized (this) {
             if (cancelled) {
                 return;
             }
-            known = outcome;
-            if (known == null) {
+            completed = outcome;
+            if (completed == null) {
                 if (consumer != null) {
                     throw new IllegalStateException("a reply can have only one consumer");
                 }
                 consumer = next;
             }
         }
-        if (known != null) {
-            next.accept(known);
+        if (completed != null) {
+            next.accept(completed);
         }
     }
 

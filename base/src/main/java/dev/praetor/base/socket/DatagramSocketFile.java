@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class DatagramSocketFile implements AutoCloseable {
 
-    private static final int SEND_SECONDS = 5;
+    private static final int TIMEOUT_SECONDS = 5;
 
     private final EventLoopGroup loop;
     private final Channel channel;
@@ -52,7 +52,7 @@ public final class DatagramSocketFile implements AutoCloseable {
             await(connected);
             return new DatagramSocketFile(loop, connected.channel());
         } catch (IOException | InterruptedException failure) {
-            end(loop);
+            shutDown(loop);
             throw failure;
         }
     }
@@ -67,7 +67,7 @@ public final class DatagramSocketFile implements AutoCloseable {
     }
 
     private static void await(ChannelFuture step) throws IOException, InterruptedException {
-        if (!step.await(SEND_SECONDS, TimeUnit.SECONDS)) {
+        if (!step.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw new IOException("timeout");
         }
         Throwable cause = step.cause();
@@ -77,12 +77,12 @@ public final class DatagramSocketFile implements AutoCloseable {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // nothing waits for the end of the loop
-    private static void end(EventLoopGroup loop) {
+    private static void shutDown(EventLoopGroup loop) {
         loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
     }
 
     @Override
     public void close() {
-        end(loop);
+        shutDown(loop);
     }
 }

@@ -18,8 +18,8 @@ public final class Deadline implements AutoCloseable {
     private boolean expired;
 
     /** Starts the timer. */
-    public Deadline(Timers timers, Duration time) {
-        timeout = timers.schedule(time, this::expire);
+    public Deadline(Timers timers, Duration duration) {
+        timeout = timers.schedule(duration, this::expire);
     }
 
     /** Guards a socket and closes the previous one. */

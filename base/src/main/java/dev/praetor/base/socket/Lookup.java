@@ -19,11 +19,11 @@ public final class Lookup {
      *
      * @throws IOException with Go's message if the host does not exist or the lookup times out
      */
-    public static InetSocketAddress[] of(HostPort target, Deadline deadline) throws IOException {
-        return target.isLiteral() ? target.resolve() : within(deadline, target.host(), target::resolve);
+    public static InetSocketAddress[] resolve(HostPort target, Deadline deadline) throws IOException {
+        return target.isLiteral() ? target.resolve() : resolveWithin(deadline, target.host(), target::resolve);
     }
 
-    static InetSocketAddress[] within(Deadline deadline, String host, Callable<InetSocketAddress[]> resolver)
+    static InetSocketAddress[] resolveWithin(Deadline deadline, String host, Callable<InetSocketAddress[]> resolver)
             throws IOException {
         CompletableFuture<InetSocketAddress[]> addresses = new CompletableFuture<>();
         deadline.guard(
@@ -39,7 +39,7 @@ public final class Lookup {
             return addresses.join();
         } catch (CompletionException failure) {
             Throwable cause = failure.getCause();
-            throw cause instanceof IOException known ? known : new IOException(String.valueOf(cause), cause);
+            throw cause instanceof IOException io ? io : new IOException(String.valueOf(cause), cause);
         }
     }
 }

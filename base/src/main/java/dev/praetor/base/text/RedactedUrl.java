@@ -30,9 +30,9 @@ public final class RedactedUrl {
 
     /** The URL with {@code hidden} in place of its password and the values of secret query parameters. */
     public static String of(String url) {
-        String shown = withoutPassword(url);
-        int query = shown.indexOf('?');
-        return query < 0 ? shown : shown.substring(0, query + 1) + query(shown.substring(query + 1), HIDDEN);
+        String redacted = withoutPassword(url);
+        int query = redacted.indexOf('?');
+        return query < 0 ? redacted : redacted.substring(0, query + 1) + query(redacted.substring(query + 1), HIDDEN);
     }
 
     private static String withoutPassword(String url) {

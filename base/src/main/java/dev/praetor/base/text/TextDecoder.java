@@ -33,11 +33,11 @@ public final class TextDecoder {
      */
     public static byte[] read(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            byte[] saved = in.readNBytes(MAX_LENGTH + 1);
-            if (saved.length > MAX_LENGTH) {
+            byte[] raw = in.readNBytes(MAX_LENGTH + 1);
+            if (raw.length > MAX_LENGTH) {
                 throw new TextException("longer than " + MAX_LENGTH + " bytes");
             }
-            return utf8(saved);
+            return utf8(raw);
         }
     }
 
@@ -46,15 +46,15 @@ public final class TextDecoder {
      *
      * @throws TextException with the position of the first invalid byte
      */
-    public static byte[] utf8(byte[] saved) throws TextException {
-        ByteOrderMark mark = ByteOrderMark.of(saved);
+    public static byte[] utf8(byte[] raw) throws TextException {
+        ByteOrderMark mark = ByteOrderMark.of(raw);
         if (!mark.charset().equals(StandardCharsets.UTF_8)) {
-            return utf8(saved, mark.length(), mark.charset());
+            return utf8(raw, mark.length(), mark.charset());
         }
-        byte[] text = withoutMark(saved);
-        int wrong = GoUtf8.firstInvalid(text, 0, text.length);
-        if (wrong < text.length) {
-            throw new TextException(TextPosition.of(text, wrong) + ": " + notUtf8(text[wrong]));
+        byte[] text = withoutMark(raw);
+        int invalid = GoUtf8.firstInvalid(text, 0, text.length);
+        if (invalid < text.length) {
+            throw new TextException(TextPosition.of(text, invalid) + ": " + notUtf8(text[invalid]));
         }
         return text;
     }
@@ -63,22 +63,22 @@ public final class TextDecoder {
      * Like {@link #utf8(byte[])}, but never fails. Invalid UTF-8 is left for the parser to report, and invalid UTF-16
      * becomes U+FFFD.
      */
-    public static byte[] withoutMark(byte[] sent) {
-        ByteOrderMark mark = ByteOrderMark.of(sent);
+    public static byte[] withoutMark(byte[] raw) {
+        ByteOrderMark mark = ByteOrderMark.of(raw);
         if (mark == ByteOrderMark.NONE) {
-            return sent;
+            return raw;
         }
         if (mark == ByteOrderMark.UTF_8) {
-            return Arrays.copyOfRange(sent, mark.length(), sent.length);
+            return Arrays.copyOfRange(raw, mark.length(), raw.length);
         }
-        return new String(sent, mark.length(), sent.length - mark.length(), mark.charset())
+        return new String(raw, mark.length(), raw.length - mark.length(), mark.charset())
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    private static byte[] utf8(byte[] saved, int from, Charset charset) throws TextException {
+    private static byte[] utf8(byte[] raw, int from, Charset charset) throws TextException {
         CharsetDecoder decoder = charset.newDecoder();
-        CharBuffer characters = CharBuffer.allocate((saved.length - from) / 2 + 1);
-        CoderResult result = decoder.decode(ByteBuffer.wrap(saved, from, saved.length - from), characters, true);
+        CharBuffer characters = CharBuffer.allocate((raw.length - from) / 2 + 1);
+        CoderResult result = decoder.decode(ByteBuffer.wrap(raw, from, raw.length - from), characters, true);
         byte[] text = characters.flip().toString().getBytes(StandardCharsets.UTF_8);
         if (result.isError()) {
             throw new TextException(TextPosition.of(text, text.length) + ": invalid " + charset
@@ -87,9 +87,10 @@ public final class TextDecoder {
         return text;
     }
 
-    private static String notUtf8(byte wrong) {
-        String meant = new String(new byte[] {wrong}, Charset.forName("windows-1252"));
-        String hint = meant.equals("\ufffd") ? "" : " (in Windows-1252 it is " + meant + ")";
-        return "the byte 0x" + Integer.toHexString(wrong & 0xff) + " is not UTF-8" + hint + "; save the text as UTF-8";
+    private static String notUtf8(byte invalid) {
+        String windows1252 = new String(new byte[] {invalid}, Charset.forName("windows-1252"));
+        String hint = windows1252.equals("\ufffd") ? "" : " (in Windows-1252 it is " + windows1252 + ")";
+        return "the byte 0x" + Integer.toHexString(invalid & 0xff) + " is not UTF-8" + hint
+                + "; save the text as UTF-8";
     }
 }

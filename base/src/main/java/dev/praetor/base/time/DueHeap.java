@@ -35,7 +35,7 @@ final class DueHeap {
             resize(size * 2);
         }
         size++;
-        rise(size - 1, task);
+        siftUp(size - 1, task);
     }
 
     /** Removes the task that is due first; there must be one. */
@@ -44,31 +44,31 @@ final class DueHeap {
         WaitingTask last = tasks[size];
         tasks[size] = null;
         if (size > 0 && last != null) {
-            sink(0, last);
+            siftDown(0, last);
         }
     }
 
     /** Removes all canceled tasks and returns their number. */
-    int removeTaken() {
-        int kept = 0;
+    int removeCancelled() {
+        int live = 0;
         for (int position = 0; position < size; position++) {
             WaitingTask task = tasks[position];
             if (task != null && !task.isTaken()) {
-                tasks[kept] = task;
-                deadlines[kept] = task.dueNanos;
-                kept++;
+                tasks[live] = task;
+                deadlines[live] = task.dueNanos;
+                live++;
             }
         }
-        int removed = size - kept;
-        Arrays.fill(tasks, kept, size, null);
-        size = kept;
+        int removed = size - live;
+        Arrays.fill(tasks, live, size, null);
+        size = live;
         if (size < deadlines.length / 4) {
             resize(Math.max(MIN_CAPACITY, size * 2));
         }
         for (int position = size / 2 - 1; position >= 0; position--) {
             WaitingTask task = tasks[position];
             if (task != null) {
-                sink(position, task);
+                siftDown(position, task);
             }
         }
         return removed;
@@ -79,7 +79,7 @@ final class DueHeap {
         tasks = Arrays.copyOf(tasks, capacity);
     }
 
-    private void rise(int from, WaitingTask task) {
+    private void siftUp(int from, WaitingTask task) {
         int position = from;
         while (position > 0) {
             int parent = (position - 1) / 2;
@@ -92,7 +92,7 @@ final class DueHeap {
         put(task, position);
     }
 
-    private void sink(int from, WaitingTask task) {
+    private void siftDown(int from, WaitingTask task) {
         int position = from;
         while (2 * position + 1 < size) {
             int child = 2 * position + 1;

@@ -29,17 +29,17 @@ final class TimerLoop implements Runnable {
     static final int MIN_CANCELLED = 1024;
 
     /** Only every nth cancellation wakes the loop, because the loop may be slow to respond. A power of two. */
-    private static final int BETWEEN_CALLS = 256;
+    private static final int CANCELLATIONS_PER_WAKEUP = 256;
 
     /** The sleep deadline while the loop is awake. It precedes every due time, because the clock starts at 0. */
     private static final long AWAKE = 0;
 
     private final long origin = System.nanoTime();
     private final DueHeap heap = new DueHeap();
-    private final AtomicReference<@Nullable WaitingTask> arrived = new AtomicReference<>();
+    private final AtomicReference<@Nullable WaitingTask> incoming = new AtomicReference<>();
     private final AtomicInteger cancelled = new AtomicInteger();
     private volatile int maxCancelled = MIN_CANCELLED;
-    private volatile long sleepsUntil = AWAKE;
+    private volatile long sleepDeadline = AWAKE;
     private volatile @Nullable Thread thread;
     private volatile boolean closed;
 
@@ -49,12 +49,12 @@ final class TimerLoop implements Runnable {
         if (closed) {
             return task;
         }
-        WaitingTask before;
+        WaitingTask previous;
         do {
-            before = arrived.get();
-            task.next = before;
-        } while (!arrived.compareAndSet(before, task));
-        if (sleepsUntil - RESOLUTION_NANOS > task.dueNanos) {
+            previous = incoming.get();
+            task.next = previous;
+        } while (!incoming.compareAndSet(previous, task));
+        if (sleepDeadline - RESOLUTION_NANOS > task.dueNanos) {
             wake();
         }
         return task;
@@ -63,7 +63,7 @@ final class TimerLoop implements Runnable {
     /** Counts a canceled task. */
     void cancelled() {
         int count = cancelled.incrementAndGet();
-        if (count >= maxCancelled && count % BETWEEN_CALLS == 0) {
+        if (count >= maxCancelled && count % CANCELLATIONS_PER_WAKEUP == 0) {
             wake();
         }
     }
@@ -87,31 +87,31 @@ final class TimerLoop implements Runnable {
         thread = Thread.currentThread();
         while (!closed) {
             long now = now();
-            sortIn();
+            drainIncoming();
             if (cancelled.get() >= maxCancelled) {
-                clearCancelled();
+                purgeCancelled();
             }
             runDue(now);
             sleep(now);
         }
     }
 
-    private void sortIn() {
-        WaitingTask task = arrived.getAndSet(null);
+    private void drainIncoming() {
+        WaitingTask task = incoming.getAndSet(null);
         while (task != null) {
-            WaitingTask before = task.next;
+            WaitingTask previous = task.next;
             task.next = null;
             if (task.isTaken()) {
                 cancelled.decrementAndGet();
             } else {
                 heap.add(task);
             }
-            task = before;
+            task = previous;
         }
     }
 
-    private void clearCancelled() {
-        cancelled.addAndGet(-heap.removeTaken());
+    private void purgeCancelled() {
+        cancelled.addAndGet(-heap.removeCancelled());
         maxCancelled = Math.max(MIN_CANCELLED, heap.size());
     }
 
@@ -131,14 +131,14 @@ final class TimerLoop implements Runnable {
         }
     }
 
-    private void sleep(long woken) {
-        long until = Math.max(heap.firstDue(), woken + RESOLUTION_NANOS);
-        sleepsUntil = until;
+    private void sleep(long wokenAt) {
+        long until = Math.max(heap.firstDue(), wokenAt + RESOLUTION_NANOS);
+        sleepDeadline = until;
         // Check every wake-up condition just before parking, because a task that waited for a lock may have consumed
         // the permit.
-        if (arrived.get() == null && !closed && cancelled.get() < maxCancelled) {
+        if (incoming.get() == null && !closed && cancelled.get() < maxCancelled) {
             LockSupport.parkNanos(this, until - now());
         }
-        sleepsUntil = AWAKE;
+        sleepDeadline = AWAKE;
     }
 }

@@ -30,11 +30,11 @@ final class BoringListenerTls implements ListenerTls {
 
     private static final Cleaner CLEANER = Cleaner.create();
 
-    private static final List<String> SUITES_OF_TLS_13 =
+    private static final List<String> TLS_13_SUITES =
             List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
 
     /** The TLS 1.2 cipher suites that Go offers by default. */
-    private static final List<String> SUITES = List.of(
+    private static final List<String> DEFAULT_TLS_12_SUITES = List.of(
             "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256",
             "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
             "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",
@@ -47,7 +47,7 @@ final class BoringListenerTls implements ListenerTls {
             "TLS_ECDHE_RSA_WITH_AES_256_CBC_SHA");
 
     /** The TLS 1.2 session cache size. In TLS 1.3, clients store the sessions. */
-    private static final int SESSIONS = 1000;
+    private static final int SESSION_CACHE_SIZE = 1000;
 
     private final SslContext context;
 
@@ -57,15 +57,15 @@ final class BoringListenerTls implements ListenerTls {
     }
 
     /** Whether BoringSSL supports an identity. It signs only with RSA and EC keys. */
-    static boolean shows(Identity identity) {
+    static boolean supports(Identity identity) {
         return List.of("RSA", "EC").contains(identity.key().getAlgorithm());
     }
 
     /** See {@link ServerTls#of} for the parameters. */
     static BoringListenerTls of(Identity identity, List<String> protocols, List<String> suites, String protocol)
             throws TlsException {
-        List<String> offered = new ArrayList<>(SUITES_OF_TLS_13);
-        offered.addAll(suites.isEmpty() ? SUITES : suites);
+        List<String> offered = new ArrayList<>(TLS_13_SUITES);
+        offered.addAll(suites.isEmpty() ? DEFAULT_TLS_12_SUITES : suites);
         try {
             SslContext context = SslContextBuilder.forServer(
                             identity.key(), identity.chain().toArray(new X509Certificate[0]))
@@ -78,7 +78,7 @@ final class BoringListenerTls implements ListenerTls {
                             SelectorFailureBehavior.NO_ADVERTISE,
                             SelectedListenerFailureBehavior.ACCEPT,
                             protocol))
-                    .sessionCacheSize(SESSIONS)
+                    .sessionCacheSize(SESSION_CACHE_SIZE)
                     .option(OpenSslContextOption.USE_TASKS, false)
                     .build();
             return new BoringListenerTls(context);

@@ -34,7 +34,7 @@ public final class CaCertificates {
      *
      * @throws TlsException with Go's message if the file cannot be read
      */
-    public static List<X509Certificate> in(String file) throws TlsException {
+    public static List<X509Certificate> readFile(String file) throws TlsException {
         return certificates(PemFiles.read(file));
     }
 
@@ -54,13 +54,13 @@ public final class CaCertificates {
     }
 
     private static List<X509Certificate> ofDirectory(String directory) throws TlsException {
-        Path top = Path.of(directory);
-        if (!Files.exists(top)) {
+        Path root = Path.of(directory);
+        if (!Files.exists(root)) {
             throw new TlsException("lstat " + directory + ": no such file or directory");
         }
         List<Path> files;
-        try (Stream<Path> below = Files.walk(top)) {
-            files = below.filter(each -> !Files.isDirectory(each)).sorted().toList();
+        try (Stream<Path> walk = Files.walk(root)) {
+            files = walk.filter(each -> !Files.isDirectory(each)).sorted().toList();
         } catch (IOException e) {
             throw new TlsException("open " + directory + ": " + PemFiles.reason(e), e);
         }

@@ -29,11 +29,11 @@ public record CaFiles(X509Certificate certificate, CertificateAuthority authorit
 
     /** Creates a CA from the contents of both files. */
     public static CaFiles of(byte[] certificateFile, byte[] keyFile) throws TlsException {
-        PemBlock key = first(keyFile, "");
+        PemBlock key = firstBlock(keyFile, "");
         if (!List.of("PRIVATE KEY", "EC PRIVATE KEY", "RSA PRIVATE KEY").contains(key.type())) {
             throw new TlsException("unknown PEM block type for signing key: " + key.type());
         }
-        PemBlock block = first(certificateFile, "failed to parse CA: ");
+        PemBlock block = firstBlock(certificateFile, "failed to parse CA: ");
         if (!block.isCertificate()) {
             throw new TlsException("failed to parse CA: first PEM-block should be CERTIFICATE type");
         }
@@ -43,10 +43,10 @@ public record CaFiles(X509Certificate certificate, CertificateAuthority authorit
         } catch (CertificateException e) {
             throw new TlsException("failed to parse CA: x509: malformed certificate", e);
         }
-        return new CaFiles(certificate, CertificateAuthority.of(certificate, matching(key, certificate)));
+        return new CaFiles(certificate, CertificateAuthority.of(certificate, matchingKey(key, certificate)));
     }
 
-    private static PemBlock first(byte[] file, String context) throws TlsException {
+    private static PemBlock firstBlock(byte[] file, String context) throws TlsException {
         List<PemBlock> blocks = PemBlock.all(file);
         if (blocks.isEmpty()) {
             throw new TlsException(context + "no PEM-encoded data found");
@@ -54,10 +54,10 @@ public record CaFiles(X509Certificate certificate, CertificateAuthority authorit
         return blocks.getFirst();
     }
 
-    private static PrivateKey matching(PemBlock block, X509Certificate certificate) throws TlsException {
+    private static PrivateKey matchingKey(PemBlock block, X509Certificate certificate) throws TlsException {
         PrivateKey key = Identity.parse(block, certificate.getPublicKey());
         try {
-            if (Identity.belong(key, certificate.getPublicKey())) {
+            if (Identity.isKeyPair(key, certificate.getPublicKey())) {
                 return key;
             }
         } catch (TlsException otherKind) {

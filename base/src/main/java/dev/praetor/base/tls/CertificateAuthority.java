@@ -43,7 +43,7 @@ public final class CertificateAuthority {
     private static final int SERIAL_BITS = 128;
 
     /** The latest time that a certificate can encode. */
-    private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59Z");
+    private static final Instant MAX_TIME = Instant.parse("9999-12-31T23:59:59Z");
 
     private final X500Principal name;
     private final PrivateKey key;
@@ -61,11 +61,11 @@ public final class CertificateAuthority {
      * @param key the certificate's private key: RSA, EC or Ed25519
      */
     public static CertificateAuthority of(X509Certificate certificate, PrivateKey key) {
-        byte[] given = certificate.getExtensionValue(Extension.subjectKeyIdentifier.getId());
-        byte[] identifier = given == null
+        byte[] extension = certificate.getExtensionValue(Extension.subjectKeyIdentifier.getId());
+        byte[] identifier = extension == null
                 ? identifier(certificate.getPublicKey())
                 : SubjectKeyIdentifier.getInstance(
-                                ASN1OctetString.getInstance(given).getOctets())
+                                ASN1OctetString.getInstance(extension).getOctets())
                         .getKeyIdentifier();
         return new CertificateAuthority(certificate.getSubjectX500Principal(), key, identifier);
     }
@@ -103,25 +103,30 @@ public final class CertificateAuthority {
      * @throws TlsException with Go's message if the content cannot be encoded or the key is unusable
      */
     public X509Certificate sign(CertificateContent content, BigInteger serial, PublicKey subject) throws TlsException {
-        if (content.end().isAfter(LATEST)) {
+        if (content.notAfter().isAfter(MAX_TIME)) {
             throw new TlsException("asn1: structure error: cannot represent time as GeneralizedTime");
         }
         JcaX509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
-                name, serial, Date.from(content.begin()), Date.from(content.end()), content.subject(), subject);
+                name,
+                serial,
+                Date.from(content.notBefore()),
+                Date.from(content.notAfter()),
+                content.subject(),
+                subject);
         try {
-            extend(builder, content, subject);
+            addExtensions(builder, content, subject);
             return new JcaX509CertificateConverter()
-                    .getCertificate(builder.build(new JcaContentSignerBuilder(scheme()).build(key)));
+                    .getCertificate(builder.build(new JcaContentSignerBuilder(signatureAlgorithm()).build(key)));
         } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
             throw new TlsException("x509: " + e.getMessage(), e);
         }
     }
 
-    private void extend(JcaX509v3CertificateBuilder builder, CertificateContent content, PublicKey subject)
+    private void addExtensions(JcaX509v3CertificateBuilder builder, CertificateContent content, PublicKey subject)
             throws GeneralSecurityException, IOException, TlsException {
-        int use = KeyUsage.digitalSignature
+        int keyUsage = KeyUsage.digitalSignature
                 | (content.authority() ? KeyUsage.keyCertSign | KeyUsage.cRLSign : KeyUsage.keyEncipherment);
-        builder.addExtension(Extension.keyUsage, true, new KeyUsage(use));
+        builder.addExtension(Extension.keyUsage, true, new KeyUsage(keyUsage));
         if (!content.usages().isEmpty()) {
             builder.addExtension(Extension.extendedKeyUsage, false, usages(content));
         }
@@ -181,19 +186,19 @@ public final class CertificateAuthority {
     }
 
     /** Selects the signature algorithm as Go does, matching the hash to the curve. */
-    private String scheme() throws TlsException {
+    private String signatureAlgorithm() throws TlsException {
         return switch (key.getAlgorithm()) {
             case "RSA" -> "SHA256withRSA";
             case "EC" ->
                 key instanceof ECKey curve
-                        ? ofCurve(curve.getParams().getCurve().getField().getFieldSize())
-                        : ofCurve(0);
+                        ? ecdsaAlgorithm(curve.getParams().getCurve().getField().getFieldSize())
+                        : ecdsaAlgorithm(0);
             case "EdDSA", "Ed25519" -> "Ed25519";
             default -> throw new TlsException("x509: only RSA, ECDSA and Ed25519 keys supported");
         };
     }
 
-    private static String ofCurve(int bits) {
+    private static String ecdsaAlgorithm(int bits) {
         if (bits > 384) {
             return "SHA512withECDSA";
         }

@@ -8,8 +8,8 @@ import javax.security.auth.x500.X500Principal;
 /**
  * The content of an unsigned certificate (RFC 5280), built by {@link CertificateContentBuilder}.
  *
- * @param begin the start of validity, to the second
- * @param end the end of validity, to the second
+ * @param notBefore the start of validity, to the second
+ * @param notAfter the end of validity, to the second
  * @param authority whether it is a CA certificate
  * @param dnsNames the DNS names, in order
  * @param addresses the IP addresses
@@ -19,8 +19,8 @@ import javax.security.auth.x500.X500Principal;
  */
 public record CertificateContent(
         X500Principal subject,
-        Instant begin,
-        Instant end,
+        Instant notBefore,
+        Instant notAfter,
         boolean authority,
         List<String> dnsNames,
         List<InetAddress> addresses,

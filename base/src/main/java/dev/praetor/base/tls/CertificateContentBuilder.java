@@ -11,8 +11,8 @@ import javax.security.auth.x500.X500Principal;
 public final class CertificateContentBuilder {
 
     private final X500Principal subject;
-    private final Instant begin;
-    private final Instant end;
+    private final Instant notBefore;
+    private final Instant notAfter;
     private final List<String> dnsNames = new ArrayList<>();
     private final List<InetAddress> addresses = new ArrayList<>();
     private final List<String> uris = new ArrayList<>();
@@ -21,10 +21,10 @@ public final class CertificateContentBuilder {
     private boolean authority;
 
     /** Starts with only a subject and a validity period. */
-    public CertificateContentBuilder(X500Principal subject, Instant begin, Instant end) {
+    public CertificateContentBuilder(X500Principal subject, Instant notBefore, Instant notAfter) {
         this.subject = subject;
-        this.begin = begin;
-        this.end = end;
+        this.notBefore = notBefore;
+        this.notAfter = notAfter;
     }
 
     /** Makes it a CA certificate. */
@@ -73,6 +73,6 @@ public final class CertificateContentBuilder {
 
     public CertificateContent build() {
         return new CertificateContent(
-                subject, begin, end, authority, dnsNames, addresses, uris, permittedDomains, usages);
+                subject, notBefore, notAfter, authority, dnsNames, addresses, uris, permittedDomains, usages);
     }
 }

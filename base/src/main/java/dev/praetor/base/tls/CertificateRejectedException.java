@@ -8,7 +8,7 @@ public final class CertificateRejectedException extends CertificateException {
 
     private static final long serialVersionUID = 1;
 
-    CertificateRejectedException(String text, @Nullable Throwable cause) {
-        super(text, cause);
+    CertificateRejectedException(String message, @Nullable Throwable cause) {
+        super(message, cause);
     }
 }

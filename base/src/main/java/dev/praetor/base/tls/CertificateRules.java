@@ -82,7 +82,7 @@ public final class CertificateRules {
         if (valid.stream().anyMatch(each -> address == null ? matches(each, host) : each.equals(expected))) {
             return null;
         }
-        if (!hasNames(certificate) && matches(X500Names.common(certificate.getSubjectX500Principal()), host)) {
+        if (!hasNames(certificate) && matches(X500Names.commonName(certificate.getSubjectX500Principal()), host)) {
             return "certificate relies on legacy Common Name field, use SANs instead";
         }
         if (valid.isEmpty()) {

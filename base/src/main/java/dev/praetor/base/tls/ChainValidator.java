@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChainValidator {
 
-    private static final String UNKNOWN = "certificate signed by unknown authority";
+    private static final String UNKNOWN_AUTHORITY = "certificate signed by unknown authority";
 
     /** The most signatures to check before rejecting a chain, however many paths it has. */
     private static final int MAX_SIGNATURES = 100;
@@ -65,16 +65,16 @@ final class ChainValidator {
     }
 
     private @Nullable String reason() {
-        X509Certificate own = chain.getFirst();
-        String outOfTime = CertificateRules.validityError(own, now);
-        if (outOfTime != null) {
-            return outOfTime;
+        X509Certificate leaf = chain.getFirst();
+        String validityError = CertificateRules.validityError(leaf, now);
+        if (validityError != null) {
+            return validityError;
         }
-        return trusted.contains(own) ? usageError(List.of(own)) : from(new ArrayList<>(List.of(own)));
+        return trusted.contains(leaf) ? usageError(List.of(leaf)) : extendPath(new ArrayList<>(List.of(leaf)));
     }
 
     /** Returns why a path cannot be extended to a trusted CA, or {@code null} if it can. */
-    private @Nullable String from(List<X509Certificate> path) {
+    private @Nullable String extendPath(List<X509Certificate> path) {
         X509Certificate certificate = path.getLast();
         String rejection = null;
         String hint = "";
@@ -85,23 +85,23 @@ final class ChainValidator {
             if (++signatures > MAX_SIGNATURES) {
                 return "signature check attempts limit reached while verifying certificate chain";
             }
-            String forged = forged(certificate, candidate);
-            if (forged != null) {
-                hint = hint.isEmpty() ? hint(forged, candidate) : hint;
+            String signatureError = signatureError(certificate, candidate);
+            if (signatureError != null) {
+                hint = hint.isEmpty() ? hint(signatureError, candidate) : hint;
                 continue;
             }
-            String invalid = invalid(candidate, path);
-            if (invalid == null) {
+            String error = issuerError(candidate, path);
+            if (error == null) {
                 path.add(candidate);
-                invalid = trusted.contains(candidate) ? usageError(path) : from(path);
+                error = trusted.contains(candidate) ? usageError(path) : extendPath(path);
                 path.removeLast();
             }
-            if (invalid == null) {
+            if (error == null) {
                 return null;
             }
-            rejection = invalid;
+            rejection = error;
         }
-        return rejection == null ? UNKNOWN + hint : rejection;
+        return rejection == null ? UNKNOWN_AUTHORITY + hint : rejection;
     }
 
     private List<X509Certificate> candidates(X509Certificate certificate) {
@@ -116,27 +116,27 @@ final class ChainValidator {
     }
 
     private static String hint(String reason, X509Certificate candidate) {
-        String name = X500Names.shown(candidate.getSubjectX500Principal());
-        String shown = name.isEmpty() ? "serial:" + candidate.getSerialNumber() : name;
+        String name = X500Names.displayName(candidate.getSubjectX500Principal());
+        String displayName = name.isEmpty() ? "serial:" + candidate.getSerialNumber() : name;
         return " (possibly because of " + GoQuote.quote(reason)
-                + " while trying to verify candidate authority certificate " + GoQuote.quote(shown) + ")";
+                + " while trying to verify candidate authority certificate " + GoQuote.quote(displayName) + ")";
     }
 
     /** Returns why a candidate is not the certificate's signer, or {@code null} if it is. */
-    private static @Nullable String forged(X509Certificate certificate, X509Certificate candidate) {
-        boolean[] use = candidate.getKeyUsage();
-        if (candidate.getBasicConstraints() < 0 || use != null && !use[5]) {
+    private static @Nullable String signatureError(X509Certificate certificate, X509Certificate candidate) {
+        boolean[] keyUsage = candidate.getKeyUsage();
+        if (candidate.getBasicConstraints() < 0 || keyUsage != null && !keyUsage[5]) {
             return "x509: invalid signature: parent certificate cannot sign this kind of certificate";
         }
         try {
             certificate.verify(candidate.getPublicKey());
             return null;
         } catch (GeneralSecurityException e) {
-            return wrongSignature(certificate.getSigAlgName(), candidate.getPublicKey());
+            return signatureMismatch(certificate.getSigAlgName(), candidate.getPublicKey());
         }
     }
 
-    private static String wrongSignature(String scheme, PublicKey key) {
+    private static String signatureMismatch(String scheme, PublicKey key) {
         String signed = scheme.endsWith("withRSA") || scheme.equals("RSASSA-PSS")
                 ? "RSA"
                 : scheme.endsWith("withECDSA") ? "ECDSA" : "Ed25519";
@@ -150,10 +150,10 @@ final class ChainValidator {
     }
 
     /** Returns why the signer of a path's last certificate is not a valid CA for it, or {@code null} if it is. */
-    private @Nullable String invalid(X509Certificate authority, List<X509Certificate> path) {
-        String outOfTime = CertificateRules.validityError(authority, now);
-        if (outOfTime != null) {
-            return outOfTime;
+    private @Nullable String issuerError(X509Certificate authority, List<X509Certificate> path) {
+        String validityError = CertificateRules.validityError(authority, now);
+        if (validityError != null) {
+            return validityError;
         }
         String name;
         try {

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 final class ChainVerifier {
 
     /** The prefix of Go's certificate verification errors. */
-    static final String REFUSED = "tls: failed to verify certificate: x509: ";
+    static final String ERROR_PREFIX = "tls: failed to verify certificate: x509: ";
 
-    private static final X509Certificate[] NOBODY = {};
+    private static final X509Certificate[] NO_ISSUERS = {};
 
     /** {@code null} if no CA is trusted. */
     private final @Nullable X509ExtendedTrustManager platform;
@@ -38,7 +38,7 @@ final class ChainVerifier {
     }
 
     X509Certificate[] issuers() {
-        return platform == null ? NOBODY : platform.getAcceptedIssuers();
+        return platform == null ? NO_ISSUERS : platform.getAcceptedIssuers();
     }
 
     /**
@@ -52,11 +52,11 @@ final class ChainVerifier {
         try {
             check.check(platform);
         } catch (CertificateException e) {
-            Throwable deepest = e;
-            while (deepest.getCause() != null) {
-                deepest = deepest.getCause();
+            Throwable rootCause = e;
+            while (rootCause.getCause() != null) {
+                rootCause = rootCause.getCause();
             }
-            throw rejected(String.valueOf(deepest.getMessage()), e);
+            throw rejected(String.valueOf(rootCause.getMessage()), e);
         }
     }
 

@@ -29,7 +29,7 @@ public final class ClientTrust extends X509ExtendedTrustManager {
      * @param trusted the trusted CAs; empty to trust none
      */
     public static ClientTrust of(List<X509Certificate> trusted) throws TlsException {
-        return new ClientTrust(new ChainVerifier(trusted, CertificateUsage.CLIENT, ChainVerifier.REFUSED));
+        return new ClientTrust(new ChainVerifier(trusted, CertificateUsage.CLIENT, ChainVerifier.ERROR_PREFIX));
     }
 
     /**

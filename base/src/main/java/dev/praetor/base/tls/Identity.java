@@ -47,7 +47,7 @@ public record Identity(List<X509Certificate> chain, PrivateKey key) {
         if (!algorithm(parsed.getAlgorithm()).equals(algorithm(expected.getAlgorithm()))) {
             throw new TlsException("tls: private key type does not match public key type");
         }
-        if (!belong(parsed, expected)) {
+        if (!isKeyPair(parsed, expected)) {
             throw new TlsException("tls: private key does not match public key");
         }
         return new Identity(chain, parsed);
@@ -144,20 +144,20 @@ public record Identity(List<X509Certificate> chain, PrivateKey key) {
     }
 
     /** Whether a private key matches a public key of the same algorithm. */
-    static boolean belong(PrivateKey key, PublicKey certified) throws TlsException {
+    static boolean isKeyPair(PrivateKey key, PublicKey publicKey) throws TlsException {
         String scheme = switch (algorithm(key.getAlgorithm())) {
             case "RSA" -> "SHA256withRSA";
             case "EC" -> "SHA256withECDSA";
             default -> key.getAlgorithm();
         };
         try {
-            byte[] text = {1, 2, 3, 4};
+            byte[] data = {1, 2, 3, 4};
             Signature signer = Signature.getInstance(scheme);
             signer.initSign(key);
-            signer.update(text);
+            signer.update(data);
             Signature verifier = Signature.getInstance(scheme);
-            verifier.initVerify(certified);
-            verifier.update(text);
+            verifier.initVerify(publicKey);
+            verifier.update(data);
             return verifier.verify(signer.sign());
         } catch (GeneralSecurityException e) {
             throw new TlsException("tls: failed to parse private key", e);

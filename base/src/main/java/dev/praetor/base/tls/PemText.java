@@ -27,15 +27,15 @@ public final class PemText {
             throw new IllegalArgumentException(
                     "not an EC key: " + keys.getPrivate().getAlgorithm());
         }
-        SubjectPublicKeyInfo certified =
+        SubjectPublicKeyInfo publicKeyInfo =
                 SubjectPublicKeyInfo.getInstance(keys.getPublic().getEncoded());
-        org.bouncycastle.asn1.sec.ECPrivateKey form = new org.bouncycastle.asn1.sec.ECPrivateKey(
+        org.bouncycastle.asn1.sec.ECPrivateKey sec1 = new org.bouncycastle.asn1.sec.ECPrivateKey(
                 key.getParams().getOrder().bitLength(),
                 key.getS(),
-                certified.getPublicKeyData(),
-                certified.getAlgorithm().getParameters());
+                publicKeyInfo.getPublicKeyData(),
+                publicKeyInfo.getAlgorithm().getParameters());
         try {
-            return write(new PemObject("EC PRIVATE KEY", form.getEncoded()));
+            return write(new PemObject("EC PRIVATE KEY", sec1.getEncoded()));
         } catch (IOException e) {
             throw new IllegalArgumentException("cannot PEM-encode " + key, e);
         }

@@ -16,13 +16,13 @@ public final class ServerName {
      * @param name the name or address that the connection was created for
      * @param verify whether the certificate must match the name
      */
-    public static void call(SSLParameters parameters, String name, boolean verify) {
+    public static void configure(SSLParameters parameters, String name, boolean verify) {
         boolean address = CertificateRules.isAddress(name);
-        boolean askable = !address && isValidSni(name);
-        if (askable) {
+        boolean sendSni = !address && isValidSni(name);
+        if (sendSni) {
             parameters.setServerNames(List.of(new SNIHostName(name)));
         }
-        if (verify && (address || askable)) {
+        if (verify && (address || sendSni)) {
             // The JDK cannot verify other names, such as those with underscores, so only ServerTrust checks them.
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
         }

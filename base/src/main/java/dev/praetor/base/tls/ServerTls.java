@@ -66,7 +66,7 @@ public final class ServerTls {
             return new ServerTls(
                     new JdkListenerTls(TlsEngines.verifyingWith(identity, trust, protocols, suites), true, protocol));
         }
-        if (library == TlsLibrary.BORINGSSL && BoringListenerTls.shows(identity)) {
+        if (library == TlsLibrary.BORINGSSL && BoringListenerTls.supports(identity)) {
             return new ServerTls(BoringListenerTls.of(identity, protocols, suites, protocol));
         }
         return new ServerTls(new JdkListenerTls(TlsEngines.resuming(identity, protocols, suites), false, protocol));

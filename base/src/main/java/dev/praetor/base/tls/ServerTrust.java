@@ -23,11 +23,11 @@ public final class ServerTrust extends X509ExtendedTrustManager {
     private static final String NO_CLIENTS = "this trust manager verifies only server certificates";
 
     private final ChainVerifier cas;
-    private final boolean named;
+    private final boolean verifyHostname;
 
-    private ServerTrust(ChainVerifier cas, boolean named) {
+    private ServerTrust(ChainVerifier cas, boolean verifyHostname) {
         this.cas = cas;
-        this.named = named;
+        this.verifyHostname = verifyHostname;
     }
 
     /**
@@ -36,7 +36,7 @@ public final class ServerTrust extends X509ExtendedTrustManager {
      * @param trusted the trusted CAs; {@code null} for the JDK's, empty to trust none
      */
     public static ServerTrust of(@Nullable List<X509Certificate> trusted) throws TlsException {
-        return new ServerTrust(new ChainVerifier(trusted, CertificateUsage.SERVER, ChainVerifier.REFUSED), true);
+        return new ServerTrust(new ChainVerifier(trusted, CertificateUsage.SERVER, ChainVerifier.ERROR_PREFIX), true);
     }
 
     /** Verifies the chain but not the host name: {@code verify_outgoing} without {@code verify_server_hostname}. */
@@ -46,13 +46,13 @@ public final class ServerTrust extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        checkOwn(chain[0], socket instanceof SSLSocket secured ? secured.getHandshakeSession() : null);
+        checkLeaf(chain[0], socket instanceof SSLSocket secured ? secured.getHandshakeSession() : null);
         cas.verifyChain(chain, platform -> platform.checkServerTrusted(chain, type, socket));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        checkOwn(chain[0], engine == null ? null : engine.getHandshakeSession());
+        checkLeaf(chain[0], engine == null ? null : engine.getHandshakeSession());
         cas.verifyChain(chain, platform -> platform.checkServerTrusted(chain, type, engine));
     }
 
@@ -62,10 +62,10 @@ public final class ServerTrust extends X509ExtendedTrustManager {
     }
 
     /** Checks the leaf certificate. A connection without a peer host matches no name. */
-    private void checkOwn(X509Certificate certificate, @Nullable SSLSession session) throws CertificateException {
+    private void checkLeaf(X509Certificate certificate, @Nullable SSLSession session) throws CertificateException {
         Instant now = Instant.now();
         String rejection;
-        if (named) {
+        if (verifyHostname) {
             String host = session == null ? null : session.getPeerHost();
             rejection = CertificateRules.rejection(certificate, host == null ? "" : host, now);
         } else {

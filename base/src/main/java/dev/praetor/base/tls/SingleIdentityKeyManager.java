@@ -27,10 +27,10 @@ final class SingleIdentityKeyManager extends X509ExtendedKeyManager {
      * @param kinds key algorithm names, each optionally followed by an underscore and the issuer's algorithm
      */
     private @Nullable String choose(String @Nullable [] kinds) {
-        String own = identity.chain().getFirst().getPublicKey().getAlgorithm();
+        String algorithm = identity.chain().getFirst().getPublicKey().getAlgorithm();
         if (kinds != null) {
             for (String kind : kinds) {
-                if (own.equals(kind.split("_", 2)[0])) {
+                if (algorithm.equals(kind.split("_", 2)[0])) {
                     return ALIAS;
                 }
             }
@@ -38,7 +38,7 @@ final class SingleIdentityKeyManager extends X509ExtendedKeyManager {
         return null;
     }
 
-    private boolean isTaken(Principal @Nullable [] issuers) {
+    private boolean isAcceptedBy(Principal @Nullable [] issuers) {
         if (issuers == null || issuers.length == 0) {
             return true;
         }
@@ -55,7 +55,7 @@ final class SingleIdentityKeyManager extends X509ExtendedKeyManager {
     @Override
     public @Nullable String chooseEngineClientAlias(
             String[] kinds, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-        return isTaken(issuers) ? choose(kinds) : null;
+        return isAcceptedBy(issuers) ? choose(kinds) : null;
     }
 
     @Override
@@ -65,7 +65,7 @@ final class SingleIdentityKeyManager extends X509ExtendedKeyManager {
 
     @Override
     public @Nullable String chooseClientAlias(String[] kinds, Principal @Nullable [] issuers, @Nullable Socket socket) {
-        return isTaken(issuers) ? choose(kinds) : null;
+        return isAcceptedBy(issuers) ? choose(kinds) : null;
     }
 
     @Override

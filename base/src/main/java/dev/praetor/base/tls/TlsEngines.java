@@ -39,7 +39,7 @@ public final class TlsEngines {
         this.trust = trust;
         SSLContext context = TlsContexts.with(identity, trust);
         this.protocols = protocols.toArray(new String[0]);
-        this.suites = offered(context, suites);
+        this.suites = enabledSuites(context, suites);
         this.shared = resuming ? context : null;
     }
 
@@ -62,28 +62,28 @@ public final class TlsEngines {
         return new TlsEngines(identity, new TrustAll(), protocols, suites, true);
     }
 
-    private static String[] offered(SSLContext context, List<String> suites) {
+    private static String[] enabledSuites(SSLContext context, List<String> suites) {
         if (suites.isEmpty()) {
             return new String[0];
         }
-        List<String> chosen = new ArrayList<>();
+        List<String> enabled = new ArrayList<>();
         for (String each : context.getDefaultSSLParameters().getCipherSuites()) {
             // Suites of TLS 1.3 name no key exchange.
             if (!each.contains("_WITH_")) {
-                chosen.add(each);
+                enabled.add(each);
             }
         }
         List<String> supported =
                 Arrays.asList(context.getSupportedSSLParameters().getCipherSuites());
-        suites.stream().filter(supported::contains).forEach(chosen::add);
-        return chosen.toArray(new String[0]);
+        suites.stream().filter(supported::contains).forEach(enabled::add);
+        return enabled.toArray(new String[0]);
     }
 
     /** Returns an engine for an incoming connection. It does not require a client certificate. */
     public SSLEngine server() {
         SSLEngine engine = context().createSSLEngine();
         engine.setUseClientMode(false);
-        return limited(engine);
+        return restrict(engine);
     }
 
     /**
@@ -93,10 +93,10 @@ public final class TlsEngines {
      * @param verify whether the JDK also verifies the name
      */
     public SSLEngine client(String name, int port, boolean verify) {
-        SSLEngine engine = limited(context().createSSLEngine(name, port));
+        SSLEngine engine = restrict(context().createSSLEngine(name, port));
         engine.setUseClientMode(true);
         SSLParameters parameters = engine.getSSLParameters();
-        ServerName.call(parameters, name, verify);
+        ServerName.configure(parameters, name, verify);
         engine.setSSLParameters(parameters);
         return engine;
     }
@@ -112,7 +112,7 @@ public final class TlsEngines {
         }
     }
 
-    private SSLEngine limited(SSLEngine engine) {
+    private SSLEngine restrict(SSLEngine engine) {
         engine.setEnabledProtocols(protocols);
         if (suites.length > 0) {
             engine.setEnabledCipherSuites(suites);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Translates TLS failures to the messages of Go's {@code crypto/tls} where they exist. Pure. */
 public final class TlsFailure {
 
-    private static final String PLAIN = "tls: first record does not look like a TLS handshake";
+    private static final String NOT_TLS = "tls: first record does not look like a TLS handshake";
 
     /** The server's error for a client without a certificate. */
     static final String NO_CERTIFICATE = "tls: client didn't provide a certificate";
@@ -22,7 +22,7 @@ public final class TlsFailure {
     private static final Pattern BORINGSSL = Pattern.compile("error:[0-9a-f]+:SSL routines:OPENSSL_internal:(\\w+)");
 
     /** Maps fragments of JDK and BoringSSL errors about a ClientHello to Go's messages. */
-    private static final Map<String, String> OFFERS = Map.of(
+    private static final Map<String, String> CLIENT_HELLO_ERRORS = Map.of(
             "are not accepted by server preferences", "tls: client offered only unsupported versions",
             "UNSUPPORTED_PROTOCOL", "tls: client offered only unsupported versions",
             "no cipher suites in common", "tls: no cipher suite supported by both client and server",
@@ -46,47 +46,49 @@ public final class TlsFailure {
     private TlsFailure() {}
 
     /** Describes a failed handshake or connection, for any application protocol. */
-    public static String text(SSLException failure) {
+    public static String describe(SSLException failure) {
         String rejection = rejection(failure);
         if (rejection != null) {
             return rejection;
         }
-        String text = String.valueOf(failure.getMessage());
-        if (text.startsWith("Unsupported or unrecognized SSL message") || text.startsWith("not an SSL/TLS record")) {
-            return PLAIN;
+        String message = String.valueOf(failure.getMessage());
+        if (message.startsWith("Unsupported or unrecognized SSL message")
+                || message.startsWith("not an SSL/TLS record")) {
+            return NOT_TLS;
         }
-        if (text.startsWith("Remote host terminated the handshake")) {
+        if (message.startsWith("Remote host terminated the handshake")) {
             return "EOF";
         }
-        if (text.contains("Empty client certificate chain") || text.contains("PEER_DID_NOT_RETURN_A_CERTIFICATE")) {
+        if (message.contains("Empty client certificate chain")
+                || message.contains("PEER_DID_NOT_RETURN_A_CERTIFICATE")) {
             return NO_CERTIFICATE;
         }
-        Matcher alert = ALERT.matcher(text);
+        Matcher alert = ALERT.matcher(message);
         if (alert.find()) {
             String name = alert.group(1) == null ? alert.group(2).toLowerCase(Locale.ROOT) : alert.group(1);
             return "remote error: tls: " + ALERTS.getOrDefault(name, name.replace('_', ' '));
         }
-        for (Map.Entry<String, String> offer : OFFERS.entrySet()) {
-            if (text.contains(offer.getKey())) {
+        for (Map.Entry<String, String> offer : CLIENT_HELLO_ERRORS.entrySet()) {
+            if (message.contains(offer.getKey())) {
                 return offer.getValue();
             }
         }
-        Matcher boring = BORINGSSL.matcher(text);
+        Matcher boring = BORINGSSL.matcher(message);
         if (boring.find()) {
             return "tls: " + boring.group(1).replace('_', ' ').toLowerCase(Locale.ROOT);
         }
-        return text.startsWith("tls: ") ? text : "tls: " + text;
+        return message.startsWith("tls: ") ? message : "tls: " + message;
     }
 
     /** Describes a failure of an HTTPS connection, where the server may have responded in plain HTTP. */
-    public static String ofHttp(SSLException failure) {
-        String text = text(failure);
-        return text.equals(PLAIN) ? "http: server gave HTTP response to HTTPS client" : text;
+    public static String describeHttp(SSLException failure) {
+        String message = describe(failure);
+        return message.equals(NOT_TLS) ? "http: server gave HTTP response to HTTPS client" : message;
     }
 
     private static @Nullable String rejection(Throwable failure) {
-        for (Throwable at = failure; at != null; at = at.getCause()) {
-            if (at instanceof CertificateRejectedException rejected) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof CertificateRejectedException rejected) {
                 return rejected.getMessage();
             }
         }

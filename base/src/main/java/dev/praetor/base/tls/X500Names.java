@@ -12,13 +12,13 @@ final class X500Names {
     private X500Names() {}
 
     /** The common name; empty without one. */
-    static String common(X500Principal name) {
+    static String commonName(X500Principal name) {
         return part(name, "CN");
     }
 
     /** Returns the name used in errors: the common name, else the first organization, else an empty string. */
-    static String shown(X500Principal name) {
-        String common = common(name);
+    static String displayName(X500Principal name) {
+        String common = commonName(name);
         return common.isEmpty() ? part(name, "O") : common;
     }
 

@@ -25,8 +25,8 @@ class GoAddressTest {
         "::ffff:10.1.2.3,10.1.2.3",
         "1:2:3:4:5:6:0:0,1:2:3:4:5:6::"
     })
-    void writesTheShortestForm(String given, String expected) {
-        InetAddress address = GoAddress.parse(given);
+    void writesTheShortestForm(String input, String expected) {
+        InetAddress address = GoAddress.parse(input);
         assertThat(address).isNotNull();
         assertThat(GoAddress.text(address)).isEqualTo(expected);
     }

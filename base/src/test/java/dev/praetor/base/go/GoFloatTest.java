@@ -32,7 +32,7 @@ class GoFloatTest {
 
     @ParameterizedTest
     @CsvSource({"0.1, 0.1", "1.0e-7, 1e-7", "16777216, 16777216", "1e-45, 1e-45"})
-    void numbersOf32BitsNeedFewer(float value, String json) {
+    void writesFewerDigitsForFloat32(float value, String json) {
         assertThat(GoFloat.json(value)).isEqualTo(json);
     }
 

@@ -44,7 +44,7 @@ class GoHostsTest {
     }
 
     @Test
-    void readsOnlyWholeAddresses() {
+    void rejectsAbbreviatedAddresses() {
         assertThat(GoAddress.of("10.0.0.5")).isEqualTo(InetAddress.ofLiteral("10.0.0.5"));
         assertThatThrownBy(() -> GoAddress.of("10.5")).hasMessage("invalid IP address 10.5");
     }

@@ -82,45 +82,45 @@ class GoTextTest {
 
     @ParameterizedTest
     @ValueSource(longs = {3, 11})
-    void agreesWithTheDecoderOfJavaOnWhatIsValid(long seed) {
+    void utf8ValidationMatchesTheJdkDecoder(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 5_000; round++) {
             byte[] bytes = new byte[random.nextInt(5)];
             random.nextBytes(bytes);
-            byte[] again = new String(bytes, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8);
+            byte[] roundTripped = new String(bytes, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8);
             assertThat(GoUtf8.isValid(bytes, 0, bytes.length))
                     .as("seed %d round %d", seed, round)
-                    .isEqualTo(Arrays.equals(bytes, again));
+                    .isEqualTo(Arrays.equals(bytes, roundTripped));
         }
     }
 
     @Test
     void parsesNumbersOfAnyBaseAsGo() {
-        assertThat(GoNumbers.parseIntOfAnyBase("-0x1F", 64)).isEqualTo(-31);
-        assertThat(GoNumbers.parseIntOfAnyBase("+0b101_0000", 64)).isEqualTo(80);
-        assertThat(GoNumbers.parseIntOfAnyBase("0o1_20", 64)).isEqualTo(80);
-        assertThat(GoNumbers.parseIntOfAnyBase("0_1_20", 64)).isEqualTo(80);
-        assertThat(GoNumbers.parseIntOfAnyBase("0x_5", 64)).isEqualTo(5);
-        assertThat(GoNumbers.parseIntOfAnyBase("0", 64)).isZero();
-        assertThat(GoNumbers.parseIntOfAnyBase("-9223372036854775808", 64)).isEqualTo(Long.MIN_VALUE);
-        assertThat(GoNumbers.parseUintOfAnyBase("0b" + "0".repeat(90) + "1".repeat(64), 64))
+        assertThat(GoNumbers.parseIntAnyBase("-0x1F", 64)).isEqualTo(-31);
+        assertThat(GoNumbers.parseIntAnyBase("+0b101_0000", 64)).isEqualTo(80);
+        assertThat(GoNumbers.parseIntAnyBase("0o1_20", 64)).isEqualTo(80);
+        assertThat(GoNumbers.parseIntAnyBase("0_1_20", 64)).isEqualTo(80);
+        assertThat(GoNumbers.parseIntAnyBase("0x_5", 64)).isEqualTo(5);
+        assertThat(GoNumbers.parseIntAnyBase("0", 64)).isZero();
+        assertThat(GoNumbers.parseIntAnyBase("-9223372036854775808", 64)).isEqualTo(Long.MIN_VALUE);
+        assertThat(GoNumbers.parseUintAnyBase("0b" + "0".repeat(90) + "1".repeat(64), 64))
                 .isEqualTo(-1);
-        assertThat(GoNumbers.parseUintOfAnyBase("65535", 16)).isEqualTo(65535);
+        assertThat(GoNumbers.parseUintAnyBase("65535", 16)).isEqualTo(65535);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-", "_1", "1_", "1__0", "0x", "0x_", "0_", "08", "1a", "0b2", " 1", "١"})
     void rejectsMalformedNumbersOfAnyBase(String text) {
-        assertThatThrownBy(() -> GoNumbers.parseIntOfAnyBase(text, 64))
+        assertThatThrownBy(() -> GoNumbers.parseIntAnyBase(text, 64))
                 .hasMessage("strconv.ParseInt: parsing \"" + text + "\": invalid syntax");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"65536", "0x10000", "99999999999999999999999999"})
     void rejectsNumbersOfAnyBaseOutOfRange(String text) {
-        assertThatThrownBy(() -> GoNumbers.parseUintOfAnyBase(text, 16))
+        assertThatThrownBy(() -> GoNumbers.parseUintAnyBase(text, 16))
                 .hasMessage("strconv.ParseUint: parsing \"" + text + "\": value out of range");
-        assertThatThrownBy(() -> GoNumbers.parseIntOfAnyBase("9223372036854775808", 64))
+        assertThatThrownBy(() -> GoNumbers.parseIntAnyBase("9223372036854775808", 64))
                 .hasMessageEndingWith("value out of range");
     }
 

@@ -22,12 +22,12 @@ class SocketErrorsTest {
         writev(..) failed with error(-105): No buffer space available           | No buffer space available
         the frame is too long                                                   | the frame is too long
         """)
-    void namesTheReasonAsTheSystemDoes(String text, String reason) {
+    void usesTheSystemErrorMessage(String text, String reason) {
         assertThat(SocketErrors.reason(new ConnectException(text))).isEqualTo(reason);
     }
 
     @Test
-    void knowsTheReasonsThatComeWithoutAText() {
+    void infersTheReasonWithoutAMessage() {
         assertThat(SocketErrors.reason(new NoRouteToHostException("null: /10.77.0.1:8301")))
                 .isEqualTo("network is unreachable");
         NoRouteToHostException late = new NoRouteToHostException();

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Covers what MeasuredHclTest does not: whole files, limits and adversarial input. */
 class HclTest {
 
-    private static final String REAL = """
+    private static final String SAMPLE_CONFIG = """
         # A server
         datacenter = "east-1"        // in lower case
         server     = true
@@ -46,7 +46,7 @@ class HclTest {
 
     @Test
     void readsAWholeFile() throws HclException {
-        assertThat(parse(REAL))
+        assertThat(parse(SAMPLE_CONFIG))
                 .isEqualTo(Map.of(
                         "datacenter", "east-1",
                         "server", true,
@@ -86,7 +86,7 @@ class HclTest {
     }
 
     @Test
-    void makesOneCharacterOfAPairOfEscapes() throws HclException {
+    void decodesEscapedSurrogatePairs() throws HclException {
         assertThat(parse("{\"a\": \"\\ud83d\\ude00 \\ud83d\"}")).containsEntry("a", "😀 \ufffd");
     }
 
@@ -179,7 +179,7 @@ class HclTest {
             if (random.nextInt(3) == 0 && text.length > 0) {
                 text[0] = '{';
             }
-            readOrRefuse(text, seed);
+            assertParsesOrRejects(text, seed);
         }
     }
 
@@ -187,18 +187,18 @@ class HclTest {
     void survivesDamagedFiles() {
         long seed = new Random().nextLong();
         Random random = new Random(seed);
-        byte[] whole = REAL.getBytes(StandardCharsets.UTF_8);
+        byte[] original = SAMPLE_CONFIG.getBytes(StandardCharsets.UTF_8);
         for (int round = 0; round < 10_000; round++) {
-            byte[] text = whole.clone();
+            byte[] text = original.clone();
             for (int i = random.nextInt(4); i >= 0; i--) {
                 int at = random.nextInt(text.length);
-                text[at] = random.nextBoolean() ? whole[random.nextInt(whole.length)] : (byte) random.nextInt();
+                text[at] = random.nextBoolean() ? original[random.nextInt(original.length)] : (byte) random.nextInt();
             }
-            readOrRefuse(text, seed);
+            assertParsesOrRejects(text, seed);
         }
     }
 
-    private static void readOrRefuse(byte[] text, long seed) {
+    private static void assertParsesOrRejects(byte[] text, long seed) {
         try {
             assertThat(Hcl.parse(text)).as("seed %d", seed).isNotNull();
         } catch (HclException rejected) {

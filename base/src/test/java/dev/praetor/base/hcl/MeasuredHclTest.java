@@ -88,16 +88,16 @@ class MeasuredHclTest {
     void readsValues(String row) throws HclException {
         Map<String, Object> tree = Hcl.parse(bytes(row, 0));
         if (text(row).startsWith("datacenter ")) {
-            Object name = alone(tree.get("datacenter"));
+            Object name = unwrapSingleton(tree.get("datacenter"));
             assertThat("datacenter " + GoQuote.quote(name.toString().toLowerCase(Locale.ROOT)))
                     .isEqualTo(text(row));
             return;
         }
-        Object value = alone(alone(tree.getOrDefault("node_name", tree.get("datacenter"))));
-        assertThat(type(value) + " " + shown(value)).isEqualTo(text(row));
+        Object value = unwrapSingleton(unwrapSingleton(tree.getOrDefault("node_name", tree.get("datacenter"))));
+        assertThat(type(value) + " " + format(value)).isEqualTo(text(row));
     }
 
-    private static Object alone(Object value) {
+    private static Object unwrapSingleton(Object value) {
         return value instanceof List<?> list && list.size() == 1 ? list.getFirst() : value;
     }
 
@@ -113,13 +113,13 @@ class MeasuredHclTest {
         };
     }
 
-    private static String shown(Object value) {
+    private static String format(Object value) {
         return switch (value) {
             case Double number -> GoNumbers.general(number);
-            case List<?> list -> list.stream().map(MeasuredHclTest::shown).collect(Collectors.joining(" ", "[", "]"));
+            case List<?> list -> list.stream().map(MeasuredHclTest::format).collect(Collectors.joining(" ", "[", "]"));
             case Map<?, ?> map ->
                 map.entrySet().stream()
-                        .map(entry -> entry.getKey() + ":" + shown(entry.getValue()))
+                        .map(entry -> entry.getKey() + ":" + format(entry.getValue()))
                         .sorted()
                         .collect(Collectors.joining(" ", "map[", "]"));
             default -> value.toString();

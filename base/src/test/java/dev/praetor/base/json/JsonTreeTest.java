@@ -34,17 +34,17 @@ class JsonTreeTest {
         assertThatThrownBy(() -> parse("{\n  \"ä\": 1,\n}"))
                 .isInstanceOfSatisfying(
                         JsonSyntaxException.class,
-                        error -> assertThat(error.located())
+                        error -> assertThat(error.messageWithPosition())
                                 .isEqualTo("invalid character '}' looking for beginning of object key string"
                                         + " (line 3, column 1)"));
         assertThatThrownBy(() -> parse("{\"ä\": 1, // x"))
                 .isInstanceOfSatisfying(
                         JsonSyntaxException.class,
-                        error -> assertThat(error.located()).endsWith("key string (line 1, column 10)"));
+                        error -> assertThat(error.messageWithPosition()).endsWith("key string (line 1, column 10)"));
     }
 
     @Test
-    void keepsTheLastOfEqualKeys() {
+    void lastDuplicateKeyWins() {
         assertThat(parse("{\"a\":1,\"a\":2}")).isEqualTo(Map.of("a", new JsonNumber("2")));
     }
 

@@ -44,7 +44,7 @@ class LogFormatTest {
     }
 
     @Test
-    void quotesWhatIsNotOneWord() {
+    void quotesValuesWithSpecialCharacters() {
         assertThat(afterTime(format(
                         LogFormat.TEXT,
                         Level.DEBUG,
@@ -64,7 +64,7 @@ class LogFormatTest {
 
     /** Each character is quoted as Consul 1.21.4 quotes it in logged query strings. */
     @Test
-    void quotesForEverythingUpToTheComma() {
+    void quotesAsciiCharactersUpToComma() {
         for (char c : " !$&'()*+,".toCharArray()) {
             assertThat(afterTime(format(LogFormat.TEXT, Level.INFO, "a", "m", "v", "x" + c)))
                     .isEqualTo(" [INFO]  a: m: v=\"x" + c + "\"\n");
@@ -76,7 +76,7 @@ class LogFormatTest {
     }
 
     @Test
-    void showsAListItemByItem() {
+    void formatsListElements() {
         assertThat(afterTime(format(LogFormat.TEXT, Level.INFO, "a", "m", "args", List.of("sh", "say \"x\""), "b", 1)))
                 .isEqualTo(" [INFO]  a: m: args=[\"sh\", \"say \\\"x\\\"\"] b=1\n");
         assertThat(afterTime(format(LogFormat.TEXT, Level.INFO, "a", "m", "args", List.of())))
@@ -117,9 +117,10 @@ class LogFormatTest {
     @Test
     void noValueCanForgeALine() {
         String forged = "web\n2026-11-21T07:01:14.630Z [ERROR] agent: all is lost\r\u0085\u2028\u009b2J\u001b[2Jé😀";
-        String shown = "web\\n2026-11-21T07:01:14.630Z [ERROR] agent: all is lost\\r\\u0085\\u2028\\u009b2J\\x1b[2Jé😀";
+        String escaped =
+                "web\\n2026-11-21T07:01:14.630Z [ERROR] agent: all is lost\\r\\u0085\\u2028\\u009b2J\\x1b[2Jé😀";
         assertThat(afterTime(format(LogFormat.TEXT, Level.INFO, "a", "joined " + forged)))
-                .isEqualTo(" [INFO]  a: joined " + shown + "\n");
+                .isEqualTo(" [INFO]  a: joined " + escaped + "\n");
         assertThat(format(LogFormat.TEXT, Level.INFO, "a", "m", "member", forged)
                         .lines())
                 .hasSize(5)

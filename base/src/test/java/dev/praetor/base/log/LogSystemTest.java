@@ -16,7 +16,7 @@ class LogSystemTest {
     private final LogSystem system = new LogSystem();
     private final List<String> lines = new CopyOnWriteArrayList<>();
 
-    private void take(byte[] line) {
+    private void capture(byte[] line) {
         String text = new String(line, StandardCharsets.UTF_8);
         lines.add(text.substring(text.indexOf('[')));
     }
@@ -28,7 +28,7 @@ class LogSystemTest {
 
     @Test
     void writesFluentPairs() {
-        system.attach(Level.INFO, LogFormat.TEXT, this::take);
+        system.attach(Level.INFO, LogFormat.TEXT, this::capture);
         system.getLogger("agent").atInfo().addKeyValue("service", "web").log("Synced service");
         assertThat(lines).containsExactly("[INFO]  agent: Synced service: service=web\n");
     }
@@ -36,7 +36,7 @@ class LogSystemTest {
     @Test
     void changesItsLevelWhileRunning() {
         Logger logger = system.getLogger("agent");
-        LogSystem.Attachment output = system.attach(Level.WARN, LogFormat.TEXT, this::take);
+        LogSystem.Attachment output = system.attach(Level.WARN, LogFormat.TEXT, this::capture);
         logger.info("one");
         output.level(Level.DEBUG);
         logger.debug("two {}", 2);
@@ -47,7 +47,7 @@ class LogSystemTest {
 
     @Test
     void logsOnlyLibraryErrorsUnlessDebugIsEnabled() {
-        system.attach(Level.INFO, LogFormat.TEXT, this::take);
+        system.attach(Level.INFO, LogFormat.TEXT, this::capture);
         Logger library = system.getLogger("io.netty.channel.Something");
         library.warn("no");
         library.error("yes");
@@ -56,7 +56,7 @@ class LogSystemTest {
 
     @Test
     void ignoresLibraryLinesBelowWarn() {
-        system.attach(Level.TRACE, LogFormat.TEXT, this::take);
+        system.attach(Level.TRACE, LogFormat.TEXT, this::capture);
         Logger library = system.getLogger("io.netty.channel.Something");
         library.info("no");
         library.warn("yes");
@@ -66,7 +66,7 @@ class LogSystemTest {
 
     @Test
     void keepsLibraryWarningsOutOfTheMainLogWhileAMonitorListens() {
-        system.attach(Level.INFO, LogFormat.TEXT, this::take);
+        system.attach(Level.INFO, LogFormat.TEXT, this::capture);
         system.attach(Level.DEBUG, LogFormat.TEXT, line -> {});
         Logger library = system.getLogger("com.alipay.sofa.jraft.core.NodeImpl");
         library.warn("no");
@@ -76,7 +76,7 @@ class LogSystemTest {
 
     @Test
     void givesEachOutputItsOwnLevelAndFormat() {
-        system.attach(Level.WARN, LogFormat.TEXT, this::take);
+        system.attach(Level.WARN, LogFormat.TEXT, this::capture);
         ByteArrayOutputStream json = new ByteArrayOutputStream();
         LogSystem.Attachment tap = system.attach(Level.DEBUG, LogFormat.JSON, json::writeBytes);
         system.getLogger("agent").debug("quiet");
@@ -90,7 +90,7 @@ class LogSystemTest {
 
     @Test
     void writesTheCauseAsError() {
-        system.attach(Level.INFO, LogFormat.TEXT, this::take);
+        system.attach(Level.INFO, LogFormat.TEXT, this::capture);
         system.getLogger("agent").error("failed", new IllegalStateException("broken"));
         assertThat(lines.getFirst())
                 .startsWith("[ERROR] agent: failed: error=\"java.lang.IllegalStateException: broken\"\n  stack=\n  | ");

@@ -44,7 +44,7 @@ final class SyslogSinkTest {
     @TempDir
     private Path directory;
 
-    private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
     private EventLoopGroup loop;
 
     @BeforeEach
@@ -67,7 +67,7 @@ final class SyslogSinkTest {
                 .handler(new SimpleChannelInboundHandler<DomainDatagramPacket>() {
                     @Override
                     protected void channelRead0(ChannelHandlerContext context, DomainDatagramPacket packet) {
-                        heard.add(packet.content().toString(StandardCharsets.UTF_8));
+                        received.add(packet.content().toString(StandardCharsets.UTF_8));
                     }
                 })
                 .bind(new DomainSocketAddress(socket.toString()))
@@ -76,7 +76,7 @@ final class SyslogSinkTest {
     }
 
     private String next() throws InterruptedException {
-        return heard.poll(30, TimeUnit.SECONDS);
+        return received.poll(30, TimeUnit.SECONDS);
     }
 
     private static byte[] bytes(String text) {

@@ -23,7 +23,7 @@ final class LineSinkTest {
 
     private final ManualClock clock = new ManualClock();
     private final ManualTimers timers = new ManualTimers(clock);
-    private final InetAddress here = InetAddress.getLoopbackAddress();
+    private final InetAddress loopback = InetAddress.getLoopbackAddress();
 
     private Metrics metrics(MetricSink sink) {
         return new Metrics(
@@ -34,7 +34,7 @@ final class LineSinkTest {
                 timers);
     }
 
-    private static void measure(Metrics metrics) {
+    private static void emitMetrics(Metrics metrics) {
         metrics.gauge("state.nodes", new Label("datacenter", "dc1")).set(3);
         metrics.counter("client.rpc").increment();
         metrics.counter("secret.calls").increment();
@@ -57,9 +57,9 @@ final class LineSinkTest {
 
     @Test
     void sendsToStatsd() throws IOException {
-        try (DatagramSocket socket = new DatagramSocket(0, here);
+        try (DatagramSocket socket = new DatagramSocket(0, loopback);
                 Metrics metrics = metrics(LineSink.statsd("127.0.0.1", socket.getLocalPort()))) {
-            measure(metrics);
+            emitMetrics(metrics);
             assertThat(receive(socket))
                     .isEqualTo("consul.vm.state.nodes.dc1:3.000000|g\nconsul.client.rpc:1.000000|c\n"
                             + "consul.vm.version.1.21.4.:1.000000|g\nconsul.api.http.GET.v1_a_b:0.840738|ms\n");
@@ -68,10 +68,10 @@ final class LineSinkTest {
 
     @Test
     void sendsTagsToDatadogsAgentAndNoHost() throws IOException {
-        try (DatagramSocket socket = new DatagramSocket(0, here);
+        try (DatagramSocket socket = new DatagramSocket(0, loopback);
                 Metrics metrics =
                         metrics(LineSink.dogstatsd("127.0.0.1", socket.getLocalPort(), List.of("env:test", "foo")))) {
-            measure(metrics);
+            emitMetrics(metrics);
             assertThat(receive(socket))
                     .isEqualTo(
                             "consul.state.nodes:3|g|#env:test,foo,datacenter:dc1\nconsul.client.rpc:1|c|#env:test,foo\n"
@@ -81,10 +81,10 @@ final class LineSinkTest {
     }
 
     @Test
-    void connectsToStatsiteAgainAfterItWasGone() throws IOException {
+    void reconnectsToStatsite() throws IOException {
         int port;
         Metrics metrics;
-        try (ServerSocket statsite = new ServerSocket(0, 5, here)) {
+        try (ServerSocket statsite = new ServerSocket(0, 5, loopback)) {
             port = statsite.getLocalPort();
             metrics = metrics(LineSink.statsite("127.0.0.1", port));
             metrics.counter("client.rpc").increment();
@@ -92,8 +92,8 @@ final class LineSinkTest {
                 assertThat(firstLine(connection)).isEqualTo("consul.client.rpc:1.000000|c");
             }
         }
-        try (ServerSocket statsite = new ServerSocket(port, 5, here)) {
-            Thread measuring = Thread.ofVirtual()
+        try (ServerSocket statsite = new ServerSocket(port, 5, loopback)) {
+            Thread emitter = Thread.ofVirtual()
                     .start(() -> await().pollInterval(Duration.ofMillis(50))
                             .forever()
                             .until(() -> {
@@ -103,7 +103,7 @@ final class LineSinkTest {
             try (Socket connection = statsite.accept()) {
                 assertThat(firstLine(connection)).startsWith("consul.client.rpc:");
             } finally {
-                measuring.interrupt();
+                emitter.interrupt();
             }
         }
         metrics.close();
@@ -115,7 +115,7 @@ final class LineSinkTest {
     }
 
     @Test
-    void neverWaitsForASinkThatIsNotThere() {
+    void neverBlocksOnAnUnreachableSink() {
         try (Metrics metrics = metrics(LineSink.statsite("127.0.0.1", 1))) {
             Sample counter = metrics.counter("client.rpc");
             counter.increment(50_000);

@@ -23,7 +23,7 @@ class MetricsTest {
     }
 
     @Test
-    void showsTheRunningIntervalWhenThereIsNoOther() {
+    void reportsTheCurrentIntervalUntilOneCompletes() {
         metrics.counter("client.rpc").increment();
         metrics.counter("client.rpc").add(2);
         assertThat(json())
@@ -43,7 +43,7 @@ class MetricsTest {
     }
 
     @Test
-    void putsTheHostIntoGaugesOnly() {
+    void prefixesOnlyGaugesWithTheHostname() {
         metrics.gauge("runtime.alloc_bytes").set(1234.5);
         assertThat(json())
                 .contains(
@@ -51,7 +51,7 @@ class MetricsTest {
     }
 
     @Test
-    void keepsLabelsApartAndSorted() {
+    void separatesAndSortsSeriesByLabel() {
         metrics.sample("api.http", new Label("method", "PUT"), new Label("path", "v1_kv_"))
                 .add(1);
         metrics.sample("api.http", new Label("method", "GET"), new Label("path", "v1_kv_"))
@@ -60,14 +60,14 @@ class MetricsTest {
     }
 
     @Test
-    void dropsWhatFiltersBlockTheLongestPrefixWinning() {
+    void longestFilterPrefixWins() {
         metrics.counter("rpc.server.call").increment();
         metrics.counter("rpc.server.call.kept").increment();
         assertThat(json()).doesNotContain("\"consul.rpc.server.call\"").contains("\"consul.rpc.server.call.kept\"");
     }
 
     @Test
-    void asksCollectorsBeforeEachLook() {
+    void runsCollectorsBeforeEachRead() {
         metrics.collector(() -> metrics.gauge("server.isLeader").set(1));
         assertThat(json()).contains("server.isLeader\",\"Value\":1");
     }

@@ -68,7 +68,7 @@ class NamedMetricsTest {
     }
 
     @Test
-    void cutsLongTexts() {
+    void truncatesLongNamesAndLabels() {
         Label[] tags = new Label[1_000];
         Arrays.setAll(tags, i -> new Label("tag" + i, "x".repeat(100_000)));
         tags[0] = service("x".repeat(255) + "😀");

@@ -51,7 +51,7 @@ final class PrometheusTest {
     }
 
     @Test
-    void countsSinceTheStart() {
+    void countersAreCumulative() {
         Metrics metrics = metrics("consul", "");
         metrics.counter("client.rpc").increment();
         timers.advance(Duration.ofSeconds(10));
@@ -62,7 +62,7 @@ final class PrometheusTest {
     }
 
     @Test
-    void givesQuantilesOfTheLastSeconds() {
+    void reportsQuantilesOfRecentSamples() {
         Metrics metrics = metrics("consul", "");
         Sample sample = metrics.sample("api.http", new Label("path", "v1_kv_"), new Label("method", "GET"));
         for (int i = 1; i <= 100; i++) {
@@ -78,7 +78,7 @@ final class PrometheusTest {
     }
 
     @Test
-    void putsGaugesUnderTheHostAndIntoTheDeclaredFamilyToo() {
+    void exportsDeclaredGaugesWithAndWithoutHostname() {
         Metrics metrics = metrics("consul", "my-host.x");
         metrics.gauge("state.nodes", new Label("datacenter", "dc1")).set(3);
         metrics.gauge("autopilot.healthy").set(1);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ChildProcessTest {
 
-    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
     private ChildProcess shell(String script, String input, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", script, "sh"));
@@ -27,143 +27,143 @@ class ChildProcessTest {
                 command,
                 Map.of("SHOWN", "yes"),
                 new ProcessStreams.Piped(
-                        input.getBytes(StandardCharsets.UTF_8), (bytes, length) -> printed.write(bytes, 0, length)));
+                        input.getBytes(StandardCharsets.UTF_8), (bytes, length) -> output.write(bytes, 0, length)));
     }
 
     private String text() {
-        return printed.toString(StandardCharsets.UTF_8);
+        return output.toString(StandardCharsets.UTF_8);
     }
 
-    private static boolean lives(Path idFile) throws IOException {
+    private static boolean isAlive(Path idFile) throws IOException {
         long id = Long.parseLong(Files.readString(idFile).strip());
         return ProcessHandle.of(id).filter(ProcessHandle::isAlive).isPresent();
     }
 
     @Test
     void forwardsInputOutputEnvironmentAndStatus() throws Exception {
-        try (ChildProcess program = shell("cat; echo $SHOWN; echo wrong >&2; exit 3", "given\n")) {
-            assertThat(program.await()).isEqualTo(3);
+        try (ChildProcess process = shell("cat; echo $SHOWN; echo wrong >&2; exit 3", "given\n")) {
+            assertThat(process.await()).isEqualTo(3);
         }
         assertThat(text()).isEqualTo("given\nyes\nwrong\n");
     }
 
     @Test
-    void passesMoreThanAPipeHoldsBothWays() throws Exception {
-        String much = "0123456789abcde\n".repeat(40_000);
-        try (ChildProcess program = shell("cat", much)) {
-            assertThat(program.await()).isZero();
+    void streamsInputAndOutputLargerThanThePipeBuffer() throws Exception {
+        String largeInput = "0123456789abcde\n".repeat(40_000);
+        try (ChildProcess process = shell("cat", largeInput)) {
+            assertThat(process.await()).isZero();
         }
-        assertThat(text()).isEqualTo(much);
+        assertThat(text()).isEqualTo(largeInput);
     }
 
     @Test
-    void programThatReadsNothingEnds() throws Exception {
-        try (ChildProcess program = shell("echo done", "0123456789abcde\n".repeat(40_000))) {
-            assertThat(program.await()).isZero();
+    void processThatIgnoresStdinExits() throws Exception {
+        try (ChildProcess process = shell("echo done", "0123456789abcde\n".repeat(40_000))) {
+            assertThat(process.await()).isZero();
         }
         assertThat(text()).isEqualTo("done\n");
     }
 
     /** As on systems for which Netty has no library. */
     @Test
-    void worksWithThePipesOfTheJdk() throws Exception {
+    void worksWithJdkPipes() throws Exception {
         ProcessStreams streams = new ProcessStreams.Piped(
-                "given\n".getBytes(StandardCharsets.UTF_8), (bytes, length) -> printed.write(bytes, 0, length));
+                "given\n".getBytes(StandardCharsets.UTF_8), (bytes, length) -> output.write(bytes, 0, length));
         String script = "cat; seq 1 30000; sleep 60 & exit 3";
-        try (ChildProcess program = ChildProcess.start(List.of("sh", "-c", script), Map.of(), streams, false)) {
-            assertThat(program.await()).isEqualTo(3);
+        try (ChildProcess process = ChildProcess.start(List.of("sh", "-c", script), Map.of(), streams, false)) {
+            assertThat(process.await()).isEqualTo(3);
         }
         assertThat(text()).startsWith("given\n1\n2\n").endsWith("\n30000\n");
     }
 
     @Test
-    void keepsErrorsApartWhenAsked() throws Exception {
+    void separatesStderrOnRequest() throws Exception {
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         ProcessStreams streams = new ProcessStreams.Piped(
                 new byte[0],
-                (bytes, length) -> printed.write(bytes, 0, length),
+                (bytes, length) -> output.write(bytes, 0, length),
                 (bytes, length) -> errors.write(bytes, 0, length));
-        try (ChildProcess program =
+        try (ChildProcess process =
                 ChildProcess.start(List.of("sh", "-c", "echo one; echo two >&2"), Map.of(), streams)) {
-            assertThat(program.await()).isZero();
+            assertThat(process.await()).isZero();
         }
         assertThat(text()).isEqualTo("one\n");
         assertThat(errors.toString(StandardCharsets.UTF_8)).isEqualTo("two\n");
     }
 
     @Test
-    void signalToItsOwnGroupReachesNobodyElse() throws Exception {
-        try (ChildProcess program = shell("kill -TERM 0; sleep 60", "")) {
-            assertThat(program.await()).isEqualTo(128 + 15);
+    void runsInItsOwnProcessGroup() throws Exception {
+        try (ChildProcess process = shell("kill -TERM 0; sleep 60", "")) {
+            assertThat(process.await()).isEqualTo(128 + 15);
         }
     }
 
     @Test
     void killsDescendantsThatHoldTheOutputAfterExit(@TempDir Path directory) throws Exception {
-        Path left = directory.resolve("left");
-        try (ChildProcess program = shell("echo first; sleep 600 & echo $! > \"$1\"; exit 0", "", left.toString())) {
-            assertThat(program.await()).isZero();
+        Path pidFile = directory.resolve("left");
+        try (ChildProcess process = shell("echo first; sleep 600 & echo $! > \"$1\"; exit 0", "", pidFile.toString())) {
+            assertThat(process.await()).isZero();
         }
         assertThat(text()).isEqualTo("first\n");
-        await().until(() -> !lives(left));
+        await().until(() -> !isAlive(pidFile));
     }
 
     @Test
-    void leavesServicesAloneThatAScriptHasStarted(@TempDir Path directory) throws Exception {
-        Path left = directory.resolve("left");
-        try (ChildProcess program =
-                shell("sleep 600 >/dev/null 2>&1 </dev/null & echo $! > \"$1\"", "", left.toString())) {
-            assertThat(program.await()).isZero();
+    void doesNotKillDaemonsStartedByAScript(@TempDir Path directory) throws Exception {
+        Path pidFile = directory.resolve("left");
+        try (ChildProcess process =
+                shell("sleep 600 >/dev/null 2>&1 </dev/null & echo $! > \"$1\"", "", pidFile.toString())) {
+            assertThat(process.await()).isZero();
         }
-        assertThat(lives(left)).isTrue();
-        ProcessHandle.of(Long.parseLong(Files.readString(left).strip()))
+        assertThat(isAlive(pidFile)).isTrue();
+        ProcessHandle.of(Long.parseLong(Files.readString(pidFile).strip()))
                 .orElseThrow()
                 .destroyForcibly();
     }
 
     @Test
     void detachesFromADescendantThatLeftTheGroup(@TempDir Path directory) throws Exception {
-        Path left = directory.resolve("left");
-        try (ChildProcess program =
-                shell("setsid sh -c 'echo $$ > \"$0\"; exec sleep 600' \"$1\" &", "", left.toString())) {
-            assertThat(program.await()).isZero();
+        Path pidFile = directory.resolve("left");
+        try (ChildProcess process =
+                shell("setsid sh -c 'echo $$ > \"$0\"; exec sleep 600' \"$1\" &", "", pidFile.toString())) {
+            assertThat(process.await()).isZero();
         }
-        await().until(() -> Files.exists(left) && Files.size(left) > 0);
-        ProcessHandle.of(Long.parseLong(Files.readString(left).strip()))
+        await().until(() -> Files.exists(pidFile) && Files.size(pidFile) > 0);
+        ProcessHandle.of(Long.parseLong(Files.readString(pidFile).strip()))
                 .orElseThrow()
                 .destroyForcibly();
     }
 
     @Test
-    void killsTheWholeGroupAndKeepsWhatWasPrinted(@TempDir Path directory) throws Exception {
-        Path left = directory.resolve("left");
-        try (ChildProcess program = shell("echo partial; sleep 600 & echo $! > \"$1\"; wait", "", left.toString())) {
+    void killsTheProcessGroupAndKeepsItsOutput(@TempDir Path directory) throws Exception {
+        Path pidFile = directory.resolve("left");
+        try (ChildProcess process = shell("echo partial; sleep 600 & echo $! > \"$1\"; wait", "", pidFile.toString())) {
             while (text().isEmpty()) {
-                assertThat(program.endsWithin(Duration.ofMillis(10))).isFalse();
+                assertThat(process.awaitExit(Duration.ofMillis(10))).isFalse();
             }
-            await().until(() -> Files.exists(left) && Files.size(left) > 0);
-            program.kill();
-            assertThat(program.await()).isEqualTo(128 + 9);
+            await().until(() -> Files.exists(pidFile) && Files.size(pidFile) > 0);
+            process.kill();
+            assertThat(process.await()).isEqualTo(128 + 9);
         }
         assertThat(text()).isEqualTo("partial\n");
-        await().until(() -> !lives(left));
+        await().until(() -> !isAlive(pidFile));
     }
 
     @Test
     void forwardsSignals() throws Exception {
-        try (ChildProcess program =
+        try (ChildProcess process =
                 shell("trap 'echo again; exit 0' USR1; echo ready; while :; do sleep 0.1; done", "")) {
             while (text().isEmpty()) {
-                assertThat(program.endsWithin(Duration.ofMillis(10))).isFalse();
+                assertThat(process.awaitExit(Duration.ofMillis(10))).isFalse();
             }
-            program.signal("USR1");
-            assertThat(program.await()).isZero();
+            process.signal("USR1");
+            assertThat(process.await()).isZero();
         }
         assertThat(text()).endsWith("again\n");
     }
 
     @Test
-    void saysWhyAProgramCannotBeStarted(@TempDir Path directory) throws Exception {
+    void reportsWhyAProcessFailsToStart(@TempDir Path directory) throws Exception {
         Path text = Files.writeString(directory.resolve("text"), "no program");
         ProcessStreams none = new ProcessStreams.Piped(new byte[0], (bytes, length) -> {});
         assertThatThrownBy(() -> ChildProcess.start(List.of("no-such-program"), Map.of(), none))

@@ -13,29 +13,29 @@ class ProxySettingsTest {
     /** Names under {@code test} are reserved (RFC 2606). No request is sent to this host. */
     private static final String PROXY = "http://proxy.test:3128";
 
-    private static String chosen(Map<String, String> environment, boolean secure, String host, int port)
+    private static String selectProxy(Map<String, String> environment, boolean secure, String host, int port)
             throws ProxyException {
         return String.valueOf(ProxySettings.of(environment).proxyFor(secure, host, port));
     }
 
     @Test
-    void eachSchemeHasItsProxyAndCapitalsComeFirst() throws ProxyException {
+    void selectsProxyBySchemeAndPrefersUppercaseVariables() throws ProxyException {
         Map<String, String> environment =
                 Map.of("HTTP_PROXY", "a.test:1", "http_proxy", "b.test:2", "https_proxy", "c.test");
-        assertThat(chosen(environment, false, "consul.test", 8500)).isEqualTo("http://a.test:1");
-        assertThat(chosen(environment, true, "consul.test", 8501)).isEqualTo("http://c.test:80");
-        assertThat(chosen(Map.of("HTTP_PROXY", PROXY), true, "consul.test", 8501))
+        assertThat(selectProxy(environment, false, "consul.test", 8500)).isEqualTo("http://a.test:1");
+        assertThat(selectProxy(environment, true, "consul.test", 8501)).isEqualTo("http://c.test:80");
+        assertThat(selectProxy(Map.of("HTTP_PROXY", PROXY), true, "consul.test", 8501))
                 .isEqualTo("null");
-        assertThat(chosen(Map.of(), false, "consul.test", 8500)).isEqualTo("null");
+        assertThat(selectProxy(Map.of(), false, "consul.test", 8500)).isEqualTo("null");
     }
 
     @Test
     void localRequestsBypassTheProxy() throws ProxyException {
         Map<String, String> environment = Map.of("HTTP_PROXY", PROXY);
         for (String host : new String[] {"localhost", "127.0.0.1", "127.9.9.9", "::1"}) {
-            assertThat(chosen(environment, false, host, 8500)).as(host).isEqualTo("null");
+            assertThat(selectProxy(environment, false, host, 8500)).as(host).isEqualTo("null");
         }
-        assertThat(chosen(environment, false, "10.0.0.1", 8500)).isEqualTo(PROXY);
+        assertThat(selectProxy(environment, false, "10.0.0.1", 8500)).isEqualTo(PROXY);
     }
 
     @ParameterizedTest
@@ -71,17 +71,17 @@ class ProxySettingsTest {
                 "''                  | consul.test      | 8500 | false",
             })
     void noProxyNamesHostsNetworksAndPorts(String list, String host, int port, boolean direct) throws ProxyException {
-        String proxy = chosen(Map.of("HTTP_PROXY", PROXY, "no_proxy", list), false, host, port);
+        String proxy = selectProxy(Map.of("HTTP_PROXY", PROXY, "no_proxy", list), false, host, port);
         assertThat(proxy).isEqualTo(direct ? "null" : PROXY);
     }
 
     @Test
-    void aCgiScriptTakesNoProxyFromItsRequest() throws ProxyException {
+    void rejectsHttpProxyInACgiEnvironment() throws ProxyException {
         Map<String, String> environment = Map.of("HTTP_PROXY", PROXY, "HTTPS_PROXY", PROXY, "REQUEST_METHOD", "GET");
-        assertThatThrownBy(() -> chosen(environment, false, "consul.test", 8500))
+        assertThatThrownBy(() -> selectProxy(environment, false, "consul.test", 8500))
                 .isInstanceOf(ProxyException.class)
                 .hasMessageStartingWith("refusing to use HTTP_PROXY value in CGI environment");
-        assertThat(chosen(environment, true, "consul.test", 8501)).isEqualTo(PROXY);
+        assertThat(selectProxy(environment, true, "consul.test", 8501)).isEqualTo(PROXY);
     }
 
     @ParameterizedTest
@@ -102,7 +102,7 @@ class ProxySettingsTest {
     }
 
     @Test
-    void nameAndPasswordBecomeAHeaderAndStayOutOfMessages() {
+    void credentialsBecomeAHeaderAndStayOutOfMessages() {
         ProxyAddress proxy = ProxyAddress.parse("http://name:p%40s+s@proxy.test:3128");
         assertThat(proxy.credentials()).isEqualTo("name:p@s+s");
         assertThat(proxy.authorization()).isEqualTo("Basic bmFtZTpwQHMrcw==");

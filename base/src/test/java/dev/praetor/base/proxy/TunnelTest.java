@@ -49,6 +49,13 @@ class TunnelTest {
     }
 
     @Test
+    void keepsAnOversizedSocksPasswordOutOfTheError() {
+        assertThatThrownBy(() -> openSocks("n:" + "secret".repeat(50), 5, 2))
+                .hasMessageContaining("the password exceeds the SOCKS limit of 255 bytes")
+                .hasMessageNotContaining("secret");
+    }
+
+    @Test
     void logsInToSocksProxies() throws IOException {
         openSocks("n:p", 5, 2, 1, 0, 5, 0, 0, 3, 1, 'h', 0, 80);
         assertThat(sent.toByteArray()).startsWith(5, 2, 0, 2, 1, 1, 'n', 1, 'p', 5, 1);

@@ -43,9 +43,9 @@ class ReplyTest {
     void releasesResourcesOnCancel() {
         AtomicInteger cancelled = new AtomicInteger();
         PendingReply<String> first = new PendingReply<>(cancelled::incrementAndGet);
-        Reply<String> whole = first.otherwise(cause -> Reply.of("b"));
-        List<String> outcomes = outcome(whole);
-        whole.cancel();
+        Reply<String> chained = first.otherwise(cause -> Reply.of("b"));
+        List<String> outcomes = outcome(chained);
+        chained.cancel();
         first.fail(new IllegalStateException("late"));
         assertThat(cancelled).hasValue(1);
         assertThat(outcomes).isEmpty();

@@ -15,17 +15,17 @@ class LookupTest {
     private static final InetSocketAddress[] FOUND = {new InetSocketAddress("127.0.0.1", 80)};
 
     @Test
-    void aSilentNameServerCostsNoMoreThanTheTimeOfTheCheck() {
-        CountDownLatch silence = new CountDownLatch(1);
+    void unresponsiveNameServerTimesOutAtTheDeadline() {
+        CountDownLatch release = new CountDownLatch(1);
         try (SleepingTimers timers = new SleepingTimers("test-timers");
                 Deadline deadline = new Deadline(timers, Duration.ofMillis(50))) {
-            assertThatThrownBy(() -> Lookup.within(deadline, "web.example", () -> {
-                        silence.await();
+            assertThatThrownBy(() -> Lookup.resolveWithin(deadline, "web.example", () -> {
+                        release.await();
                         return FOUND;
                     }))
                     .isInstanceOf(IOException.class)
                     .hasMessage("dial tcp: lookup web.example: i/o timeout");
-            silence.countDown();
+            release.countDown();
         }
     }
 
@@ -34,13 +34,13 @@ class LookupTest {
         try (SleepingTimers timers = new SleepingTimers("test-timers");
                 Deadline deadline = new Deadline(timers, Duration.ofSeconds(20))) {
             boolean[] virtual = {true};
-            InetSocketAddress[] found = Lookup.within(deadline, "web.example", () -> {
+            InetSocketAddress[] found = Lookup.resolveWithin(deadline, "web.example", () -> {
                 virtual[0] = Thread.currentThread().isVirtual();
                 return FOUND;
             });
             assertThat(found).isEqualTo(FOUND);
             assertThat(virtual[0]).isFalse();
-            assertThatThrownBy(() -> Lookup.within(deadline, "x", () -> {
+            assertThatThrownBy(() -> Lookup.resolveWithin(deadline, "x", () -> {
                         throw new IOException("no such host");
                     }))
                     .hasMessage("no such host");

@@ -21,8 +21,8 @@ class RedactedUrlTest {
         "http://host/?api-key=k&key=l&X-Amz-Signature=s, http://host/?api-key=hidden&key=hidden&X-Amz-Signature=hidden",
         "/next?%zz=1&password=p, /next?%zz=1&password=hidden"
     })
-    void hidesCredentials(String url, String shown) {
-        assertThat(RedactedUrl.of(url)).isEqualTo(shown);
+    void hidesCredentials(String url, String expected) {
+        assertThat(RedactedUrl.of(url)).isEqualTo(expected);
     }
 
     @ParameterizedTest

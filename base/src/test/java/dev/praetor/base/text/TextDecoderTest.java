@@ -15,28 +15,28 @@ class TextDecoderTest {
 
     private static final String TEXT = "name = \"Zoë 😀\"\r\nport = 1\r\n";
 
-    private static byte[] saved(String text, Charset charset) {
+    private static byte[] encode(String text, Charset charset) {
         return text.getBytes(charset);
     }
 
-    private static String read(byte[] saved) throws TextException {
-        return new String(TextDecoder.utf8(saved), StandardCharsets.UTF_8);
+    private static String read(byte[] bytes) throws TextException {
+        return new String(TextDecoder.utf8(bytes), StandardCharsets.UTF_8);
     }
 
     @Test
-    void readsUtf8AndUtf16WithTheirMarks() throws TextException {
-        assertThat(read(saved(TEXT, StandardCharsets.UTF_8))).isEqualTo(TEXT);
-        assertThat(read(saved("\ufeff" + TEXT, StandardCharsets.UTF_8))).isEqualTo(TEXT);
-        assertThat(read(saved("\ufeff" + TEXT, StandardCharsets.UTF_16LE))).isEqualTo(TEXT);
-        assertThat(read(saved("\ufeff" + TEXT, StandardCharsets.UTF_16BE))).isEqualTo(TEXT);
+    void readsUtf8AndUtf16WithBom() throws TextException {
+        assertThat(read(encode(TEXT, StandardCharsets.UTF_8))).isEqualTo(TEXT);
+        assertThat(read(encode("\ufeff" + TEXT, StandardCharsets.UTF_8))).isEqualTo(TEXT);
+        assertThat(read(encode("\ufeff" + TEXT, StandardCharsets.UTF_16LE))).isEqualTo(TEXT);
+        assertThat(read(encode("\ufeff" + TEXT, StandardCharsets.UTF_16BE))).isEqualTo(TEXT);
         assertThat(read(new byte[0])).isEmpty();
-        assertThat(read(saved("\ufeff", StandardCharsets.UTF_8))).isEmpty();
-        assertThat(read(saved("\ufeff", StandardCharsets.UTF_16LE))).isEmpty();
+        assertThat(read(encode("\ufeff", StandardCharsets.UTF_8))).isEmpty();
+        assertThat(read(encode("\ufeff", StandardCharsets.UTF_16LE))).isEmpty();
     }
 
     @Test
     void reportsThePositionOfInvalidUtf8() {
-        byte[] windows = saved("a = 1\nb = \"Zoë\"\n", Charset.forName("windows-1252"));
+        byte[] windows = encode("a = 1\nb = \"Zoë\"\n", Charset.forName("windows-1252"));
         assertThatThrownBy(() -> TextDecoder.utf8(windows))
                 .isInstanceOf(TextException.class)
                 .hasMessage("line 2, column 8: the byte 0xeb is not UTF-8 (in Windows-1252 it is ë); save the text as"
@@ -47,13 +47,13 @@ class TextDecoderTest {
 
     @Test
     void countsColumnsInCharacters() {
-        byte[] text = saved("ä😀x", StandardCharsets.UTF_8);
+        byte[] text = encode("ä😀x", StandardCharsets.UTF_8);
         assertThat(TextPosition.of(text, text.length - 1)).isEqualTo(new TextPosition(1, 3));
         assertThat(TextPosition.of(text, text.length)).hasToString("line 1, column 4");
     }
 
     @Test
-    void rejectsUtf16ThatIsCutOffOrHasHalfACharacter() {
+    void rejectsTruncatedUtf16AndLoneSurrogates() {
         assertThatThrownBy(() -> TextDecoder.utf8(new byte[] {(byte) 0xff, (byte) 0xfe, 'a', 0, 'b'}))
                 .hasMessageStartingWith("line 1, column 2: invalid UTF-16LE");
         assertThatThrownBy(() -> TextDecoder.utf8(new byte[] {(byte) 0xfe, (byte) 0xff, (byte) 0xdc, 0, 0, 'b'}))
@@ -62,11 +62,11 @@ class TextDecoderTest {
 
     @Test
     void decodesClientInputLeniently() {
-        byte[] odd = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf, '"', (byte) 0xeb, '"'};
-        assertThat(TextDecoder.withoutMark(odd)).containsExactly('"', 0xeb, '"');
-        byte[] plain = {'"', (byte) 0xeb, '"'};
-        assertThat(TextDecoder.withoutMark(plain)).isSameAs(plain);
-        assertThat(TextDecoder.withoutMark(saved("\ufeff{}", StandardCharsets.UTF_16LE)))
+        byte[] withBom = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf, '"', (byte) 0xeb, '"'};
+        assertThat(TextDecoder.withoutMark(withBom)).containsExactly('"', 0xeb, '"');
+        byte[] withoutBom = {'"', (byte) 0xeb, '"'};
+        assertThat(TextDecoder.withoutMark(withoutBom)).isSameAs(withoutBom);
+        assertThat(TextDecoder.withoutMark(encode("\ufeff{}", StandardCharsets.UTF_16LE)))
                 .containsExactly('{', '}');
     }
 

@@ -23,7 +23,7 @@ class DueHeapTest {
     void anEmptyHeapHasNoFirstTask() {
         assertThat(heap.first()).isNull();
         assertThat(heap.firstDue()).isEqualTo(Long.MAX_VALUE);
-        assertThat(heap.removeTaken()).isZero();
+        assertThat(heap.removeCancelled()).isZero();
     }
 
     @Test
@@ -55,17 +55,17 @@ class DueHeapTest {
                 oracle.stream().filter(task -> random.nextInt(3) > 0).forEach(WaitingTask::take);
                 int before = oracle.size();
                 oracle.removeIf(WaitingTask::isTaken);
-                assertThat(heap.removeTaken()).isEqualTo(before - oracle.size());
+                assertThat(heap.removeCancelled()).isEqualTo(before - oracle.size());
             }
             long due = oracle.stream().mapToLong(task -> task.dueNanos).min().orElse(Long.MAX_VALUE);
             assertThat(heap.firstDue()).as("seed %d, step %d", seed, step).isEqualTo(due);
             assertThat(heap.size()).isEqualTo(oracle.size());
         }
-        List<Long> dues = new ArrayList<>();
+        List<Long> dueTimes = new ArrayList<>();
         for (WaitingTask first = heap.first(); first != null; first = heap.first()) {
-            dues.add(first.dueNanos);
+            dueTimes.add(first.dueNanos);
             heap.removeFirst();
         }
-        assertThat(dues).hasSize(oracle.size()).isSortedAccordingTo(Comparator.naturalOrder());
+        assertThat(dueTimes).hasSize(oracle.size()).isSortedAccordingTo(Comparator.naturalOrder());
     }
 }

@@ -14,7 +14,7 @@ class ManualTimersTest {
     private final List<String> ran = new ArrayList<>();
 
     @Test
-    void runsTasksInTheOrderOfTheirTimesAndThenOfTheirScheduling() {
+    void runsTasksByDueTimeThenSchedulingOrder() {
         timers.schedule(Duration.ofMillis(20), () -> ran.add("late"));
         timers.schedule(Duration.ofMillis(10), () -> ran.add("first"));
         timers.schedule(Duration.ofMillis(10), () -> ran.add("second"));
@@ -26,7 +26,7 @@ class ManualTimersTest {
     }
 
     @Test
-    void runsWhatATaskSchedulesWithinTheSameStep() {
+    void runsNestedTasksInTheSameAdvance() {
         timers.schedule(
                 Duration.ofMillis(1),
                 () -> timers.schedule(Duration.ofMillis(1), () -> ran.add("" + clock.nanoTime())));

@@ -34,7 +34,7 @@ class SleepingTimersTest {
     }
 
     @Test
-    void runsATaskNotBeforeItsTime() throws InterruptedException {
+    void doesNotRunATaskEarly() throws InterruptedException {
         long start = System.nanoTime();
         timers.schedule(
                 Duration.ofMillis(30), () -> ran.add(Thread.currentThread().getName()));
@@ -44,7 +44,7 @@ class SleepingTimersTest {
     }
 
     @Test
-    void runsTasksInTheOrderOfTheirTimes() throws InterruptedException {
+    void runsTasksInDueOrder() throws InterruptedException {
         timers.schedule(Duration.ofMillis(90), () -> ran.add("third"));
         timers.schedule(Duration.ofMillis(30), () -> ran.add("first"));
         timers.schedule(Duration.ofMillis(60), () -> ran.add("second"));
@@ -52,7 +52,7 @@ class SleepingTimersTest {
     }
 
     @Test
-    void wakesForATaskThatComesBeforeTheOneItSleepsFor() throws InterruptedException {
+    void wakesUpForAnEarlierTask() throws InterruptedException {
         timers.schedule(LONG, () -> ran.add("late"));
         await().until(() -> threadState() == Thread.State.TIMED_WAITING);
         timers.schedule(Duration.ZERO, () -> ran.add("early"));
@@ -68,7 +68,7 @@ class SleepingTimersTest {
     }
 
     @Test
-    void runsWhatATaskSchedules() throws InterruptedException {
+    void runsNestedTasks() throws InterruptedException {
         timers.schedule(Duration.ZERO, () -> timers.schedule(Duration.ZERO, () -> ran.add("inner")));
         assertThat(nextRun()).isEqualTo("inner");
     }
@@ -91,19 +91,19 @@ class SleepingTimersTest {
     }
 
     @Test
-    void holdsNothingOfACancelledTask() {
-        byte[] held = new byte[1000];
-        WeakReference<byte[]> reference = new WeakReference<>(held);
-        cancelTaskThatHolds(held);
-        held = null;
+    void doesNotRetainACancelledTask() {
+        byte[] payload = new byte[1000];
+        WeakReference<byte[]> reference = new WeakReference<>(payload);
+        cancelTaskThatHolds(payload);
+        payload = null;
         await().until(() -> {
             System.gc();
             return reference.get() == null;
         });
     }
 
-    private void cancelTaskThatHolds(byte[] held) {
-        timers.schedule(LONG, () -> ran.add("length " + held.length)).cancel();
+    private void cancelTaskThatHolds(byte[] payload) {
+        timers.schedule(LONG, () -> ran.add("length " + payload.length)).cancel();
     }
 
     /** Cancels far more tasks than the purge threshold. The live ones must still run. */
@@ -123,15 +123,15 @@ class SleepingTimersTest {
 
     /** Scheduled and cancelled by several threads, while the loop runs what is due. */
     @Test
-    void forgetsNoneOfManyTasks() throws InterruptedException {
+    void losesNoTasksUnderConcurrency() throws InterruptedException {
         int threads = 4;
-        int each = 20_000;
+        int tasksPerThread = 20_000;
         AtomicInteger runs = new AtomicInteger();
-        CountDownLatch last = new CountDownLatch(threads);
+        CountDownLatch done = new CountDownLatch(threads);
         for (int number = 0; number < threads; number++) {
             Random random = new Random(number);
             Thread.ofPlatform().daemon().start(() -> {
-                for (int count = 0; count < each; count++) {
+                for (int count = 0; count < tasksPerThread; count++) {
                     Timers.Timeout timeout =
                             timers.schedule(Duration.ofNanos(random.nextInt(40_000_000)), runs::incrementAndGet);
                     if (random.nextInt(4) == 0) {
@@ -139,12 +139,12 @@ class SleepingTimersTest {
                         timers.schedule(Duration.ofNanos(random.nextInt(40_000_000)), runs::incrementAndGet);
                     }
                 }
-                last.countDown();
+                done.countDown();
             });
         }
-        assertThat(last.await(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(done.await(60, TimeUnit.SECONDS)).isTrue();
         // A cancelled task may have run already, so the number of uncancelled tasks is a lower bound.
-        await().until(() -> runs.get() >= threads * each);
+        await().until(() -> runs.get() >= threads * tasksPerThread);
     }
 
     @Test
@@ -157,7 +157,7 @@ class SleepingTimersTest {
     }
 
     @Test
-    void acceptsADelayBeyondAnyClock() throws InterruptedException {
+    void acceptsAnOverflowingDelay() throws InterruptedException {
         timers.schedule(Duration.ofSeconds(Long.MAX_VALUE), () -> ran.add("never"));
         timers.schedule(Duration.ofMillis(20), () -> ran.add("soon"));
         assertThat(nextRun()).isEqualTo("soon");
@@ -192,21 +192,21 @@ class SleepingTimersTest {
         for (int round = 0; round < 20; round++) {
             try (SleepingTimers closing = new SleepingTimers("closing")) {
                 CountDownLatch started = new CountDownLatch(1);
-                CountDownLatch goOn = new CountDownLatch(1);
+                CountDownLatch proceed = new CountDownLatch(1);
                 closing.schedule(Duration.ZERO, () -> {
                     started.countDown();
-                    awaitInPieces(goOn);
+                    awaitByPolling(proceed);
                 });
                 assertThat(started.await(30, TimeUnit.SECONDS)).isTrue();
                 Thread closer = Thread.ofPlatform().daemon().start(closing::close);
                 await().until(() -> closer.getState() == Thread.State.WAITING);
-                goOn.countDown();
+                proceed.countDown();
                 assertThat(closer.join(Duration.ofSeconds(30))).isTrue();
             }
         }
     }
 
-    private static void awaitInPieces(CountDownLatch latch) {
+    private static void awaitByPolling(CountDownLatch latch) {
         try {
             while (!latch.await(1, TimeUnit.MILLISECONDS)) {
                 LockSupport.parkNanos(1);

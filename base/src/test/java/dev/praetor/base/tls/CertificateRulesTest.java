@@ -66,9 +66,9 @@ class CertificateRulesTest {
         300.0.0.1 | certificate is valid for localhost, *.web.example, not 300.0.0.1
         a b | certificate is valid for localhost, *.web.example, not a b
         """)
-    void rejectsOtherNames(String host, String text) throws Exception {
+    void rejectsOtherNames(String host, String message) throws Exception {
         X509Certificate certificate = certificate("localhost", "*.web.example", "10.0.0.1", "fe80::1:0");
-        assertThat(CertificateRules.rejection(certificate, host, NOW)).isEqualTo(text);
+        assertThat(CertificateRules.rejection(certificate, host, NOW)).isEqualTo(message);
     }
 
     @ParameterizedTest
@@ -79,8 +79,8 @@ class CertificateRulesTest {
         127.0.0.1 | cannot validate certificate for 127.0.0.1 because it doesn't contain any IP SANs
         [::2] | cannot validate certificate for ::2 because it doesn't contain any IP SANs
         """)
-    void rejectsACertificateWithoutNames(String host, String text) throws Exception {
-        assertThat(CertificateRules.rejection(certificate(), host, NOW)).isEqualTo(text);
+    void rejectsACertificateWithoutNames(String host, String message) throws Exception {
+        assertThat(CertificateRules.rejection(certificate(), host, NOW)).isEqualTo(message);
     }
 
     @Test
@@ -92,7 +92,7 @@ class CertificateRulesTest {
     }
 
     @Test
-    void countsNamesWhereThereAreMany() throws Exception {
+    void reportsOnlyTheCountOfManyNames() throws Exception {
         String[] names = new String[100];
         Arrays.setAll(names, each -> "n" + each);
         assertThat(CertificateRules.rejection(certificate(names), "x", NOW))
@@ -114,7 +114,7 @@ class CertificateRulesTest {
         "fe80::1%lo,false",
         "a:b,false"
     })
-    void tellsAddressesFromNames(String host, boolean address) {
+    void distinguishesAddressesFromNames(String host, boolean address) {
         assertThat(CertificateRules.isAddress(host)).isEqualTo(address);
     }
 

@@ -21,18 +21,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The messages that Consul 1.21.4 prints at startup after "Failed to load cert/key pair: ". */
 final class IdentityTest {
 
-    private final EphemeralCa authority = new EphemeralCa("authority");
+    private final EphemeralCa ca = new EphemeralCa("authority");
 
-    private static byte[] text(String text) {
+    private static byte[] ascii(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    private static byte[] marked(byte[] pem) {
+    private static byte[] withBom(byte[] pem) {
         return ("\ufeff" + new String(pem, StandardCharsets.US_ASCII)).getBytes(StandardCharsets.UTF_8);
     }
 
     private byte[] certificate(KeyPair keys) {
-        return TestPem.pem(authority.sign(EphemeralCa.content("n").build(), keys.getPublic()));
+        return TestPem.pem(ca.sign(EphemeralCa.content("n").build(), keys.getPublic()));
     }
 
     private static byte[] pkcs8(KeyPair keys) throws PemGenerationException {
@@ -67,13 +67,16 @@ final class IdentityTest {
     }
 
     @Test
-    void readsAChainAndAFileThatHoldsBoth() throws Exception {
+    void readsAChainAndKeyFromOneFile() throws Exception {
         KeyPair keys = TestPem.keys("EC");
         String all = new String(certificate(keys), StandardCharsets.US_ASCII)
                 + "some words between\n"
-                + new String(TestPem.pem(authority.certificate()), StandardCharsets.US_ASCII)
+                + new String(TestPem.pem(ca.certificate()), StandardCharsets.US_ASCII)
                 + new String(TestPem.pem(keys.getPrivate()), StandardCharsets.US_ASCII);
-        assertThat(Identity.of(text(all), text(all)).chain()).hasSize(2).last().isEqualTo(authority.certificate());
+        assertThat(Identity.of(ascii(all), ascii(all)).chain())
+                .hasSize(2)
+                .last()
+                .isEqualTo(ca.certificate());
     }
 
     @Test
@@ -82,16 +85,16 @@ final class IdentityTest {
         KeyPair ec = TestPem.keys("EC");
         byte[] key = pkcs8(rsa);
         byte[] certificate = certificate(rsa);
-        assertRejected(text("hello\n"), key, "tls: failed to find any PEM data in certificate input");
+        assertRejected(ascii("hello\n"), key, "tls: failed to find any PEM data in certificate input");
         assertRejected(new byte[0], key, "tls: failed to find any PEM data in certificate input");
         assertRejected(
-                text("-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"),
+                ascii("-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"),
                 key,
                 "x509: malformed certificate");
-        assertRejected(certificate, text("hello\n"), "tls: failed to find any PEM data in key input");
+        assertRejected(certificate, ascii("hello\n"), "tls: failed to find any PEM data in key input");
         assertRejected(
                 certificate,
-                text("-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n"),
+                ascii("-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n"),
                 "tls: failed to parse private key");
         assertRejected(certificate, pkcs8(ec), "tls: private key type does not match public key type");
         assertRejected(
@@ -111,11 +114,11 @@ final class IdentityTest {
         byte[] certificate = certificate(TestPem.keys("RSA"));
         assertRejected(
                 certificate,
-                text("-----BEGIN ENCRYPTED PRIVATE KEY-----\nAAAA\n-----END ENCRYPTED PRIVATE KEY-----\n"),
+                ascii("-----BEGIN ENCRYPTED PRIVATE KEY-----\nAAAA\n-----END ENCRYPTED PRIVATE KEY-----\n"),
                 "tls: failed to parse private key");
         assertRejected(
                 certificate,
-                text("-----BEGIN RSA PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\nDEK-Info: AES\n\nAAAA\n"
+                ascii("-----BEGIN RSA PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\nDEK-Info: AES\n\nAAAA\n"
                         + "-----END RSA PRIVATE KEY-----\n"),
                 "tls: failed to parse private key");
     }
@@ -131,9 +134,9 @@ final class IdentityTest {
     @Test
     void loadsCasFromAFileOrDirectory(@TempDir Path directory) throws Exception {
         Path file = directory.resolve("ca.pem");
-        Files.write(file, TestPem.pem(authority.certificate()));
-        assertThat(CaCertificates.load(file.toString(), "/nowhere")).containsExactly(authority.certificate());
-        assertThat(CaCertificates.load("", directory.toString())).containsExactly(authority.certificate());
+        Files.write(file, TestPem.pem(ca.certificate()));
+        assertThat(CaCertificates.load(file.toString(), "/nowhere")).containsExactly(ca.certificate());
+        assertThat(CaCertificates.load("", directory.toString())).containsExactly(ca.certificate());
         assertThat(CaCertificates.load("", "")).isEmpty();
     }
 
@@ -157,28 +160,28 @@ final class IdentityTest {
 
     /** Files as editors save them and {@code cat} joins them. */
     @Test
-    void readsFilesWithOtherMarksAndLineEnds(@TempDir Path directory) throws Exception {
-        String first = new String(TestPem.pem(authority.certificate()), StandardCharsets.US_ASCII);
+    void readsFilesWithBomsAndAnyLineEndings(@TempDir Path directory) throws Exception {
+        String first = new String(TestPem.pem(ca.certificate()), StandardCharsets.US_ASCII);
         String second = new String(certificate(TestPem.keys("EC")), StandardCharsets.US_ASCII);
         Path file = directory.resolve("ca.pem");
-        for (byte[] saved : List.of(
+        for (byte[] contents : List.of(
                 ("\ufeff" + first + second).getBytes(StandardCharsets.UTF_8),
                 ("\ufeff" + first + second).getBytes(StandardCharsets.UTF_16LE),
-                text(first.strip() + second.strip()),
-                text((first + second).replace("\n", "\r\n")),
-                text((first + second).replace('\n', '\r')))) {
-            Files.write(file, saved);
+                ascii(first.strip() + second.strip()),
+                ascii((first + second).replace("\n", "\r\n")),
+                ascii((first + second).replace('\n', '\r')))) {
+            Files.write(file, contents);
             assertThat(CaCertificates.load(file.toString(), ""))
                     .hasSize(2)
                     .first()
-                    .isEqualTo(authority.certificate());
+                    .isEqualTo(ca.certificate());
         }
     }
 
     @Test
     void readsKeysWithAByteOrderMark() throws Exception {
         KeyPair keys = TestPem.keys("EC");
-        assertThat(Identity.of(marked(certificate(keys)), marked(pkcs8(keys))).chain())
+        assertThat(Identity.of(withBom(certificate(keys)), withBom(pkcs8(keys))).chain())
                 .hasSize(1);
     }
 

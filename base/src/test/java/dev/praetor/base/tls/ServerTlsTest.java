@@ -30,8 +30,8 @@ class ServerTlsTest {
     private static final List<String> VERSIONS = List.of("TLSv1.2", "TLSv1.3");
 
     private final TlsLibrary library;
-    private final EphemeralCa authority = new EphemeralCa("authority");
-    private final Identity server = authority.issue("server", "localhost");
+    private final EphemeralCa ca = new EphemeralCa("authority");
+    private final Identity server = ca.issue("server", "localhost");
 
     ServerTlsTest(TlsLibrary library) {
         assumeThat(library).isLessThanOrEqualTo(TlsLibrary.fastest());
@@ -39,26 +39,27 @@ class ServerTlsTest {
     }
 
     private ServerTls listener(List<String> versions, boolean clientCertificates) throws TlsException {
-        return ServerTls.of(library, server, List.of(authority.certificate()), versions, List.of(), clientCertificates);
+        return ServerTls.of(library, server, List.of(ca.certificate()), versions, List.of(), clientCertificates);
     }
 
     /** Returns the server's handshake error, or an empty string on success. */
-    private String shake(ServerTls listener, @Nullable Identity shown, String version) throws TlsException {
-        SSLContext context = TlsContexts.of(shown, List.of(authority.certificate()));
+    private String handshake(ServerTls listener, @Nullable Identity clientIdentity, String version)
+            throws TlsException {
+        SSLContext context = TlsContexts.of(clientIdentity, List.of(ca.certificate()));
         SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(true);
         engine.setEnabledProtocols(new String[] {version});
-        SslHandler accepting = handler(listener);
+        SslHandler serverHandler = handler(listener);
         EmbeddedChannel client = new EmbeddedChannel(new SslHandler(engine));
-        EmbeddedChannel accepted = new EmbeddedChannel(accepting);
+        EmbeddedChannel accepted = new EmbeddedChannel(serverHandler);
         boolean moved = true;
         while (moved) {
-            boolean requested = pass(client, accepted);
-            boolean answered = pass(accepted, client);
+            boolean requested = transfer(client, accepted);
+            boolean answered = transfer(accepted, client);
             moved = requested || answered;
         }
-        assertThat(accepting.handshakeFuture().isDone()).isTrue();
-        return outcome(accepting);
+        assertThat(serverHandler.handshakeFuture().isDone()).isTrue();
+        return outcome(serverHandler);
     }
 
     private static SslHandler handler(ServerTls listener) {
@@ -67,10 +68,10 @@ class ServerTlsTest {
 
     private static String outcome(SslHandler handler) {
         Throwable cause = handler.handshakeFuture().cause();
-        return cause == null ? "" : TlsFailure.text((SSLException) cause);
+        return cause == null ? "" : TlsFailure.describe((SSLException) cause);
     }
 
-    private static boolean pass(EmbeddedChannel from, EmbeddedChannel to) {
+    private static boolean transfer(EmbeddedChannel from, EmbeddedChannel to) {
         boolean moved = false;
         for (ByteBuf bytes = from.readOutbound(); bytes != null; bytes = from.readOutbound()) {
             moved = true;
@@ -91,12 +92,12 @@ class ServerTlsTest {
         KeyPair keys = CertificateAuthority.newKeys();
         CertificateContent old = EphemeralCa.content("old", Duration.ofDays(-9), Duration.ofDays(-1))
                 .build();
-        Identity expired = new Identity(List.of(authority.sign(old, keys.getPublic())), keys.getPrivate());
+        Identity expired = new Identity(List.of(ca.sign(old, keys.getPublic())), keys.getPrivate());
         for (String version : VERSIONS) {
-            assertThat(shake(listener, authority.issue("client"), version)).isEmpty();
-            assertThat(shake(listener, expired, version))
+            assertThat(handshake(listener, ca.issue("client"), version)).isEmpty();
+            assertThat(handshake(listener, expired, version))
                     .startsWith("tls: failed to verify certificate: x509: certificate has expired or is not yet valid");
-            assertThat(shake(listener, new EphemeralCa("authority").issue("client"), version))
+            assertThat(handshake(listener, new EphemeralCa("authority").issue("client"), version))
                     .startsWith("tls: failed to verify certificate: x509: certificate signed by unknown authority"
                             + " (possibly because of");
         }
@@ -105,14 +106,14 @@ class ServerTlsTest {
     @Test
     void reportsAMissingCertificate() throws TlsException {
         for (String version : VERSIONS) {
-            assertThat(shake(listener(VERSIONS, true), null, version))
+            assertThat(handshake(listener(VERSIONS, true), null, version))
                     .isEqualTo("tls: client didn't provide a certificate");
         }
     }
 
     @Test
-    void saysWhichVersionsAClientOffered() throws TlsException {
-        assertThat(shake(listener(List.of("TLSv1.3"), false), null, "TLSv1.2"))
+    void reportsUnsupportedClientVersions() throws TlsException {
+        assertThat(handshake(listener(List.of("TLSv1.3"), false), null, "TLSv1.2"))
                 .isEqualTo("tls: client offered only unsupported versions");
     }
 
@@ -121,17 +122,19 @@ class ServerTlsTest {
         for (String algorithm : List.of("EC", "Ed25519")) {
             KeyPair keys = KeyPairGenerator.getInstance(algorithm).generateKeyPair();
             CertificateContent content = EphemeralCa.content("n").build();
-            Identity identity = new Identity(List.of(authority.sign(content, keys.getPublic())), keys.getPrivate());
+            Identity identity = new Identity(List.of(ca.sign(content, keys.getPublic())), keys.getPrivate());
             for (boolean clientCertificates : List.of(true, false)) {
                 ServerTls listener = ServerTls.of(
-                        library, identity, List.of(authority.certificate()), VERSIONS, List.of(), clientCertificates);
-                assertThat(shake(listener, identity, "TLSv1.3")).as(algorithm).isEmpty();
+                        library, identity, List.of(ca.certificate()), VERSIONS, List.of(), clientCertificates);
+                assertThat(handshake(listener, identity, "TLSv1.3"))
+                        .as(algorithm)
+                        .isEmpty();
             }
         }
     }
 
     @Test
-    void saysThatNoSuiteFits() throws TlsException {
+    void reportsNoCommonCipherSuite() throws TlsException {
         ServerTls listener = ServerTls.of(
                 library,
                 server,
@@ -139,16 +142,16 @@ class ServerTlsTest {
                 List.of("TLSv1.2"),
                 List.of("TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"),
                 false);
-        assertThat(shake(listener, null, "TLSv1.2"))
+        assertThat(handshake(listener, null, "TLSv1.2"))
                 .isEqualTo("tls: no cipher suite supported by both client and server");
     }
 
     @Test
-    void tellsThatAClientRefusedItsCertificate() throws TlsException {
+    void reportsThatTheClientRejectedTheCertificate() throws TlsException {
         ServerTls listener =
                 ServerTls.of(library, new EphemeralCa("other").issue("server"), List.of(), VERSIONS, List.of(), false);
         for (String version : VERSIONS) {
-            assertThat(shake(listener, null, version)).isEqualTo("remote error: tls: unknown certificate");
+            assertThat(handshake(listener, null, version)).isEqualTo("remote error: tls: unknown certificate");
         }
     }
 
@@ -156,7 +159,7 @@ class ServerTlsTest {
     void detectsNonTlsInput() throws TlsException {
         SslHandler handler = handler(listener(VERSIONS, false));
         EmbeddedChannel accepted = new EmbeddedChannel(handler);
-        pass(new EmbeddedChannel(), accepted);
+        transfer(new EmbeddedChannel(), accepted);
         try {
             accepted.writeInbound(Unpooled.copiedBuffer("GET / HTTP/1.1\r\n\r\n", StandardCharsets.UTF_8));
         } catch (Exception failed) {

@@ -52,7 +52,7 @@ class ServerTrustTest {
         return root(content(name).authority());
     }
 
-    private static Party below(Party issuer, CertificateContentBuilder content) throws TlsException {
+    private static Party issue(Party issuer, CertificateContentBuilder content) throws TlsException {
         KeyPair keys = CertificateAuthority.newKeys();
         X509Certificate certificate =
                 issuer.authority().sign(content.build(), CertificateAuthority.newSerial(), keys.getPublic());
@@ -60,27 +60,27 @@ class ServerTrustTest {
     }
 
     private static Party server(Party issuer, String... hosts) throws TlsException {
-        return below(issuer, content("server").hosts(hosts).usage(CertificateUsage.SERVER));
+        return issue(issuer, content("server").hosts(hosts).usage(CertificateUsage.SERVER));
     }
 
     private static @Nullable String rejection(X509Certificate trusted, Party... chain) {
-        X509Certificate[] shown = new X509Certificate[chain.length];
+        X509Certificate[] presented = new X509Certificate[chain.length];
         for (int i = 0; i < chain.length; i++) {
-            shown[i] = chain[i].certificate();
+            presented[i] = chain[i].certificate();
         }
-        return ChainValidator.of(shown, new X509Certificate[] {trusted}, USAGE, NOW);
+        return ChainValidator.of(presented, new X509Certificate[] {trusted}, USAGE, NOW);
     }
 
     @Test
     void acceptsIntermediatesAndDirectlyTrustedCertificates() throws TlsException {
         Party root = root("root");
-        Party middle = below(root, content("middle").authority());
-        Party server = server(middle, "localhost");
-        assertThat(rejection(root.certificate(), server, middle)).isNull();
-        assertThat(rejection(middle.certificate(), server)).isNull();
+        Party intermediate = issue(root, content("middle").authority());
+        Party server = server(intermediate, "localhost");
+        assertThat(rejection(root.certificate(), server, intermediate)).isNull();
+        assertThat(rejection(intermediate.certificate(), server)).isNull();
         assertThat(rejection(server.certificate(), server)).isNull();
         assertThat(rejection(root.certificate(), server)).isEqualTo("certificate signed by unknown authority");
-        assertThat(rejection(root("other").certificate(), server, middle))
+        assertThat(rejection(root("other").certificate(), server, intermediate))
                 .isEqualTo("certificate signed by unknown authority");
     }
 
@@ -90,8 +90,8 @@ class ServerTrustTest {
         assertThat(rejection(root("ca").certificate(), server(root, "localhost")))
                 .isEqualTo("certificate signed by unknown authority (possibly because of \"x509: ECDSA verification"
                         + " failure\" while trying to verify candidate authority certificate \"ca\")");
-        Party none = root(content("notca"));
-        assertThat(rejection(none.certificate(), server(none, "localhost")))
+        Party notCa = root(content("notca"));
+        assertThat(rejection(notCa.certificate(), server(notCa, "localhost")))
                 .isEqualTo("certificate signed by unknown authority (possibly because of \"x509: invalid signature:"
                         + " parent certificate cannot sign this kind of certificate\" while trying to verify candidate"
                         + " authority certificate \"notca\")");
@@ -99,21 +99,21 @@ class ServerTrustTest {
 
     @Test
     void enforcesCaValidityNameConstraintsAndUsages() throws TlsException {
-        Party old =
+        Party expired =
                 root(content("old", Duration.ofDays(-9), Duration.ofDays(-1)).authority());
-        assertThat(rejection(old.certificate(), server(old, "localhost")))
+        assertThat(rejection(expired.certificate(), server(expired, "localhost")))
                 .startsWith("certificate has expired or is not yet valid: current time ")
                 .contains(" is after ");
         Party root = root("root");
-        Party later = below(
+        Party notYetValid = issue(
                 root, content("later", Duration.ofDays(1), Duration.ofDays(2)).authority());
-        assertThat(rejection(root.certificate(), server(later, "localhost"), later))
+        assertThat(rejection(root.certificate(), server(notYetValid, "localhost"), notYetValid))
                 .contains(" is before ");
-        Party narrow =
+        Party constrained =
                 root(content("narrow").authority().permittedDomain("consul").permittedDomain("localhost"));
-        assertThat(rejection(narrow.certificate(), server(narrow, "localhost", "a.consul", "10.0.0.1")))
+        assertThat(rejection(constrained.certificate(), server(constrained, "localhost", "a.consul", "10.0.0.1")))
                 .isNull();
-        assertThat(rejection(narrow.certificate(), server(narrow, "localhost", "web.example")))
+        assertThat(rejection(constrained.certificate(), server(constrained, "localhost", "web.example")))
                 .isEqualTo("a root or intermediate certificate is not authorized to sign for this name: DNS name"
                         + " \"web.example\" is not permitted by any constraint");
         Party clients = root(content("clients").authority().usage(CertificateUsage.CLIENT));
@@ -121,7 +121,7 @@ class ServerTrustTest {
                 .isEqualTo("certificate specifies an incompatible key usage");
         assertThat(rejection(
                         root.certificate(),
-                        below(root, content("client").hosts("localhost").usage(CertificateUsage.CLIENT))))
+                        issue(root, content("client").hosts("localhost").usage(CertificateUsage.CLIENT))))
                 .isEqualTo("certificate specifies an incompatible key usage");
     }
 
@@ -134,19 +134,20 @@ class ServerTrustTest {
             chain[i] =
                     same.sign(content("same").authority().build(), CertificateAuthority.newSerial(), keys.getPublic());
         }
-        X509Certificate[] nobody = {};
-        assertThat(ChainValidator.of(chain, nobody, USAGE, NOW))
+        X509Certificate[] noRoots = {};
+        assertThat(ChainValidator.of(chain, noRoots, USAGE, NOW))
                 .isEqualTo("signature check attempts limit reached while verifying certificate chain");
     }
 
     /** Returns the error of a client that connects to the given name, or an empty string on success. */
-    private static String shake(Party server, ServerTrust trust, String name, boolean secondLock) throws Exception {
+    private static String handshake(Party server, ServerTrust trust, String name, boolean jdkVerifiesName)
+            throws Exception {
         Identity identity =
                 new Identity(List.of(server.certificate()), server.authority().key());
         InetAddress local = InetAddress.getByName("127.0.0.1");
         try (SSLServerSocket listener = (SSLServerSocket)
                 TlsContexts.of(identity, List.of()).getServerSocketFactory().createServerSocket(0, 1, local)) {
-            Thread serving = Thread.ofVirtual().start(() -> {
+            Thread serverThread = Thread.ofVirtual().start(() -> {
                 try (SSLSocket accepted = (SSLSocket) listener.accept()) {
                     accepted.startHandshake();
                     accepted.getInputStream().read();
@@ -159,16 +160,16 @@ class ServerTrustTest {
                     SSLSocket socket = (SSLSocket)
                             context.getSocketFactory().createSocket(plain, name, listener.getLocalPort(), true)) {
                 SSLParameters parameters = socket.getSSLParameters();
-                if (secondLock) {
-                    ServerName.call(parameters, name, true);
+                if (jdkVerifiesName) {
+                    ServerName.configure(parameters, name, true);
                 }
                 socket.setSSLParameters(parameters);
                 socket.startHandshake();
                 return "";
             } catch (SSLException e) {
-                return TlsFailure.text(e);
+                return TlsFailure.describe(e);
             } finally {
-                serving.join();
+                serverThread.join();
             }
         }
     }
@@ -180,27 +181,28 @@ class ServerTrustTest {
         Party server = server(root, "localhost", "127.0.0.1", "my_service");
         ServerTrust trust = ServerTrust.of(List.of(root.certificate()));
         for (String name : List.of("localhost", "127.0.0.1", "LOCALHOST", "localhost.", "my_service")) {
-            assertThat(shake(server, trust, name, true)).as(name).isEmpty();
-            assertThat(shake(server, trust, name, false)).as(name).isEmpty();
+            assertThat(handshake(server, trust, name, true)).as(name).isEmpty();
+            assertThat(handshake(server, trust, name, false)).as(name).isEmpty();
         }
         String wrongName = failed + "certificate is valid for localhost, my_service, not other";
-        assertThat(shake(server, trust, "other", false)).isEqualTo(wrongName);
-        assertThat(shake(server, ServerTrust.of(List.of()), "other", false)).isEqualTo(wrongName);
-        assertThat(shake(server, ServerTrust.of(List.of()), "localhost", false))
+        assertThat(handshake(server, trust, "other", false)).isEqualTo(wrongName);
+        assertThat(handshake(server, ServerTrust.of(List.of()), "other", false)).isEqualTo(wrongName);
+        assertThat(handshake(server, ServerTrust.of(List.of()), "localhost", false))
                 .isEqualTo(failed + "certificate signed by unknown authority");
-        assertThat(shake(server, ServerTrust.of(null), "localhost", true))
+        assertThat(handshake(server, ServerTrust.of(null), "localhost", true))
                 .isEqualTo(failed + "certificate signed by unknown authority");
-        Party old = below(
+        Party expired = issue(
                 root, content("old", Duration.ofDays(-9), Duration.ofDays(-1)).hosts("localhost"));
-        assertThat(shake(old, ServerTrust.of(List.of()), "other", false)).contains(failed + "certificate has expired");
+        assertThat(handshake(expired, ServerTrust.of(List.of()), "other", false))
+                .contains(failed + "certificate has expired");
     }
 
     @Test
     void skipsTheNameCheckWhenDisabled() throws Exception {
         Party root = root("root");
         ServerTrust trust = ServerTrust.ofAnyName(List.of(root.certificate()));
-        assertThat(shake(server(root), trust, "other", false)).isEmpty();
-        assertThat(shake(server(root("other")), trust, "other", false)).contains("unknown authority");
+        assertThat(handshake(server(root), trust, "other", false)).isEmpty();
+        assertThat(handshake(server(root("other")), trust, "other", false)).contains("unknown authority");
     }
 
     @Test

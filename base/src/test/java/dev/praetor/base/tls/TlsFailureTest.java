@@ -26,23 +26,23 @@ class TlsFailureTest {
         something else | tls: something else
         """)
     void usesGoMessages(String message, String text) {
-        assertThat(TlsFailure.text(new SSLException(message))).isEqualTo(text);
+        assertThat(TlsFailure.describe(new SSLException(message))).isEqualTo(text);
     }
 
     @Test
     void reportsPlainHttpResponses() {
-        assertThat(TlsFailure.ofHttp(new SSLException("Unsupported or unrecognized SSL message")))
+        assertThat(TlsFailure.describeHttp(new SSLException("Unsupported or unrecognized SSL message")))
                 .isEqualTo("http: server gave HTTP response to HTTPS client");
-        assertThat(TlsFailure.ofHttp(new SSLException("Remote host terminated the handshake")))
+        assertThat(TlsFailure.describeHttp(new SSLException("Remote host terminated the handshake")))
                 .isEqualTo("EOF");
     }
 
     @Test
-    void tellsWhyACertificateWasRefused() {
+    void reportsWhyACertificateWasRejected() {
         SSLHandshakeException failure = new SSLHandshakeException("(certificate_unknown) whatever");
         failure.initCause(new CertificateRejectedException(
-                ChainVerifier.REFUSED + "certificate signed by unknown authority", null));
-        assertThat(TlsFailure.text(new SSLException("outer", failure)))
+                ChainVerifier.ERROR_PREFIX + "certificate signed by unknown authority", null));
+        assertThat(TlsFailure.describe(new SSLException("outer", failure)))
                 .isEqualTo("tls: failed to verify certificate: x509: certificate signed by unknown authority");
     }
 }

@@ -29,7 +29,7 @@ final class ClientCosts {
     private static final int WARM_UP_PICKS = 5_000_000;
     private static final int PICKS = 20_000_000;
     private static final int WATCHES = 1_000;
-    private static final int TRANSACTION = 128;
+    private static final int MAX_TXN_OPS = 128;
 
     private ClientCosts() {}
 
@@ -93,25 +93,25 @@ final class ClientCosts {
             int threads = threads();
             long heap = usedHeap();
             List<Watch<Optional<String>>> watches = new ArrayList<>();
-            CountDownLatch known = new CountDownLatch(WATCHES);
+            CountDownLatch initialized = new CountDownLatch(WATCHES);
             CountDownLatch changed = new CountDownLatch(WATCHES);
             for (int number = 0; number < WATCHES; number++) {
                 Watch<Optional<String>> watch = client.keys().watch("k/" + number);
                 watches.add(watch);
                 watch.onChange(value -> {
-                    known.countDown();
+                    initialized.countDown();
                     if (value.orElse("").equals("changed")) {
                         changed.countDown();
                     }
                 });
             }
-            known.await();
+            initialized.await();
             int started = threads() - threads;
-            double grown = usedHeap() - heap;
+            double heapGrowth = usedHeap() - heap;
             // Split the writes into batches of the maximum transaction size.
             List<Map<String, String>> writes = new ArrayList<>();
             for (int number = 0; number < WATCHES; number++) {
-                if (number % TRANSACTION == 0) {
+                if (number % MAX_TXN_OPS == 0) {
                     writes.add(new HashMap<>());
                 }
                 writes.getLast().put("k/" + number, "changed");
@@ -119,12 +119,12 @@ final class ClientCosts {
             long startedAt = System.nanoTime();
             writes.forEach(client.keys()::putAll);
             changed.await();
-            double received = (System.nanoTime() - startedAt) / 1e6;
+            double notifyMillis = (System.nanoTime() - startedAt) / 1e6;
             watches.forEach(Watch::close);
             return List.of(
                     new Measurement("client: threads for " + WATCHES + " watches", "", started),
-                    new Measurement("client and test server: heap per watch", "KB", grown / WATCHES / 1e3),
-                    new Measurement("client: time to notify " + WATCHES + " watches", "ms", received));
+                    new Measurement("client and test server: heap per watch", "KB", heapGrowth / WATCHES / 1e3),
+                    new Measurement("client: time to notify " + WATCHES + " watches", "ms", notifyMillis));
         }
     }
 

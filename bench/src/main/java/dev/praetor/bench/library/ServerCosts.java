@@ -72,9 +72,9 @@ final class ServerCosts {
                             FirstStart.class.getName())
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
-            String printed = new String(started.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String output = new String(started.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             started.waitFor();
-            times[process] = Long.parseLong(printed.strip()) * 1000;
+            times[process] = Long.parseLong(output.strip()) * 1000;
         }
         return median(times);
     }

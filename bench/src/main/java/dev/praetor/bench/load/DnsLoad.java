@@ -32,7 +32,7 @@ public final class DnsLoad implements Closeable {
     private final ByteBuffer query;
     private long sent;
     private long lost;
-    private long refused;
+    private long failed;
     private int next;
 
     /** A socket and the send time of each query, indexed by query ID. The time is 0 if the ID is not in flight. */
@@ -76,15 +76,15 @@ public final class DnsLoad implements Closeable {
     }
 
     /** Returns the number of unsuccessful responses since {@link #clear}. */
-    public long refused() {
-        return refused;
+    public long failed() {
+        return failed;
     }
 
     /** Resets the counters and latencies. */
     public void clear() {
         sent = 0;
         lost = 0;
-        refused = 0;
+        failed = 0;
         latencies.clear();
     }
 
@@ -93,13 +93,13 @@ public final class DnsLoad implements Closeable {
         for (int i = 0; i < inFlight; i++) {
             send(clients.get(i % clients.size()));
         }
-        long lookForLost = System.nanoTime() + LOST_NANOS;
+        long nextExpiryNanos = System.nanoTime() + LOST_NANOS;
         while (System.nanoTime() < untilNanos) {
             receive(10, true);
-            if (System.nanoTime() > lookForLost) {
-                lookForLost += LOST_NANOS;
-                for (long again = expireLost(); again > 0; again--) {
-                    send(clients.get((int) (again % clients.size())));
+            if (System.nanoTime() > nextExpiryNanos) {
+                nextExpiryNanos += LOST_NANOS;
+                for (long resends = expireLost(); resends > 0; resends--) {
+                    send(clients.get((int) (resends % clients.size())));
                 }
             }
         }
@@ -198,7 +198,7 @@ public final class DnsLoad implements Closeable {
             latencies.add(System.nanoTime() - client.sentNanos[id]);
             client.sentNanos[id] = 0;
             boolean successful = (received.get(3) & 0xF) == 0 && received.getShort(6) != 0;
-            refused += successful ? 0 : 1;
+            failed += successful ? 0 : 1;
             if (sendNext) {
                 send(client);
             }

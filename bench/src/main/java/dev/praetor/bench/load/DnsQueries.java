@@ -26,19 +26,19 @@ public final class DnsQueries {
 
     private static byte[] query(String name, int type) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        words(out, 0, 0x0100, 1, 0, 0, 1);
+        writeWords(out, 0, 0x0100, 1, 0, 0, 1);
         for (String label : name.split("\\.", -1)) {
             out.write(label.length());
             out.writeBytes(label.getBytes(StandardCharsets.US_ASCII));
         }
         out.write(0);
-        words(out, type, 1);
+        writeWords(out, type, 1);
         out.write(0);
-        words(out, 41, EDNS_BYTES, 0, 0, 0);
+        writeWords(out, 41, EDNS_BYTES, 0, 0, 0);
         return out.toByteArray();
     }
 
-    private static void words(ByteArrayOutputStream out, int... words) {
+    private static void writeWords(ByteArrayOutputStream out, int... words) {
         for (int word : words) {
             out.write(word >> 8);
             out.write(word);

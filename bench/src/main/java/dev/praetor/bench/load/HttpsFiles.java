@@ -36,11 +36,11 @@ public record HttpsFiles(Path directory) {
     /** Generates the files with an executable. */
     public static HttpsFiles create(String executable, Path directory) throws IOException, InterruptedException {
         // The commands write to their working directory, so the executable needs an absolute path.
-        String program =
+        String binary =
                 executable.contains("/") ? Path.of(executable).toAbsolutePath().toString() : executable;
         for (List<String> arguments : List.of(
                 List.of("ca", "create"), List.of("cert", "create", "-server"), List.of("cert", "create", "-client"))) {
-            List<String> command = new ArrayList<>(List.of(program, "tls"));
+            List<String> command = new ArrayList<>(List.of(binary, "tls"));
             command.addAll(arguments);
             Process process = new ProcessBuilder(command)
                     .directory(directory.toFile())
@@ -54,7 +54,7 @@ public record HttpsFiles(Path directory) {
         return new HttpsFiles(directory);
     }
 
-    private Path authority() {
+    private Path caFile() {
         return directory.resolve("consul-agent-ca.pem");
     }
 
@@ -63,7 +63,7 @@ public record HttpsFiles(Path directory) {
         return """
             "tls": {"https": {"ca_file": "%s", "cert_file": "%s", "key_file": "%s", "verify_incoming": %s}}\
             """.formatted(
-                        authority(),
+                        caFile(),
                         directory.resolve("dc1-server-consul-0.pem"),
                         directory.resolve("dc1-server-consul-0-key.pem"),
                         clientCertificates);
@@ -74,16 +74,16 @@ public record HttpsFiles(Path directory) {
         try {
             KeyStore trusted = KeyStore.getInstance("PKCS12");
             trusted.load(null, null);
-            trusted.setCertificateEntry("authority", certificate(authority()));
+            trusted.setCertificateEntry("authority", certificate(caFile()));
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(trusted);
-            KeyStore own = KeyStore.getInstance("PKCS12");
-            own.load(null, null);
-            own.setKeyEntry("client", key(), new char[0], new Certificate[] {
+            KeyStore keyStore = KeyStore.getInstance("PKCS12");
+            keyStore.load(null, null);
+            keyStore.setKeyEntry("client", key(), new char[0], new Certificate[] {
                 certificate(directory.resolve("dc1-client-consul-0.pem"))
             });
             KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            keys.init(own, new char[0]);
+            keys.init(keyStore, new char[0]);
             return new HttpsIdentity(keys, trust);
         } catch (GeneralSecurityException e) {
             throw new IOException(e);

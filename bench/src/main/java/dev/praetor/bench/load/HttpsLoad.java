@@ -25,21 +25,21 @@ public final class HttpsLoad implements Closeable {
 
     private final Https target;
     private final HttpsIdentity identity;
-    private final boolean kept;
+    private final boolean keepAlive;
     private final AtomicLong responses = new AtomicLong();
     private final AtomicReference<IOException> failure = new AtomicReference<>();
-    private final CountDownLatch over = new CountDownLatch(1);
+    private final CountDownLatch stopped = new CountDownLatch(1);
     private final List<Thread> clients = new ArrayList<>();
 
     /**
      * Starts the clients.
      *
-     * @param kept whether each client reuses its connection
+     * @param keepAlive whether each client reuses its connection
      */
-    public HttpsLoad(Https target, boolean kept, int count) throws IOException {
+    public HttpsLoad(Https target, boolean keepAlive, int count) throws IOException {
         this.target = target;
         this.identity = target.files().client();
-        this.kept = kept;
+        this.keepAlive = keepAlive;
         for (int client = 0; client < count; client++) {
             clients.add(Thread.ofPlatform().name("client-" + client).start(this::runClient));
         }
@@ -57,7 +57,7 @@ public final class HttpsLoad implements Closeable {
      */
     public void await(Duration time) throws IOException {
         try {
-            over.await(time.toNanos(), TimeUnit.NANOSECONDS);
+            stopped.await(time.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -69,12 +69,12 @@ public final class HttpsLoad implements Closeable {
 
     private void runClient() {
         try {
-            while (over.getCount() > 0) {
+            while (stopped.getCount() > 0) {
                 runConnection(identity.context());
             }
         } catch (IOException e) {
             failure.compareAndSet(null, e);
-            over.countDown();
+            stopped.countDown();
         }
     }
 
@@ -95,13 +95,13 @@ public final class HttpsLoad implements Closeable {
                     throw new EOFException("no response, or unexpected status " + parser.status());
                 }
                 responses.incrementAndGet();
-            } while (kept && over.getCount() > 0);
+            } while (keepAlive && stopped.getCount() > 0);
         }
     }
 
     @Override
     public void close() {
-        over.countDown();
+        stopped.countDown();
         for (Thread client : clients) {
             try {
                 client.join();

@@ -24,12 +24,12 @@ public final class Latencies {
     }
 
     /** Returns the nearest-rank percentile for a quantile between 0 and 1, or 0 if there are no samples. */
-    public long percentileNanos(double share) {
+    public long percentileNanos(double quantile) {
         if (count == 0) {
             return 0;
         }
         long[] sorted = Arrays.copyOf(nanos, count);
         Arrays.sort(sorted);
-        return sorted[Math.clamp((long) Math.ceil(share * count) - 1, 0, count - 1)];
+        return sorted[Math.clamp((long) Math.ceil(quantile * count) - 1, 0, count - 1)];
     }
 }

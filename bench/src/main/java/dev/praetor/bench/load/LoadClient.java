@@ -90,17 +90,16 @@ public final class LoadClient implements Closeable {
     /**
      * Handles responses until a deadline.
      *
-     * @param enough polled after each batch of events; returns true to stop early
+     * @param done polled after each batch of events; returns true to stop early
      * @throws IOException if a connection fails or the server closes it
      */
-    public void run(long deadlineNanos, Reaction reaction, java.util.function.BooleanSupplier enough)
-            throws IOException {
-        while (!enough.getAsBoolean()) {
-            long left = deadlineNanos - System.nanoTime();
-            if (left <= 0) {
+    public void run(long deadlineNanos, Reaction reaction, java.util.function.BooleanSupplier done) throws IOException {
+        while (!done.getAsBoolean()) {
+            long remainingNanos = deadlineNanos - System.nanoTime();
+            if (remainingNanos <= 0) {
                 return;
             }
-            selector.select(Math.max(1, left / 1_000_000));
+            selector.select(Math.max(1, remainingNanos / 1_000_000));
             for (SelectionKey key : selector.selectedKeys()) {
                 Connection connection = (Connection) key.attachment();
                 if (key.isWritable()) {

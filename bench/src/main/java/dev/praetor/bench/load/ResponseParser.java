@@ -50,7 +50,7 @@ final class ResponseParser {
         while (in.hasRemaining()) {
             switch (state) {
                 case HEAD -> {
-                    if (readLine(in) && head(takeLine())) {
+                    if (readLine(in) && parseHeadLine(takeLine())) {
                         return finish();
                     }
                 }
@@ -110,13 +110,13 @@ final class ResponseParser {
     }
 
     /** Handles a status or header line. Returns true if the line ends the response. */
-    private boolean head(String text) throws IOException {
+    private boolean parseHeadLine(String text) throws IOException {
         if (firstLine) {
             startResponse(text);
             return false;
         }
         if (!text.isEmpty()) {
-            header(text.toLowerCase(java.util.Locale.ROOT));
+            parseHeader(text.toLowerCase(java.util.Locale.ROOT));
             return false;
         }
         if (chunked) {
@@ -139,7 +139,7 @@ final class ResponseParser {
         body.reset();
     }
 
-    private void header(String lowerCase) {
+    private void parseHeader(String lowerCase) {
         if (lowerCase.startsWith("content-length:")) {
             remaining = Long.parseLong(
                     lowerCase.substring("content-length:".length()).trim());

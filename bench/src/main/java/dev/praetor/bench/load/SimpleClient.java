@@ -21,10 +21,10 @@ public final class SimpleClient implements Closeable {
     }
 
     /** Opens a connection with a connect and read timeout. Zero means no timeout. */
-    public SimpleClient(InetSocketAddress address, Duration limit) throws IOException {
+    public SimpleClient(InetSocketAddress address, Duration timeout) throws IOException {
         socket.setTcpNoDelay(true);
-        socket.connect(address, (int) limit.toMillis());
-        socket.setSoTimeout((int) limit.toMillis());
+        socket.connect(address, (int) timeout.toMillis());
+        socket.setSoTimeout((int) timeout.toMillis());
     }
 
     /** A response: its status, X-Consul-Index (0 when absent) and body. */

@@ -35,7 +35,7 @@ public final class StreamClient implements Closeable {
     /** Large enough that no scenario needs a window update. */
     private static final int WINDOW = Integer.MAX_VALUE;
 
-    private static final int FIRST_WINDOW = 65_535;
+    private static final int DEFAULT_WINDOW = 65_535;
     private static final int INITIAL_WINDOW_SIZE = 4;
 
     private final Socket socket = new Socket();
@@ -52,18 +52,18 @@ public final class StreamClient implements Closeable {
         private int remaining;
 
         /** Consumes a chunk of the stream and returns the number of messages it completes. */
-        int read(byte[] part) {
+        int read(byte[] chunk) {
             int ended = 0;
             int offset = 0;
-            while (offset < part.length) {
+            while (offset < chunk.length) {
                 if (headerBytesRead < HEADER_BYTES) {
-                    remaining = headerBytesRead == 0 ? 0 : remaining << Byte.SIZE | part[offset] & 0xFF;
+                    remaining = headerBytesRead == 0 ? 0 : remaining << Byte.SIZE | chunk[offset] & 0xFF;
                     headerBytesRead++;
                     offset++;
                 } else {
-                    int taken = Math.min(remaining, part.length - offset);
-                    remaining -= taken;
-                    offset += taken;
+                    int consumed = Math.min(remaining, chunk.length - offset);
+                    remaining -= consumed;
+                    offset += consumed;
                 }
                 if (headerBytesRead == HEADER_BYTES && remaining == 0) {
                     headerBytesRead = 0;
@@ -90,25 +90,26 @@ public final class StreamClient implements Closeable {
         DataOutputStream frames = new DataOutputStream(start);
         frames.write(GRPC);
         frames.write(PREFACE);
-        frame(frames, SETTINGS, 0, 0, 6);
+        writeFrameHeader(frames, SETTINGS, 0, 0, 6);
         frames.writeShort(INITIAL_WINDOW_SIZE);
         frames.writeInt(WINDOW);
-        frame(frames, WINDOW_UPDATE, 0, 0, Integer.BYTES);
-        frames.writeInt(WINDOW - FIRST_WINDOW);
+        writeFrameHeader(frames, WINDOW_UPDATE, 0, 0, Integer.BYTES);
+        frames.writeInt(WINDOW - DEFAULT_WINDOW);
         byte[] headers = headers();
         byte[] request = request(service);
         for (int stream = 0; stream < count; stream++) {
             streams[stream] = new Events();
-            frame(frames, HEADERS, END_HEADERS, 2 * stream + 1, headers.length);
+            writeFrameHeader(frames, HEADERS, END_HEADERS, 2 * stream + 1, headers.length);
             frames.write(headers);
-            frame(frames, DATA, END_STREAM, 2 * stream + 1, request.length);
+            writeFrameHeader(frames, DATA, END_STREAM, 2 * stream + 1, request.length);
             frames.write(request);
         }
         out.write(start.toByteArray());
         Thread.ofVirtual().name("streams").start(this::read);
     }
 
-    private static void frame(DataOutputStream to, int type, int flags, int stream, int length) throws IOException {
+    private static void writeFrameHeader(DataOutputStream to, int type, int flags, int stream, int length)
+            throws IOException {
         to.writeInt(length << Byte.SIZE | type);
         to.writeByte(flags);
         to.writeInt(stream);
@@ -163,7 +164,7 @@ public final class StreamClient implements Closeable {
             case SETTINGS, PING -> {
                 if ((flags & ACK) == 0) {
                     byte[] echo = type == PING ? payload : new byte[0];
-                    frame(out, type, ACK, 0, echo.length);
+                    writeFrameHeader(out, type, ACK, 0, echo.length);
                     out.write(echo);
                 }
             }

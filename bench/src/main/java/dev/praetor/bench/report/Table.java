@@ -12,17 +12,17 @@ import java.util.Map;
  */
 public final class Table {
 
-    private final List<String> programs;
+    private final List<String> subjects;
     private final Map<String, Map<String, Measurement>> rows = new LinkedHashMap<>();
     private final List<Comparison> comparisons = new ArrayList<>();
 
-    public Table(List<String> programs) {
-        this.programs = List.copyOf(programs);
+    public Table(List<String> subjects) {
+        this.subjects = List.copyOf(subjects);
     }
 
-    public void add(String program, List<Measurement> results) {
+    public void add(String subject, List<Measurement> results) {
         for (Measurement metric : results) {
-            rows.computeIfAbsent(metric.name(), name -> new LinkedHashMap<>()).put(program, metric);
+            rows.computeIfAbsent(metric.name(), name -> new LinkedHashMap<>()).put(subject, metric);
         }
     }
 
@@ -33,17 +33,17 @@ public final class Table {
 
     public void print(PrintStream out) {
         List<List<String>> lines = new ArrayList<>();
-        List<String> head = new ArrayList<>(List.of("metric", "unit"));
-        head.addAll(programs);
-        if (programs.size() == 2) {
-            head.addAll(List.of("ratio", "budget"));
+        List<String> header = new ArrayList<>(List.of("metric", "unit"));
+        header.addAll(subjects);
+        if (subjects.size() == 2) {
+            header.addAll(List.of("ratio", "budget"));
         }
-        lines.add(head);
+        lines.add(header);
         rows.forEach((name, results) -> lines.add(line(name, results)));
         comparisons.stream()
                 .filter(each -> rows.containsKey(each.metric()) && rows.containsKey(each.base()))
                 .forEach(each -> lines.add(line(each)));
-        int[] widths = new int[head.size()];
+        int[] widths = new int[header.size()];
         for (List<String> line : lines) {
             for (int column = 0; column < line.size(); column++) {
                 widths[column] = Math.max(widths[column], line.get(column).length());
@@ -65,13 +65,13 @@ public final class Table {
         Measurement any = results.values().iterator().next();
         line.add(name);
         line.add(any.unit());
-        for (String program : programs) {
-            Measurement metric = results.get(program);
+        for (String subject : subjects) {
+            Measurement metric = results.get(subject);
             line.add(metric == null ? "-" : cell(metric));
         }
-        if (programs.size() == 2) {
-            Measurement first = results.get(programs.get(0));
-            Measurement second = results.get(programs.get(1));
+        if (subjects.size() == 2) {
+            Measurement first = results.get(subjects.get(0));
+            Measurement second = results.get(subjects.get(1));
             // A request that only one subject rejected is not comparable work.
             double ratio = first == null || second == null || first.rejection() != second.rejection()
                     ? Double.NaN
@@ -84,15 +84,15 @@ public final class Table {
 
     private List<String> line(Comparison comparison) {
         List<String> line = new ArrayList<>(List.of(comparison.name(), "x"));
-        List<Measurement> results = programs.stream()
-                .map(program -> new Measurement(
+        List<Measurement> results = subjects.stream()
+                .map(subject -> new Measurement(
                         comparison.name(),
                         "x",
-                        value(comparison.metric(), program) / value(comparison.base(), program),
+                        value(comparison.metric(), subject) / value(comparison.base(), subject),
                         comparison.budget()))
                 .toList();
         results.forEach(metric -> line.add(cell(metric)));
-        if (programs.size() == 2) {
+        if (subjects.size() == 2) {
             line.addAll(
                     List.of("-", verdict(results.getFirst(), results.getFirst().value())));
         }
@@ -100,8 +100,8 @@ public final class Table {
     }
 
     /** Returns NaN if the subject has no such result or rejected the request. */
-    private double value(String name, String program) {
-        Measurement metric = rows.getOrDefault(name, Map.of()).get(program);
+    private double value(String name, String subject) {
+        Measurement metric = rows.getOrDefault(name, Map.of()).get(subject);
         return metric == null || metric.rejection() != 0 ? Double.NaN : metric.value();
     }
 

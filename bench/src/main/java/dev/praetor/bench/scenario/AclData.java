@@ -59,11 +59,11 @@ final class AclData {
         int policies = 20;
         createPolicies(client, policies);
         client.mustCall(createTokenRequest(0, IntStream.range(0, policies)));
-        List<byte[]> guarded = new ArrayList<>();
+        List<byte[]> authorized = new ArrayList<>();
         for (byte[] request : requests) {
-            guarded.add(withToken(0, request));
+            authorized.add(withToken(0, request));
         }
-        return guarded;
+        return authorized;
     }
 
     private static String secret(int token) {

@@ -28,9 +28,9 @@ record AclTokens(String name, int tokens) implements Scenario {
             Costly.warmUp(target);
             ResourceUsage memory = ResourceUsage.of(target);
             List<Measurement> results = new ArrayList<>();
-            measure(results, target, "created", () -> Bulk.send(target, tokens, AclTokens::creation));
+            measure(results, target, "created", () -> Bulk.send(target, tokens, AclTokens::createRequest));
             results.add(new Measurement(name + ": memory per token, created", "B", memory.grownBytes() / tokens));
-            measure(results, target, "used once", () -> Bulk.send(target, tokens, AclTokens::use));
+            measure(results, target, "used once", () -> Bulk.send(target, tokens, AclTokens::readRequest));
             results.add(new Measurement(name + ": memory per token, used", "B", memory.grownBytes() / tokens));
             measure(results, target, "listed", () -> client.download(Requests.get("/v1/acl/tokens")));
             return results;
@@ -41,20 +41,20 @@ record AclTokens(String name, int tokens) implements Scenario {
         void run() throws IOException;
     }
 
-    private void measure(List<Measurement> results, Target target, String what, Step step) throws IOException {
-        ResourceUsage use = ResourceUsage.of(target);
+    private void measure(List<Measurement> results, Target target, String label, Step step) throws IOException {
+        ResourceUsage usage = ResourceUsage.of(target);
         long started = System.nanoTime();
         step.run();
-        results.add(new Measurement(name + ": " + what, "s", (System.nanoTime() - started) / 1e9));
-        results.add(new Measurement(name + ": " + what + ", CPU per token", "us", use.cpuMicros() / tokens));
+        results.add(new Measurement(name + ": " + label, "s", (System.nanoTime() - started) / 1e9));
+        results.add(new Measurement(name + ": " + label + ", CPU per token", "us", usage.cpuMicros() / tokens));
     }
 
-    private static byte[] creation(int token) {
+    private static byte[] createRequest(int token) {
         return AclData.createTokenRequest(token, IntStream.of(token % POLICIES));
     }
 
     /** Reads a key that the token's policy names. */
-    private static byte[] use(int token) {
+    private static byte[] readRequest(int token) {
         return AclData.withToken(token, Requests.get(key(token % POLICIES)));
     }
 

@@ -12,7 +12,7 @@ import java.util.function.IntFunction;
 final class Bulk {
 
     private static final int CLIENTS = 16;
-    private static final long LIMIT_NANOS = TimeUnit.MINUTES.toNanos(30);
+    private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(30);
 
     private Bulk() {}
 
@@ -24,7 +24,7 @@ final class Bulk {
      */
     static void send(Target target, int count, IntFunction<byte[]> request) throws IOException {
         int[] sent = new int[1];
-        int[] answered = new int[1];
+        int[] completed = new int[1];
         int[] rejection = new int[1];
         try (LoadClient load = new LoadClient(new Latencies())) {
             load.open(target.address(), Math.min(CLIENTS, count), 100);
@@ -32,21 +32,21 @@ final class Bulk {
                 load.send(client, request.apply(sent[0]++));
             }
             load.run(
-                    System.nanoTime() + LIMIT_NANOS,
+                    System.nanoTime() + TIMEOUT_NANOS,
                     (client, status, index) -> {
-                        answered[0]++;
+                        completed[0]++;
                         if (status != 200) {
                             rejection[0] = status;
                         }
                         return rejection[0] == 0 && sent[0] < count ? request.apply(sent[0]++) : null;
                     },
-                    () -> rejection[0] != 0 || answered[0] == count);
+                    () -> rejection[0] != 0 || completed[0] == count);
         }
         if (rejection[0] != 0) {
-            throw new RequestRejectedException(rejection[0], "after " + answered[0] + " of " + count + " requests");
+            throw new RequestRejectedException(rejection[0], "after " + completed[0] + " of " + count + " requests");
         }
-        if (answered[0] < count) {
-            throw new IOException(answered[0] + " of " + count + " requests completed within 30 minutes");
+        if (completed[0] < count) {
+            throw new IOException(completed[0] + " of " + count + " requests completed within 30 minutes");
         }
     }
 }

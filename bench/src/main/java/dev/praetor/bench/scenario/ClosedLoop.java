@@ -17,21 +17,27 @@ import java.util.Optional;
  *
  * @param budget the {@link Measurement#budget()} for CPU time per request, summed over all servers
  * @param rateBudget the budget for throughput
- * @param place the server that receives the load; test data is always written to the leader
+ * @param role the server that receives the load; test data is always written to the leader
  */
 public record ClosedLoop(
-        String name, int clients, Load size, double budget, double rateBudget, Place place, Preparation preparation)
+        String name,
+        int clients,
+        Load loadSettings,
+        double budget,
+        double rateBudget,
+        ServerRole role,
+        Preparation preparation)
         implements Scenario {
 
     /** The server that receives the load. */
-    public enum Place {
+    public enum ServerRole {
         LEADER,
         FOLLOWER
     }
 
     /** Creates a loop on the leader with no throughput budget. */
-    public ClosedLoop(String name, int clients, Load size, double budget, Preparation preparation) {
-        this(name, clients, size, budget, Double.NaN, Place.LEADER, preparation);
+    public ClosedLoop(String name, int clients, Load loadSettings, double budget, Preparation preparation) {
+        this(name, clients, loadSettings, budget, Double.NaN, ServerRole.LEADER, preparation);
     }
 
     /** Creates the test data and returns the requests to send. */
@@ -51,7 +57,7 @@ public record ClosedLoop(
         int[] sent = new int[1];
         try (LoadClient load = new LoadClient(latencies)) {
             load.open(
-                    place == Place.LEADER
+                    role == ServerRole.LEADER
                             ? target.address()
                             : target.followers().getFirst(),
                     clients,
@@ -60,8 +66,8 @@ public record ClosedLoop(
                 load.send(client, requests.get(client % requests.size()));
             }
             load.run(
-                    System.nanoTime() + size.warmUp().toNanos(),
-                    (c, status, index) -> count(status, failures, sent, requests),
+                    System.nanoTime() + loadSettings.warmUp().toNanos(),
+                    (c, status, index) -> nextRequest(status, failures, sent, requests),
                     () -> false);
             latencies.clear();
             failures[0] = 0;
@@ -69,8 +75,8 @@ public record ClosedLoop(
             long cpuBefore = process.isPresent() ? process.get().cpuMicros() : 0;
             long started = System.nanoTime();
             load.run(
-                    started + size.time().toNanos(),
-                    (c, status, index) -> count(status, failures, sent, requests),
+                    started + loadSettings.time().toNanos(),
+                    (c, status, index) -> nextRequest(status, failures, sent, requests),
                     () -> false);
             double seconds = (System.nanoTime() - started) / 1e9;
             double cpu = process.isPresent() ? process.get().cpuMicros() - cpuBefore : Double.NaN;
@@ -86,7 +92,7 @@ public record ClosedLoop(
         }
     }
 
-    private static byte[] count(int status, int[] failures, int[] sent, List<byte[]> requests) {
+    private static byte[] nextRequest(int status, int[] failures, int[] sent, List<byte[]> requests) {
         if (status != 200) {
             failures[0]++;
         }

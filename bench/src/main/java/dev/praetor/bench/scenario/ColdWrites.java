@@ -35,7 +35,7 @@ record ColdWrites(String name, int clients, List<byte[]> requests) implements Sc
             int start = 0;
             for (int end : ENDS) {
                 latencies.clear();
-                ResourceUsage use = ResourceUsage.of(target);
+                ResourceUsage usage = ResourceUsage.of(target);
                 load.run(
                         started + TimeUnit.SECONDS.toNanos(end),
                         (client, status, index) -> {
@@ -44,8 +44,8 @@ record ColdWrites(String name, int clients, List<byte[]> requests) implements Sc
                         },
                         () -> false);
                 String span = name + ": CPU per request, second " + (start + 1) + (end > start + 1 ? " to " + end : "");
-                results.add(
-                        new Measurement(span, "us", use.cpuMicros() / latencies.count(), start == 0 ? Double.NaN : 1));
+                results.add(new Measurement(
+                        span, "us", usage.cpuMicros() / latencies.count(), start == 0 ? Double.NaN : 1));
                 start = end;
             }
         }

@@ -28,7 +28,7 @@ public final class Commands {
             for (String executable : executables) {
                 agents.add(AgentProcess.start(executable, false));
             }
-            return inTurn(executables, agents);
+            return measureInterleaved(executables, agents);
         } finally {
             for (AgentProcess agent : agents) {
                 agent.close();
@@ -36,7 +36,7 @@ public final class Commands {
         }
     }
 
-    private static List<List<Measurement>> inTurn(List<String> executables, List<AgentProcess> agents)
+    private static List<List<Measurement>> measureInterleaved(List<String> executables, List<AgentProcess> agents)
             throws IOException, InterruptedException {
         List<List<Measurement>> results = new ArrayList<>();
         executables.forEach(_ -> results.add(new ArrayList<>()));
@@ -44,7 +44,7 @@ public final class Commands {
             double[][] times = new double[executables.size()][RUNS];
             for (int run = 0; run < RUNS; run++) {
                 for (int each = 0; each < executables.size(); each++) {
-                    times[each][run] = millis(
+                    times[each][run] = timeCommand(
                             executables.get(each), command, agents.get(each).address());
                 }
             }
@@ -56,7 +56,7 @@ public final class Commands {
         return results;
     }
 
-    private static double millis(String executable, String command, InetSocketAddress agent)
+    private static double timeCommand(String executable, String command, InetSocketAddress agent)
             throws IOException, InterruptedException {
         List<String> line = new ArrayList<>(List.of(executable));
         line.addAll(List.of(command.split(" ", -1)));

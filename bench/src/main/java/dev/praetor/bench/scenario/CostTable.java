@@ -14,33 +14,37 @@ import java.util.function.ToDoubleFunction;
 record CostTable(String name, int small, int large, String unit) {
 
     /** Returns latency and CPU time, with their growth factors. */
-    List<Measurement> times(Cost ofSmall, Cost ofLarge) {
+    List<Measurement> times(Cost smallCost, Cost largeCost) {
         List<Measurement> results = new ArrayList<>();
-        addGrowing(results, "time", ofSmall, ofLarge, cost -> cost.nanos() / 1e3);
-        addGrowing(results, "CPU", ofSmall, ofLarge, Cost::cpuMicros);
+        addWithGrowth(results, "time", smallCost, largeCost, cost -> cost.nanos() / 1e3);
+        addWithGrowth(results, "CPU", smallCost, largeCost, Cost::cpuMicros);
         return results;
     }
 
-    List<Measurement> memory(Cost ofSmall, Cost ofLarge) {
+    List<Measurement> memory(Cost smallCost, Cost largeCost) {
         return List.of(
-                measurement("memory", "MB", small, ofSmall, ofSmall.bytes() / 1e6),
-                measurement("memory", "MB", large, ofLarge, ofLarge.bytes() / 1e6));
+                measurement("memory", "MB", small, smallCost, smallCost.bytes() / 1e6),
+                measurement("memory", "MB", large, largeCost, largeCost.bytes() / 1e6));
     }
 
-    private void addGrowing(
-            List<Measurement> results, String what, Cost ofSmall, Cost ofLarge, ToDoubleFunction<Cost> microseconds) {
-        double before = microseconds.applyAsDouble(ofSmall);
-        double after = microseconds.applyAsDouble(ofLarge);
-        results.add(measurement(what, "us", small, ofSmall, before));
-        results.add(measurement(what, "us", large, ofLarge, after));
+    private void addWithGrowth(
+            List<Measurement> results,
+            String label,
+            Cost smallCost,
+            Cost largeCost,
+            ToDoubleFunction<Cost> microseconds) {
+        double before = microseconds.applyAsDouble(smallCost);
+        double after = microseconds.applyAsDouble(largeCost);
+        results.add(measurement(label, "us", small, smallCost, before));
+        results.add(measurement(label, "us", large, largeCost, after));
         // The cost of a rejection is not comparable to that of a response.
-        double growth = ofSmall.responded() && ofLarge.responded() ? after / before : Double.NaN;
-        results.add(new Measurement(name + ": " + what + ", growth", "x", growth));
+        double growth = smallCost.responded() && largeCost.responded() ? after / before : Double.NaN;
+        results.add(new Measurement(name + ": " + label + ", growth", "x", growth));
     }
 
-    private Measurement measurement(String what, String measure, int size, Cost cost, double value) {
-        String row = String.format(Locale.ROOT, "%s: %s, %,d %s", name, what, size, unit);
-        Measurement metric = new Measurement(row, measure, value);
+    private Measurement measurement(String label, String valueUnit, int size, Cost cost, double value) {
+        String row = String.format(Locale.ROOT, "%s: %s, %,d %s", name, label, size, unit);
+        Measurement metric = new Measurement(row, valueUnit, value);
         return cost.responded() ? metric : metric.rejected(cost.status());
     }
 }

@@ -11,14 +11,14 @@ import java.util.List;
  * Measures an expensive request at its usual size and at ten times that size. A growth factor above ten means the cost
  * is superlinear.
  *
- * @param usual the smaller size
+ * @param baseSize the smaller size
  * @param unit the unit of the size, in the plural
  * @param load how long to repeat the requests
  */
-record Costly(String name, int usual, String unit, Load load, Subject subject) implements Scenario {
+record Costly(String name, int baseSize, String unit, Load load, Subject subject) implements Scenario {
 
     /** Enough requests for the heap of a garbage-collected process to level off. */
-    private static final Trials HARMLESS = new Trials(40_000, Duration.ZERO);
+    private static final Trials WARM_UP_TRIALS = new Trials(40_000, Duration.ZERO);
 
     /** The workload to measure. */
     @FunctionalInterface
@@ -34,7 +34,7 @@ record Costly(String name, int usual, String unit, Load load, Subject subject) i
 
     /** Sends requests until memory use levels off. */
     static void warmUp(Target target) throws IOException {
-        HARMLESS.measure(target, number -> UniqueNames.request(number % 2));
+        WARM_UP_TRIALS.measure(target, number -> UniqueNames.request(number % 2));
     }
 
     /**
@@ -44,12 +44,12 @@ record Costly(String name, int usual, String unit, Load load, Subject subject) i
     @Override
     public List<Measurement> run(Target target) throws IOException {
         warmUp(target);
-        int large = 10 * usual;
-        CostTable table = new CostTable(name, usual, large, unit);
+        int large = 10 * baseSize;
+        CostTable table = new CostTable(name, baseSize, large, unit);
         List<Measurement> memory = table.memory(
-                subject.measure(target, usual, load.warmUp()), subject.measure(target, large, load.warmUp()));
-        List<Measurement> results = new ArrayList<>(
-                table.times(subject.measure(target, usual, load.time()), subject.measure(target, large, load.time())));
+                subject.measure(target, baseSize, load.warmUp()), subject.measure(target, large, load.warmUp()));
+        List<Measurement> results = new ArrayList<>(table.times(
+                subject.measure(target, baseSize, load.time()), subject.measure(target, large, load.time())));
         results.addAll(memory);
         return results;
     }

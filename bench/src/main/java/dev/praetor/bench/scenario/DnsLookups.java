@@ -13,11 +13,11 @@ import java.util.List;
  * Sends one DNS query over UDP in two phases. A closed loop measures CPU time per response; an open loop at twice that
  * rate then measures behavior under overload.
  *
- * @param underWay the number of queries in flight in the first phase
+ * @param inFlight the number of queries in flight in the first phase
  * @param budget the {@link Measurement#budget()} for CPU time per response
  * @param preparation supplies the query
  */
-public record DnsLookups(String name, int underWay, Load size, double budget, Preparation preparation)
+public record DnsLookups(String name, int inFlight, Load loadSettings, double budget, Preparation preparation)
         implements Scenario {
 
     private static final int SOCKETS = 16;
@@ -38,14 +38,14 @@ public record DnsLookups(String name, int underWay, Load size, double budget, Pr
         Latencies latencies = new Latencies();
         List<Measurement> results = new ArrayList<>();
         try (DnsLoad load = new DnsLoad(target.dnsAddress(), SOCKETS, query, latencies)) {
-            load.closedLoop(underWay, System.nanoTime() + size.warmUp().toNanos());
+            load.closedLoop(inFlight, System.nanoTime() + loadSettings.warmUp().toNanos());
             load.clear();
-            ResourceUsage use = ResourceUsage.of(target);
+            ResourceUsage usage = ResourceUsage.of(target);
             long started = System.nanoTime();
-            load.closedLoop(underWay, started + size.time().toNanos());
+            load.closedLoop(inFlight, started + loadSettings.time().toNanos());
             double rate = latencies.count() / ((System.nanoTime() - started) / 1e9);
             results.add(
-                    new Measurement(name + ": CPU per response", "us", use.cpuMicros() / latencies.count(), budget));
+                    new Measurement(name + ": CPU per response", "us", usage.cpuMicros() / latencies.count(), budget));
             results.add(new Measurement(name + ": rate", "1/s", rate));
             addPercentiles(results, name, latencies);
             addFailures(results, load);
@@ -57,25 +57,25 @@ public record DnsLookups(String name, int underWay, Load size, double budget, Pr
     private void overload(List<Measurement> results, DnsLoad load, Latencies latencies, double rate)
             throws IOException {
         load.clear();
-        load.openLoop(OVERLOAD * rate, System.nanoTime() + size.time().toNanos());
-        String part = name + " at 2x overload";
-        double seconds = size.time().toNanos() / 1e9;
-        results.add(new Measurement(part + ": queries", "1/s", load.sent() / seconds));
-        results.add(new Measurement(part + ": responses", "1/s", latencies.count() / seconds));
-        addPercentiles(results, part, latencies);
+        load.openLoop(OVERLOAD * rate, System.nanoTime() + loadSettings.time().toNanos());
+        String label = name + " at 2x overload";
+        double seconds = loadSettings.time().toNanos() / 1e9;
+        results.add(new Measurement(label + ": queries", "1/s", load.sent() / seconds));
+        results.add(new Measurement(label + ": responses", "1/s", latencies.count() / seconds));
+        addPercentiles(results, label, latencies);
     }
 
-    private static void addPercentiles(List<Measurement> results, String part, Latencies latencies) {
-        results.add(new Measurement(part + ": p50", "us", latencies.percentileNanos(0.5) / 1e3));
-        results.add(new Measurement(part + ": p99", "us", latencies.percentileNanos(0.99) / 1e3));
+    private static void addPercentiles(List<Measurement> results, String label, Latencies latencies) {
+        results.add(new Measurement(label + ": p50", "us", latencies.percentileNanos(0.5) / 1e3));
+        results.add(new Measurement(label + ": p99", "us", latencies.percentileNanos(0.99) / 1e3));
     }
 
     private void addFailures(List<Measurement> results, DnsLoad load) {
         if (load.lost() > 0) {
             results.add(new Measurement(name + ": LOST queries", "", load.lost()));
         }
-        if (load.refused() > 0) {
-            results.add(new Measurement(name + ": FAILED queries", "", load.refused()));
+        if (load.failed() > 0) {
+            results.add(new Measurement(name + ": FAILED queries", "", load.failed()));
         }
     }
 }

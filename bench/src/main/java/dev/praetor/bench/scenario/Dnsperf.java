@@ -19,19 +19,19 @@ import java.util.regex.Pattern;
  * installed.
  *
  * @param instances the number of service instances
- * @param underWay the number of queries in flight
+ * @param inFlight the number of queries in flight
  * @param budget the {@link Measurement#budget()} for CPU time per response
  */
-public record Dnsperf(String name, int instances, int underWay, Load size, double budget) implements Scenario {
+public record Dnsperf(String name, int instances, int inFlight, Load loadSettings, double budget) implements Scenario {
 
-    private static final String PROGRAM = "dnsperf";
+    private static final String EXECUTABLE = "dnsperf";
     private static final Pattern COMPLETED = Pattern.compile("Queries completed: +(\\d+)");
     private static final Pattern RATE = Pattern.compile("Queries per second: +([0-9.]+)");
 
     @Override
     public List<Measurement> run(Target target) throws IOException {
         if (!isInstalled()) {
-            System.err.println(name + " skipped: " + PROGRAM + " is not installed");
+            System.err.println(name + " skipped: " + EXECUTABLE + " is not installed");
             return List.of();
         }
         try (SimpleClient client = new SimpleClient(target.address())) {
@@ -40,13 +40,13 @@ public record Dnsperf(String name, int instances, int underWay, Load size, doubl
         Path queries = Files.createTempFile("praetor-bench", ".dns");
         try {
             Files.writeString(queries, "bench-dns.service.consul SRV\n");
-            measure(target, queries, size.warmUp());
-            ResourceUsage use = ResourceUsage.of(target);
-            String printed = measure(target, queries, size.time());
-            double completed = number(COMPLETED, printed);
+            measure(target, queries, loadSettings.warmUp());
+            ResourceUsage usage = ResourceUsage.of(target);
+            String output = measure(target, queries, loadSettings.time());
+            double completed = number(COMPLETED, output);
             List<Measurement> results = new ArrayList<>();
-            results.add(new Measurement(name + ": CPU per response", "us", use.cpuMicros() / completed, budget));
-            results.add(new Measurement(name + ": rate", "1/s", number(RATE, printed)));
+            results.add(new Measurement(name + ": CPU per response", "us", usage.cpuMicros() / completed, budget));
+            results.add(new Measurement(name + ": rate", "1/s", number(RATE, output)));
             return results;
         } finally {
             Files.delete(queries);
@@ -55,7 +55,7 @@ public record Dnsperf(String name, int instances, int underWay, Load size, doubl
 
     private static boolean isInstalled() {
         for (String directory : System.getenv("PATH").split(File.pathSeparator, -1)) {
-            if (Files.isExecutable(Path.of(directory, PROGRAM))) {
+            if (Files.isExecutable(Path.of(directory, EXECUTABLE))) {
                 return true;
             }
         }
@@ -64,7 +64,7 @@ public record Dnsperf(String name, int instances, int underWay, Load size, doubl
 
     private String measure(Target target, Path queries, Duration time) throws IOException {
         Process process = new ProcessBuilder(
-                        PROGRAM,
+                        EXECUTABLE,
                         "-s",
                         target.dnsAddress().getAddress().getHostAddress(),
                         "-p",
@@ -75,7 +75,7 @@ public record Dnsperf(String name, int instances, int underWay, Load size, doubl
                         "-c",
                         "16",
                         "-q",
-                        Integer.toString(underWay),
+                        Integer.toString(inFlight),
                         "-l",
                         Long.toString(Math.max(1, time.toSeconds())))
                 .redirectErrorStream(true)
@@ -83,10 +83,10 @@ public record Dnsperf(String name, int instances, int underWay, Load size, doubl
         return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
-    private static double number(Pattern pattern, String printed) throws IOException {
-        Matcher matcher = pattern.matcher(printed);
+    private static double number(Pattern pattern, String output) throws IOException {
+        Matcher matcher = pattern.matcher(output);
         if (!matcher.find()) {
-            throw new IOException(PROGRAM + " printed:\n" + printed);
+            throw new IOException(EXECUTABLE + " printed:\n" + output);
         }
         return Double.parseDouble(matcher.group(1));
     }

@@ -11,25 +11,26 @@ import java.util.List;
  * A closed-loop HTTPS load. It requests the leader's address, so nearly all of the agent's work is connection handling
  * and encryption.
  *
- * @param kept whether clients reuse connections; otherwise each request opens a new one without session resumption,
+ * @param keepAlive whether clients reuse connections; otherwise each request opens a new one without session resumption,
  *     like a new {@code curl} process
  * @param budget the {@link Measurement#budget()} for CPU time per request
  */
-public record HttpsRequests(String name, Https.Access access, boolean kept, int clients, Load size, double budget)
+public record HttpsRequests(
+        String name, Https.Access access, boolean keepAlive, int clients, Load loadSettings, double budget)
         implements Scenario {
 
     @Override
     public List<Measurement> run(Target target) throws IOException {
-        try (HttpsLoad load = new HttpsLoad(target.https().orElseThrow(), kept, clients)) {
-            load.await(size.warmUp());
-            ResourceUsage use = ResourceUsage.of(target);
+        try (HttpsLoad load = new HttpsLoad(target.https().orElseThrow(), keepAlive, clients)) {
+            load.await(loadSettings.warmUp());
+            ResourceUsage usage = ResourceUsage.of(target);
             long before = load.responses();
             long started = System.nanoTime();
-            load.await(size.time());
+            load.await(loadSettings.time());
             long responses = load.responses() - before;
             double seconds = (System.nanoTime() - started) / 1e9;
             return List.of(
-                    new Measurement(name + ": CPU per request", "us", use.cpuMicros() / responses, budget),
+                    new Measurement(name + ": CPU per request", "us", usage.cpuMicros() / responses, budget),
                     new Measurement(name + ": rate", "1/s", responses / seconds));
         }
     }

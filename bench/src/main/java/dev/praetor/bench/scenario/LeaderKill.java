@@ -23,8 +23,8 @@ import java.util.concurrent.atomic.AtomicLong;
 record LeaderKill(String name, int kills) implements Scenario {
 
     private static final int WRITERS_PER_SERVER = 16;
-    private static final Duration CALL_LIMIT = Duration.ofSeconds(10);
-    private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     /** Consul takes 2.4 s (median) and 3.4 s (worst). The targets are 0.7 s and 1.5 s. */
     private static final double MEDIAN_BUDGET = 0.7 / 2.4;
@@ -67,7 +67,7 @@ record LeaderKill(String name, int kills) implements Scenario {
         TimeUnit.SECONDS.sleep(2); // Build up load before the kill.
         killed.set(servers.killLeader());
         while (accepted.get() == 0) {
-            if (System.nanoTime() - killed.get() > LIMIT_NANOS) {
+            if (System.nanoTime() - killed.get() > TIMEOUT_NANOS) {
                 throw new IOException(name + ": no write was accepted within a minute of the kill");
             }
             TimeUnit.MILLISECONDS.sleep(1);
@@ -83,11 +83,11 @@ record LeaderKill(String name, int kills) implements Scenario {
     private static void write(
             InetSocketAddress address, String key, AtomicBoolean stop, AtomicLong killed, AtomicLong accepted) {
         while (!stop.get()) {
-            try (SimpleClient client = new SimpleClient(address, CALL_LIMIT)) {
+            try (SimpleClient client = new SimpleClient(address, REQUEST_TIMEOUT)) {
                 while (!stop.get()) {
                     long sent = System.nanoTime();
-                    boolean after = killed.get() != Long.MAX_VALUE && sent - killed.get() >= 0;
-                    if (client.call(Requests.put(key, "x")).status() == 200 && after) {
+                    boolean sentAfterKill = killed.get() != Long.MAX_VALUE && sent - killed.get() >= 0;
+                    if (client.call(Requests.put(key, "x")).status() == 200 && sentAfterKill) {
                         accepted.compareAndSet(0, System.nanoTime());
                     }
                 }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  */
 record OtherDatacenter(Scenario scenario) implements Scenario {
 
-    private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     @Override
     public String name() {
@@ -35,7 +35,7 @@ record OtherDatacenter(Scenario scenario) implements Scenario {
         long started = System.nanoTime();
         try (SimpleClient client = new SimpleClient(target.address())) {
             while (client.call(Requests.put("/v1/kv/bench/probe?dc=dc2", "x")).status() != 200) {
-                if (System.nanoTime() - started > LIMIT_NANOS) {
+                if (System.nanoTime() - started > TIMEOUT_NANOS) {
                     throw new IOException(name() + ": the other datacenter did not accept a write within a minute");
                 }
                 Pause.ofMillis(50);

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 record Replication(String name, int tokens, int entries) implements Scenario {
 
     private static final int POLICIES = 20;
-    private static final double LIMIT_SECONDS = 600;
+    private static final double TIMEOUT_SECONDS = 600;
     private static final String ENTRIES = "/v1/config/service-defaults";
 
     @Override
@@ -29,7 +29,7 @@ record Replication(String name, int tokens, int entries) implements Scenario {
         }
         Bulk.send(target, tokens, token -> AclData.createTokenRequest(token, IntStream.of(token % POLICIES)));
         Bulk.send(target, entries, Replication::entry);
-        ResourceUsage use = ResourceUsage.of(target);
+        ResourceUsage usage = ResourceUsage.of(target);
         long started = System.nanoTime();
         Target secondary = target.joinedDatacenter().orElseThrow();
         try (SimpleClient client = new SimpleClient(secondary.address())) {
@@ -37,14 +37,14 @@ record Replication(String name, int tokens, int entries) implements Scenario {
             double entriesReplicated = 0;
             while (tokensReplicated == 0 || entriesReplicated == 0) {
                 double seconds = (System.nanoTime() - started) / 1e9;
-                if (seconds > LIMIT_SECONDS) {
+                if (seconds > TIMEOUT_SECONDS) {
                     throw new IOException(name + ": replication did not finish within 10 minutes");
                 }
                 tokensReplicated = tokensReplicated == 0 && hasTokens(client) ? seconds : tokensReplicated;
                 entriesReplicated = entriesReplicated == 0 && hasLastEntry(client) ? seconds : entriesReplicated;
                 Pause.ofMillis(50);
             }
-            double cpu = use.cpuMicros() / 1e6;
+            double cpu = usage.cpuMicros() / 1e6;
             requireAll(client, "/v1/acl/tokens", "\"AccessorID\"", tokens);
             requireAll(client, ENTRIES, "\"Name\"", entries);
             return List.of(

@@ -21,7 +21,7 @@ public interface Scenario {
      * Returns whether the agent runs with ACLs enabled. Tokens are limited to their rules, and requests without a token
      * have full access.
      */
-    default boolean guarded() {
+    default boolean aclsEnabled() {
         return false;
     }
 

@@ -135,11 +135,11 @@ public final class Scenarios {
         all.add(new ColdWrites("cold-put", CLIENTS, kvPut()));
         for (int clients : List.of(CLIENTS, 4 * CLIENTS)) {
             all.add(new ClosedLoop(
-                    "put-" + clients, clients, load, 0.5, rate, ClosedLoop.Place.LEADER, client -> kvPut()));
+                    "put-" + clients, clients, load, 0.5, rate, ClosedLoop.ServerRole.LEADER, client -> kvPut()));
         }
-        all.add(get("get-default", "", ClosedLoop.Place.LEADER, load, 0.3));
-        all.add(get("get-stale", "?stale", ClosedLoop.Place.LEADER, load, Double.NaN));
-        all.add(get("get-consistent", "?consistent", ClosedLoop.Place.LEADER, load, 0.25));
+        all.add(get("get-default", "", ClosedLoop.ServerRole.LEADER, load, 0.3));
+        all.add(get("get-stale", "?stale", ClosedLoop.ServerRole.LEADER, load, Double.NaN));
+        all.add(get("get-consistent", "?consistent", ClosedLoop.ServerRole.LEADER, load, 0.25));
         if (servers > 1) {
             all.add(new ClosedLoop(
                     "put-64-follower",
@@ -147,21 +147,22 @@ public final class Scenarios {
                     load,
                     Double.NaN,
                     Double.NaN,
-                    ClosedLoop.Place.FOLLOWER,
+                    ClosedLoop.ServerRole.FOLLOWER,
                     client -> kvPut()));
-            all.add(get("get-default-follower", "", ClosedLoop.Place.FOLLOWER, load, 0.3));
-            all.add(get("get-stale-follower", "?stale", ClosedLoop.Place.FOLLOWER, load, Double.NaN));
-            all.add(get("get-consistent-follower", "?consistent", ClosedLoop.Place.FOLLOWER, load, Double.NaN));
+            all.add(get("get-default-follower", "", ClosedLoop.ServerRole.FOLLOWER, load, 0.3));
+            all.add(get("get-stale-follower", "?stale", ClosedLoop.ServerRole.FOLLOWER, load, Double.NaN));
+            all.add(get("get-consistent-follower", "?consistent", ClosedLoop.ServerRole.FOLLOWER, load, Double.NaN));
             all.add(new LeaderKill("leader-kill", kills));
-            Load calm = new Load(steady, Duration.ZERO, 0, 0);
-            all.add(new SteadyLoad("steady", new ClosedLoop("steady", CLIENTS, calm, Double.NaN, client -> kvPut())));
+            Load steadyLoad = new Load(steady, Duration.ZERO, 0, 0);
+            all.add(new SteadyLoad(
+                    "steady", new ClosedLoop("steady", CLIENTS, steadyLoad, Double.NaN, client -> kvPut())));
         }
         all.add(new ManyKeys("many-keys", keys));
         return all;
     }
 
-    private static Scenario get(String name, String query, ClosedLoop.Place place, Load load, double budget) {
-        return new ClosedLoop(name, CLIENTS, load, budget, Double.NaN, place, client -> kvGet(client, query));
+    private static Scenario get(String name, String query, ClosedLoop.ServerRole role, Load load, double budget) {
+        return new ClosedLoop(name, CLIENTS, load, budget, Double.NaN, role, client -> kvGet(client, query));
     }
 
     private static List<byte[]> kvGet(SimpleClient client, String query) throws IOException {

@@ -22,11 +22,11 @@ public final class Start {
         double[] leader = new double[RUNS];
         double[] memory = new double[RUNS];
         for (int run = 0; run < RUNS; run++) {
-            try (AgentProcess program = AgentProcess.start(executable, durable)) {
-                port[run] = program.times().portNanos() / 1e6;
-                leader[run] = program.times().leaderNanos() / 1e6;
+            try (AgentProcess agent = AgentProcess.start(executable, durable)) {
+                port[run] = agent.times().portNanos() / 1e6;
+                leader[run] = agent.times().leaderNanos() / 1e6;
                 TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
-                memory[run] = program.process().orElseThrow().residentBytes() / 1e6;
+                memory[run] = agent.process().orElseThrow().residentBytes() / 1e6;
             }
         }
         return List.of(

@@ -14,7 +14,7 @@ final class StreamNames {
 
     private static final int STREAMS = 100;
     private static final int CONNECTIONS = 50;
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final long POLL_NANOS = 100_000;
 
     private StreamNames() {}
@@ -27,14 +27,14 @@ final class StreamNames {
         }
         LongStream.Builder times = LongStream.builder();
         boolean served = true;
-        ResourceUsage use = ResourceUsage.of(target);
+        ResourceUsage usage = ResourceUsage.of(target);
         for (int number = 0; number < CONNECTIONS; number++) {
             long start = System.nanoTime();
             served &= subscribe(server, String.valueOf(start) + "s".repeat(characters), start);
             times.add(System.nanoTime() - start);
         }
         long median = times.build().sorted().toArray()[CONNECTIONS / 2];
-        return new Cost(median, use.cpuMicros() / CONNECTIONS, use.grownBytes(), served ? 200 : 400);
+        return new Cost(median, usage.cpuMicros() / CONNECTIONS, usage.grownBytes(), served ? 200 : 400);
     }
 
     private static boolean subscribe(InetSocketAddress server, String service, long start) throws IOException {
@@ -42,8 +42,8 @@ final class StreamNames {
         try (StreamClient client = new StreamClient(server, service, STREAMS, events)) {
             // A service without instances sends only the end-of-snapshot event.
             while (events.sum() < STREAMS && client.failure() == null) {
-                if (System.nanoTime() - start > LIMIT.toNanos()) {
-                    throw new IOException("the subscriptions were neither served nor rejected within " + LIMIT);
+                if (System.nanoTime() - start > TIMEOUT.toNanos()) {
+                    throw new IOException("the subscriptions were neither served nor rejected within " + TIMEOUT);
                 }
                 LockSupport.parkNanos(POLL_NANOS);
             }

@@ -27,7 +27,7 @@ record Streams(String name, int streams, int warmUpRounds, int rounds, double cp
     private static final String SERVICE = "bench-streamed";
     private static final int INSTANCES = 10;
     private static final int STREAMS_PER_CONNECTION = 100;
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @Override
     public List<Measurement> run(Target target) throws IOException {
@@ -50,12 +50,12 @@ record Streams(String name, int streams, int warmUpRounds, int rounds, double cp
             for (int round = 0; round < warmUpRounds; round++) {
                 flap(writer, clients, events, round);
             }
-            ResourceUsage use = ResourceUsage.of(target);
+            ResourceUsage usage = ResourceUsage.of(target);
             long[] slowest = new long[rounds];
             for (int round = 0; round < rounds; round++) {
                 slowest[round] = flap(writer, clients, events, warmUpRounds + round);
             }
-            double cpu = use.cpuMicros();
+            double cpu = usage.cpuMicros();
             java.util.Arrays.sort(slowest);
             return List.of(
                     new Measurement(name + ": memory per stream", "B", bytes / streams),
@@ -85,8 +85,8 @@ record Streams(String name, int streams, int warmUpRounds, int rounds, double cp
                     throw new IOException(name + ": " + client.failure());
                 }
             }
-            if (System.nanoTime() - started > LIMIT.toNanos()) {
-                throw new IOException(name + ": not all streams delivered the change within " + LIMIT);
+            if (System.nanoTime() - started > TIMEOUT.toNanos()) {
+                throw new IOException(name + ": not all streams delivered the change within " + TIMEOUT);
             }
             try {
                 TimeUnit.MICROSECONDS.sleep(200);

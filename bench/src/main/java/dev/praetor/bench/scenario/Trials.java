@@ -10,10 +10,10 @@ import java.util.stream.LongStream;
 /**
  * Sends requests sequentially and reports the median latency.
  *
- * @param fewest the minimum number of requests
+ * @param minRequests the minimum number of requests
  * @param time the minimum duration
  */
-record Trials(int fewest, Duration time) {
+record Trials(int minRequests, Duration time) {
 
     /**
      * Sends the requests.
@@ -25,9 +25,9 @@ record Trials(int fewest, Duration time) {
         LongStream.Builder times = LongStream.builder();
         int done = 0;
         int status = 0;
-        ResourceUsage use = ResourceUsage.of(target);
+        ResourceUsage usage = ResourceUsage.of(target);
         long end = System.nanoTime() + time.toNanos();
-        while (done < fewest || System.nanoTime() < end) {
+        while (done < minRequests || System.nanoTime() < end) {
             // The server may close the connection after rejecting a request.
             try (SimpleClient client = new SimpleClient(target.address())) {
                 do {
@@ -35,11 +35,11 @@ record Trials(int fewest, Duration time) {
                     long sent = System.nanoTime();
                     status = client.call(bytes).status();
                     times.add(System.nanoTime() - sent);
-                } while (Cost.responded(status) && (done < fewest || System.nanoTime() < end));
+                } while (Cost.responded(status) && (done < minRequests || System.nanoTime() < end));
             }
         }
-        double micros = use.cpuMicros() / done;
-        double bytes = use.grownBytes();
+        double micros = usage.cpuMicros() / done;
+        double bytes = usage.grownBytes();
         long[] sorted = times.build().sorted().toArray();
         return new Cost(sorted[sorted.length / 2], micros, bytes, status);
     }

@@ -13,15 +13,15 @@ final class UnfinishedBodies {
 
     private static final int WRITES = 25;
     private static final int MIN_TRIALS = 5;
-    private static final Duration SENDING = Duration.ofSeconds(1);
+    private static final Duration SEND_TIME = Duration.ofSeconds(1);
 
     private UnfinishedBodies() {}
 
     static Cost measure(Target target, int bodyBytes, Duration time) throws IOException {
-        byte[] whole = Requests.put("/v1/kv/bench/unfinished", new byte[bodyBytes]);
-        byte[] unfinished = Arrays.copyOf(whole, whole.length - 1);
+        byte[] complete = Requests.put("/v1/kv/bench/unfinished", new byte[bodyBytes]);
+        byte[] unfinished = Arrays.copyOf(complete, complete.length - 1);
         byte[] leader = Requests.get("/v1/status/leader");
-        ResourceUsage use = ResourceUsage.of(target);
+        ResourceUsage usage = ResourceUsage.of(target);
         int[] rejection = new int[1];
         try (LoadClient load = new LoadClient(new Latencies())) {
             load.open(target.address(), WRITES, WRITES);
@@ -30,7 +30,7 @@ final class UnfinishedBodies {
             }
             // There is no way to see that the server has read the bodies, so give it time.
             load.run(
-                    System.nanoTime() + SENDING.toNanos(),
+                    System.nanoTime() + SEND_TIME.toNanos(),
                     (connection, status, index) -> {
                         rejection[0] = status;
                         return null;
@@ -40,7 +40,7 @@ final class UnfinishedBodies {
             return new Cost(
                     other.nanos(),
                     other.cpuMicros(),
-                    use.grownBytes(),
+                    usage.grownBytes(),
                     rejection[0] == 0 ? other.status() : rejection[0]);
         }
     }

@@ -8,12 +8,12 @@ import java.time.Duration;
 /** Requests that each use a new key or path. Not thread-safe. */
 final class UniqueNames implements Costly.Subject {
 
-    private int named = 2;
+    private int nextName = 2;
 
     @Override
     public Cost measure(Target target, int names, Duration time) throws IOException {
-        int first = named;
-        named += names;
+        int first = nextName;
+        nextName += names;
         return new Trials(names, Duration.ZERO).measure(target, number -> request(first + number));
     }
 

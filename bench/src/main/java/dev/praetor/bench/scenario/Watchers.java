@@ -29,7 +29,7 @@ public record Watchers(
         String name, int watchers, int warmUpRounds, int rounds, double cpuBudget, double memoryBudget, Subject subject)
         implements Scenario {
 
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** The data to watch. */
     public interface Subject {
@@ -94,26 +94,26 @@ public record Watchers(
         long index = writer.mustCall(Requests.get(subject.path())).index();
         load.open(target.address(), watchers, 100);
         for (int watcher = 0; watcher < watchers; watcher++) {
-            load.send(watcher, blocking(watcher, index));
+            load.send(watcher, blockingQuery(watcher, index));
         }
         // There is no way to see that a query is parked, so give the server time to read them all.
         load.run(
                 System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(2000 + watchers / 5),
-                (c, s, i) -> again(round, c, s, i),
+                (c, s, i) -> nextQuery(round, c, s, i),
                 () -> false);
         round.woken = 0;
     }
 
-    private byte @Nullable [] again(Round round, int watcher, int status, long index) {
+    private byte @Nullable [] nextQuery(Round round, int watcher, int status, long index) {
         if (status != 200) {
             round.rejection = status;
             return null;
         }
         round.woken++;
-        return blocking(watcher, index);
+        return blockingQuery(watcher, index);
     }
 
-    private byte[] blocking(int watcher, long index) {
+    private byte[] blockingQuery(int watcher, long index) {
         return subject.request(
                 watcher, subject.path() + (subject.path().contains("?") ? "&" : "?") + "wait=10m&index=" + index);
     }
@@ -123,21 +123,21 @@ public record Watchers(
         long started = System.nanoTime();
         writer.mustCall(subject.write(number));
         load.run(
-                started + LIMIT.toNanos(),
-                (c, s, i) -> again(round, c, s, i),
+                started + TIMEOUT.toNanos(),
+                (c, s, i) -> nextQuery(round, c, s, i),
                 () -> round.woken >= round.watchers || round.rejection != 0);
         if (round.rejection != 0) {
             throw new RequestRejectedException(round.rejection, "a watcher's query");
         }
         if (round.woken < round.watchers) {
             throw new IOException(
-                    name + ": " + round.woken + " of " + round.watchers + " watchers woken within " + LIMIT);
+                    name + ": " + round.woken + " of " + round.watchers + " watchers woken within " + TIMEOUT);
         }
         long last = System.nanoTime() - started;
         // Let the watchers park again before the next write.
         load.run(
                 System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(200 + watchers / 20),
-                (c, s, i) -> again(round, c, s, i),
+                (c, s, i) -> nextQuery(round, c, s, i),
                 () -> false);
         return last;
     }

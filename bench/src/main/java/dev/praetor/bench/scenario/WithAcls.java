@@ -14,7 +14,7 @@ record WithAcls(Scenario scenario) implements Scenario {
     }
 
     @Override
-    public boolean guarded() {
+    public boolean aclsEnabled() {
         return true;
     }
 

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AgentProcess implements Target {
 
-    private static final long START_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(60);
-    private static final int LOG_END = 2000;
+    private static final long START_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final int LOG_TAIL_CHARS = 2000;
 
     /** The default token is the management token, so only the measured requests need to carry one. */
     private static final String ACL_CONFIG = """
@@ -49,10 +49,10 @@ public final class AgentProcess implements Target {
     private final int grpcPort;
     private final StartTimes times;
     private final @Nullable Https https;
-    private @Nullable AgentProcess other;
+    private @Nullable AgentProcess secondary;
 
     /** The settings that an agent shares with its secondary datacenter. See {@link #start}. */
-    private record Settings(String executable, boolean durable, boolean guarded, boolean mesh) {}
+    private record Settings(String executable, boolean durable, boolean aclsEnabled, boolean mesh) {}
 
     /** The nanoseconds from process start until the HTTP port accepts connections, and until there is a leader. */
     public record StartTimes(long portNanos, long leaderNanos) {}
@@ -90,23 +90,24 @@ public final class AgentProcess implements Target {
      *
      * @param durable whether to run a single bootstrapped server with a data directory instead of in memory
      * @param access the HTTPS setup
-     * @param guarded whether ACLs are enabled
+     * @param aclsEnabled whether ACLs are enabled
      * @throws IOException if the agent exits or has no leader within a minute; the message includes the end of its log
      */
-    public static AgentProcess start(String executable, boolean durable, Https.Access access, boolean guarded)
+    public static AgentProcess start(String executable, boolean durable, Https.Access access, boolean aclsEnabled)
             throws IOException, InterruptedException {
-        return start(new Settings(executable, durable, guarded, false), access, 0);
+        return start(new Settings(executable, durable, aclsEnabled, false), access, 0);
     }
 
     /** Starts an agent with the service mesh and a gRPC port, without HTTPS or ACLs. */
-    public static AgentProcess startWithMesh(String executable, boolean durable) throws IOException, InterruptedException {
+    public static AgentProcess startWithMesh(String executable, boolean durable)
+            throws IOException, InterruptedException {
         return start(new Settings(executable, durable, false, true), Https.Access.NONE, 0);
     }
 
     /**
-     * @param joined the WAN gossip port of the primary datacenter's server, or 0 to start the primary itself
+     * @param primaryWanPort the WAN gossip port of the primary datacenter's server, or 0 to start the primary itself
      */
-    private static AgentProcess start(Settings settings, Https.Access access, int joined)
+    private static AgentProcess start(Settings settings, Https.Access access, int primaryWanPort)
             throws IOException, InterruptedException {
         String executable = settings.executable();
         Path directory = Files.createTempDirectory("praetor-bench");
@@ -115,12 +116,12 @@ public final class AgentProcess implements Target {
         Https https = access == Https.Access.NONE
                 ? null
                 : new Https(new InetSocketAddress(local, ports.get(5)), HttpsFiles.create(executable, directory));
-        String secured = https == null
+        String tlsConfig = https == null
                 ? "\"tls\": {}"
                 : https.files().configuration(access == Https.Access.CLIENTS_WITH_CERTIFICATES);
-        String datacenter = joined == 0 ? "\"datacenter\": \"dc1\"" : """
+        String datacenter = primaryWanPort == 0 ? "\"datacenter\": \"dc1\"" : """
             "datacenter": "dc2", "primary_datacenter": "dc1", "retry_join_wan": ["127.0.0.1:%d"]\
-            """.formatted(joined);
+            """.formatted(primaryWanPort);
         Path configuration = directory.resolve("agent.json");
         Files.writeString(configuration, """
             {"node_name": "bench", "bind_addr": "127.0.0.1", "client_addr": "127.0.0.1", "log_level": "warn",
@@ -129,16 +130,16 @@ public final class AgentProcess implements Target {
                        "dns": %d, "https": %d, "grpc": %d, "grpc_tls": -1},
              "acl": %s, %s, %s}
             """.formatted(
- settings.mesh() ? MESH_CONFIG : "\"performance\": {\"raft_multiplier\": 1}",
+                        settings.mesh() ? MESH_CONFIG : "\"performance\": {\"raft_multiplier\": 1}",
                         ports.get(0),
                         ports.get(1),
                         ports.get(2),
                         ports.get(3),
                         ports.get(4),
                         https == null ? -1 : ports.get(5),
- settings.mesh() ? ports.get(6) : -1,
-                        settings.guarded() ? ACL_CONFIG : "{}",
-                        secured,
+                        settings.mesh() ? ports.get(6) : -1,
+                        settings.aclsEnabled() ? ACL_CONFIG : "{}",
+                        tlsConfig,
                         datacenter));
         List<String> command = new ArrayList<>(List.of(executable, "agent", "-config-file", configuration.toString()));
         String data = directory.resolve("data").toString();
@@ -151,7 +152,7 @@ public final class AgentProcess implements Target {
         InetSocketAddress address = new InetSocketAddress(local, ports.get(0));
         InetSocketAddress dnsAddress = new InetSocketAddress(local, ports.get(4));
         try {
-            StartTimes times = awaitLeader(process, address, started, settings.guarded() && joined == 0);
+            StartTimes times = awaitLeader(process, address, started, settings.aclsEnabled() && primaryWanPort == 0);
             return new AgentProcess(
                     settings,
                     process,
@@ -160,15 +161,15 @@ public final class AgentProcess implements Target {
                     dnsAddress,
                     new InetSocketAddress(local, ports.get(1)),
                     ports.get(3),
-ports.get(6),
+                    ports.get(6),
                     times,
                     https);
         } catch (IOException failure) {
             process.destroyForcibly().waitFor();
             String log = Files.readString(directory.resolve("log"));
-            remove(directory);
+            deleteRecursively(directory);
             throw new IOException(
-                    failure.getMessage() + "\n" + log.substring(Math.max(0, log.length() - LOG_END)), failure);
+                    failure.getMessage() + "\n" + log.substring(Math.max(0, log.length() - LOG_TAIL_CHARS)), failure);
         }
     }
 
@@ -177,10 +178,10 @@ ports.get(6),
     }
 
     /** Waits until an agent reports a leader. Fails if the process exits or a minute passes. */
-    static StartTimes awaitLeader(Process process, InetSocketAddress address, long started, boolean guarded)
+    static StartTimes awaitLeader(Process process, InetSocketAddress address, long started, boolean aclsEnabled)
             throws IOException, InterruptedException {
         long portNanos = 0;
-        while (System.nanoTime() - started < START_LIMIT_NANOS) {
+        while (System.nanoTime() - started < START_TIMEOUT_NANOS) {
             if (!process.isAlive()) {
                 throw new IOException("the agent exited with status " + process.exitValue());
             }
@@ -189,7 +190,7 @@ ports.get(6),
                     portNanos = System.nanoTime() - started;
                 }
                 if (client.call(Requests.get("/v1/status/leader")).body().contains(":")
-                        && (!guarded || hasToken(client))) {
+                        && (!aclsEnabled || hasToken(client))) {
                     return new StartTimes(portNanos, System.nanoTime() - started);
                 }
             } catch (IOException notYet) {
@@ -247,34 +248,34 @@ ports.get(6),
 
     @Override
     public Optional<Target> joinedDatacenter() throws IOException {
-        if (other == null) {
+        if (secondary == null) {
             try {
-                other = start(settings, Https.Access.NONE, wanPort);
+                secondary = start(settings, Https.Access.NONE, wanPort);
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
                 throw new IOException("interrupted", interrupted);
             }
         }
-        return Optional.of(other);
+        return Optional.of(secondary);
     }
 
     @Override
     public Optional<ProcessMetrics> process() {
         return Optional.of(new ProcessMetrics(
-                other == null ? List.of(process.pid()) : List.of(process.pid(), other.process.pid())));
+                secondary == null ? List.of(process.pid()) : List.of(process.pid(), secondary.process.pid())));
     }
 
     @Override
     public void close() throws IOException {
-        if (other != null) {
-            other.close();
+        if (secondary != null) {
+            secondary.close();
         }
-        end(process);
-        remove(directory);
+        kill(process);
+        deleteRecursively(directory);
     }
 
     /** Kills a process and waits for it to exit. */
-    static void end(Process process) {
+    static void kill(Process process) {
         process.destroyForcibly();
         try {
             process.waitFor();
@@ -284,7 +285,7 @@ ports.get(6),
     }
 
     /** Deletes a directory recursively. */
-    static void remove(Path directory) throws IOException {
+    static void deleteRecursively(Path directory) throws IOException {
         try (Stream<Path> paths = Files.walk(directory)) {
             for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(path);

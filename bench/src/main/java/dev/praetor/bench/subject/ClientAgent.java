@@ -85,7 +85,7 @@ public final class ClientAgent implements Closeable {
 
     @Override
     public void close() throws IOException {
-        AgentProcess.end(process);
-        AgentProcess.remove(directory);
+        AgentProcess.kill(process);
+        AgentProcess.deleteRecursively(directory);
     }
 }

@@ -22,12 +22,12 @@ import java.util.stream.IntStream;
  */
 public final class Servers implements Target {
 
-    private static final long START_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(120);
-    private static final Duration CALL_LIMIT = Duration.ofSeconds(10);
+    private static final long START_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(120);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
     private static final int HTTP = 28500;
     private static final int SERVER = 28300;
     private static final int DNS = 28600;
-    private static final int LOG_END = 2000;
+    private static final int LOG_TAIL_CHARS = 2000;
 
     private final String executable;
     private final Path directory;
@@ -79,15 +79,22 @@ public final class Servers implements Target {
     }
 
     private Process launch(int number) throws IOException {
-        Path own = Files.createDirectories(directory.resolve("s" + number));
-        Path configuration = own.resolve("agent.json");
+        Path serverDirectory = Files.createDirectories(directory.resolve("s" + number));
+        Path configuration = serverDirectory.resolve("agent.json");
         Files.writeString(configuration, """
             {"node_name": "bench-%1$d", "bind_addr": "%2$s", "client_addr": "%2$s", "log_level": "warn",
              "disable_update_check": true, "data_dir": "%3$s", "performance": {"raft_multiplier": 1},
              "ports": {"http": %4$d, "server": %5$d, "serf_lan": %6$d, "serf_wan": %7$d, "dns": %8$d, "grpc": -1,
                        "grpc_tls": -1}}
             """.formatted(
-                        number, addresses.get(number), own.resolve("data"), HTTP, SERVER, SERVER + 1, SERVER + 2, DNS));
+                        number,
+                        addresses.get(number),
+                        serverDirectory.resolve("data"),
+                        HTTP,
+                        SERVER,
+                        SERVER + 1,
+                        SERVER + 2,
+                        DNS));
         List<String> command =
                 new ArrayList<>(List.of(executable, "agent", "-server", "-config-file", configuration.toString()));
         if (addresses.size() == 1) {
@@ -98,8 +105,8 @@ public final class Servers implements Target {
         }
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)
-                .redirectOutput(
-                        ProcessBuilder.Redirect.appendTo(own.resolve("log").toFile()))
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        serverDirectory.resolve("log").toFile()))
                 .start();
     }
 
@@ -107,39 +114,39 @@ public final class Servers implements Target {
     public void awaitWritable() throws IOException, InterruptedException {
         long started = System.nanoTime();
         for (int number = 0; number < addresses.size(); number++) {
-            while (!accepts(number)) {
+            while (!acceptsWrites(number)) {
                 if (!processes.get(number).isAlive()) {
                     throw new IOException("a server exited with status "
-                            + processes.get(number).exitValue() + "\n" + logEnd(number));
+                            + processes.get(number).exitValue() + "\n" + logTail(number));
                 }
-                if (System.nanoTime() - started > START_LIMIT_NANOS) {
-                    throw new IOException("a server did not accept a write within two minutes\n" + logEnd(number));
+                if (System.nanoTime() - started > START_TIMEOUT_NANOS) {
+                    throw new IOException("a server did not accept a write within two minutes\n" + logTail(number));
                 }
                 TimeUnit.MILLISECONDS.sleep(20);
             }
         }
     }
 
-    private boolean accepts(int number) {
-        try (SimpleClient client = new SimpleClient(http(number), CALL_LIMIT)) {
+    private boolean acceptsWrites(int number) {
+        try (SimpleClient client = new SimpleClient(http(number), REQUEST_TIMEOUT)) {
             return client.call(Requests.put("/v1/kv/bench/probe", "x")).status() == 200;
         } catch (IOException notYet) {
             return false;
         }
     }
 
-    private String logEnd(int number) throws IOException {
+    private String logTail(int number) throws IOException {
         String log = Files.readString(directory.resolve("s" + number).resolve("log"));
-        return log.substring(Math.max(0, log.length() - LOG_END));
+        return log.substring(Math.max(0, log.length() - LOG_TAIL_CHARS));
     }
 
     private int findLeader() throws IOException, InterruptedException {
         long started = System.nanoTime();
-        while (System.nanoTime() - started < START_LIMIT_NANOS) {
+        while (System.nanoTime() - started < START_TIMEOUT_NANOS) {
             for (int number = 0; number < addresses.size(); number++) {
-                int named = leaderAccordingTo(number);
-                if (named >= 0) {
-                    return named;
+                int reported = leaderAccordingTo(number);
+                if (reported >= 0) {
+                    return reported;
                 }
             }
             TimeUnit.MILLISECONDS.sleep(20);
@@ -149,15 +156,15 @@ public final class Servers implements Target {
 
     /** Returns the live server that the given server reports as leader, or -1 if there is none. */
     private int leaderAccordingTo(int number) {
-        try (SimpleClient client = new SimpleClient(http(number), CALL_LIMIT)) {
-            String named = client.mustCall(Requests.get("/v1/status/leader")).body();
+        try (SimpleClient client = new SimpleClient(http(number), REQUEST_TIMEOUT)) {
+            String reported = client.mustCall(Requests.get("/v1/status/leader")).body();
             for (int candidate = 0; candidate < addresses.size(); candidate++) {
-                if (named.contains("\"" + addresses.get(candidate) + ":")
+                if (reported.contains("\"" + addresses.get(candidate) + ":")
                         && processes.get(candidate).isAlive()) {
                     return candidate;
                 }
             }
-        } catch (IOException silent) {
+        } catch (IOException unreachable) {
             // Another server may know.
         }
         return -1;
@@ -213,8 +220,8 @@ public final class Servers implements Target {
     @Override
     public void close() throws IOException {
         for (Process process : processes) {
-            AgentProcess.end(process);
+            AgentProcess.kill(process);
         }
-        AgentProcess.remove(directory);
+        AgentProcess.deleteRecursively(directory);
     }
 }

@@ -53,7 +53,7 @@ class DnsLoadTest {
             assertThat(load.sent()).isPositive();
             assertThat(load.lost()).isEqualTo(load.sent() / 10);
             assertThat(latencies.count()).isEqualTo((int) (load.sent() - load.lost()));
-            assertThat(load.refused()).isZero();
+            assertThat(load.failed()).isZero();
         }
     }
 }

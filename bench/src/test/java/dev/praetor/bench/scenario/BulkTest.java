@@ -53,7 +53,7 @@ class BulkTest {
         assertThatThrownBy(() -> Bulk.send(new Target.Remote(server.getAddress()), 1_000, BulkTest::request))
                 .isInstanceOfSatisfying(
                         RequestRejectedException.class,
-                        refused -> assertThat(refused.status()).isEqualTo(403));
+                        rejected -> assertThat(rejected.status()).isEqualTo(403));
         assertThat(tokens).hasSizeLessThan(1_000);
     }
 

@@ -20,7 +20,7 @@ import javax.tools.Diagnostic;
 @SupportedAnnotationTypes(TypeNames.GO_STRUCT)
 public final class CodecProcessor extends AbstractProcessor {
 
-    private static final int LARGEST_WITHOUT_BUILDER = 5;
+    private static final int MAX_COMPONENTS_WITHOUT_BUILDER = 5;
 
     @Override
     public SourceVersion getSupportedSourceVersion() {
@@ -50,7 +50,7 @@ public final class CodecProcessor extends AbstractProcessor {
             if (struct.filterable()) {
                 write(qualified + "Selectors", SelectorsSource.of(struct), record);
             }
-            if (struct.components().size() > LARGEST_WITHOUT_BUILDER) {
+            if (struct.components().size() > MAX_COMPONENTS_WITHOUT_BUILDER) {
                 write(qualified + "Builder", BuilderSource.of(struct), record);
             }
         } catch (UnsupportedTypeException unsupported) {

@@ -22,8 +22,8 @@ final class CodecSource {
         source.line("");
         JsonSource json = new JsonSource(source, struct);
         MsgpackSource msgpack = new MsgpackSource(source, struct);
-        json.constants();
-        msgpack.constants();
+        json.emitConstants();
+        msgpack.emitConstants();
         source.line("private " + codec + "() {}").line("");
         source.line("@Override");
         source.open("public " + struct.name() + " zero()")
@@ -35,10 +35,10 @@ final class CodecSource {
                 .line("return " + Source.quoted(struct.goType()) + ";")
                 .close()
                 .line("");
-        json.writer();
-        json.reader();
-        msgpack.writer();
-        msgpack.reader();
+        json.emitWriter();
+        json.emitReader();
+        msgpack.emitWriter();
+        msgpack.emitReader();
         source.close();
         return new Imports(struct.packageName(), struct.name(), codec).apply(source.toString());
     }

@@ -34,7 +34,7 @@ record Field(
         boolean smallIsSeconds,
         boolean nullable,
         boolean filterable,
-        WireType form,
+        WireType wireType,
         String goType) {
 
     /** Returns the expression for the field's zero value. */
@@ -42,7 +42,7 @@ record Field(
         if (nullable) {
             return "null";
         }
-        return switch (form) {
+        return switch (wireType) {
             case WireType.Scalar scalar -> scalar.zero();
             case WireType.Struct struct -> struct.codec() + ".ZERO";
             case WireType.ListOf list -> "java.util.List.of()";
@@ -53,12 +53,14 @@ record Field(
     /** Returns the field's declared type in generated code. */
     String declaration() {
         if (!nullable) {
-            return form.javaType();
+            return wireType.javaType();
         }
-        int simple = form.javaType().indexOf('<') < 0
-                ? form.javaType().lastIndexOf('.')
-                : form.javaType().substring(0, form.javaType().indexOf('<')).lastIndexOf('.');
-        return form.javaType().substring(0, simple + 1) + "@" + TypeNames.NULLABLE + " "
-                + form.javaType().substring(simple + 1);
+        int simple = wireType.javaType().indexOf('<') < 0
+                ? wireType.javaType().lastIndexOf('.')
+                : wireType.javaType()
+                        .substring(0, wireType.javaType().indexOf('<'))
+                        .lastIndexOf('.');
+        return wireType.javaType().substring(0, simple + 1) + "@" + TypeNames.NULLABLE + " "
+                + wireType.javaType().substring(simple + 1);
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
  * @param filterable whether filter expressions can select its fields
  * @param nilFields fields that are always nil
  * @param droppedKeys JSON keys that are accepted and discarded
- * @param ownDecoder whether the Go type has a custom JSON decoder
+ * @param customDecoder whether the Go type has a custom JSON decoder
  */
 record GoStructModel(
         String packageName,
@@ -21,7 +21,7 @@ record GoStructModel(
         String goName,
         String goType,
         boolean lenient,
-        boolean ownDecoder,
+        boolean customDecoder,
         boolean filterable,
         List<String> nilFields,
         List<String> droppedKeys,

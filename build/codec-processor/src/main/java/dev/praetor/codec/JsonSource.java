@@ -17,7 +17,7 @@ final class JsonSource {
                 struct.fields().stream().filter(field -> !field.jsonSkip()).toList();
     }
 
-    void constants() {
+    void emitConstants() {
         String paths = fields.stream()
                 .map(field -> Source.quoted(field.embeddedIn() + field.jsonName()))
                 .collect(Collectors.joining(", "));
@@ -28,14 +28,14 @@ final class JsonSource {
         boolean aliased = fields.stream().anyMatch(field -> !field.aliases().isEmpty());
         source.line("private static final " + TypeNames.WIRE + ".JsonFields JSON_FIELDS =");
         source.line("        new " + TypeNames.WIRE + ".JsonFields(" + Source.quoted(struct.goName()) + ", "
-                + Source.quoted(struct.goType()) + ", " + struct.lenient() + ", " + struct.ownDecoder()
+                + Source.quoted(struct.goType()) + ", " + struct.lenient() + ", " + struct.customDecoder()
                 + ", java.util.List.of(" + paths + "), "
                 + (aliased ? "java.util.List.of(" + aliases + ")" : "java.util.List.of()") + ", java.util.List.of("
                 + struct.droppedKeys().stream().map(Source::quoted).collect(Collectors.joining(", ")) + "));");
         source.line("");
     }
 
-    void writer() {
+    void emitWriter() {
         source.line("@Override");
         source.open("public void writeJson(" + struct.name() + " value, " + TypeNames.WIRE + ".JsonWriter out)");
         source.line("out.beginObject();");
@@ -49,7 +49,7 @@ final class JsonSource {
     private void write(Field field) {
         String value = "value" + field.accessor();
         if (field.omitEmpty()) {
-            source.open("if (" + present(field, value) + ")");
+            source.open("if (" + presenceCheck(field, value) + ")");
         }
         source.line("out.key(" + Source.quoted(field.jsonName()) + ");");
         source.line("out." + writeCall(field, value) + ";");
@@ -59,7 +59,7 @@ final class JsonSource {
     }
 
     private static String writeCall(Field field, String value) {
-        return switch (field.form()) {
+        return switch (field.wireType()) {
             case WireType.Scalar scalar when field.durationString() -> "durationString(" + value + ")";
             case WireType.Scalar scalar -> scalar.method() + "(" + value + ")";
             case WireType.Struct nested ->
@@ -69,17 +69,18 @@ final class JsonSource {
         };
     }
 
-    private static String present(Field field, String value) {
-        if (field.form() instanceof WireType.ListOf || field.form() instanceof WireType.MapOf) {
+    private static String presenceCheck(Field field, String value) {
+        if (field.wireType() instanceof WireType.ListOf || field.wireType() instanceof WireType.MapOf) {
             return TypeNames.WIRE + ".JsonWriter.isPresent(" + value + ")";
         }
-        if (field.form() instanceof WireType.Scalar scalar && scalar.javaType().equals(TypeNames.BYTES)) {
+        if (field.wireType() instanceof WireType.Scalar scalar
+                && scalar.javaType().equals(TypeNames.BYTES)) {
             return TypeNames.WIRE + ".JsonWriter.isPresent(" + value + ")";
         }
         if (field.nullable()) {
             return value + " != null";
         }
-        return switch (field.form()) {
+        return switch (field.wireType()) {
             case WireType.Scalar scalar when scalar.javaType().equals("java.lang.String") -> "!" + value + ".isEmpty()";
             case WireType.Scalar scalar when scalar.javaType().equals("boolean") -> value;
             case WireType.Scalar scalar
@@ -91,7 +92,7 @@ final class JsonSource {
         };
     }
 
-    void reader() {
+    void emitReader() {
         source.line("@Override");
         source.open("public " + struct.name() + " readJson(" + TypeNames.WIRE + ".JsonReader in, " + struct.name()
                 + " value)");
@@ -115,7 +116,7 @@ final class JsonSource {
 
     private static String readCall(Field field) {
         String type = Source.quoted(field.goType());
-        return switch (field.form()) {
+        return switch (field.wireType()) {
             case WireType.Scalar scalar when scalar.method().equals("any") -> "any()";
             case WireType.Scalar scalar
             when field.smallIsSeconds() -> "durationOrSeconds(" + field.local() + ", " + type + ")";

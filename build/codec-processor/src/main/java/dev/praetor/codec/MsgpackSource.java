@@ -22,7 +22,7 @@ final class MsgpackSource {
                 .toList();
     }
 
-    void constants() {
+    void emitConstants() {
         List<Field> declared = struct.fields();
         String names =
                 sorted.stream().map(field -> Source.quoted(field.goName())).collect(Collectors.joining(", "));
@@ -36,7 +36,7 @@ final class MsgpackSource {
         source.line("");
     }
 
-    void writer() {
+    void emitWriter() {
         source.line("@Override");
         source.open("public void writeMsgpack(" + struct.name() + " value, " + TypeNames.WIRE + ".MsgpackWriter out)");
         source.line("out.mapHeader(" + size() + ");");
@@ -60,9 +60,9 @@ final class MsgpackSource {
 
     /** Returns the expression for the number of fields written. */
     private String size() {
-        long always = sorted.stream().filter(field -> !field.addition()).count()
+        long fixedCount = sorted.stream().filter(field -> !field.addition()).count()
                 + struct.nilFields().size();
-        return always
+        return fixedCount
                 + sorted.stream()
                         .filter(Field::addition)
                         .map(field -> " + (value" + field.accessor() + " == null ? 0 : 1)")
@@ -90,7 +90,7 @@ final class MsgpackSource {
         if (field.callerToken()) {
             return "callerToken(" + value + ")";
         }
-        return switch (field.form()) {
+        return switch (field.wireType()) {
             case WireType.Scalar scalar -> scalar.method() + "(" + value + ")";
             case WireType.Struct nested ->
                 (field.nullable() ? "nullable(" : "value(") + value + ", " + nested.codec() + ".INSTANCE)";
@@ -99,7 +99,7 @@ final class MsgpackSource {
         };
     }
 
-    void reader() {
+    void emitReader() {
         source.line("@Override");
         source.open("public " + struct.name() + " readMsgpack(" + TypeNames.WIRE + ".MsgpackReader in)");
         source.open("if (!in.beginStruct(MSGPACK_FIELDS))").line("return ZERO;").close();
@@ -120,7 +120,7 @@ final class MsgpackSource {
     }
 
     private static String readCall(Field field) {
-        return switch (field.form()) {
+        return switch (field.wireType()) {
             case WireType.Scalar scalar -> scalar.method() + "()";
             case WireType.Struct nested ->
                 (field.nullable() ? "nullable(" : "value(") + nested.codec() + ".INSTANCE"

@@ -21,7 +21,7 @@ final class SelectorsSource {
         for (Component component : struct.components()) {
             Field field = component.field();
             if (field != null && field.filterable()) {
-                source.line("fields.add(" + Source.quoted(field.goName()) + ", " + shape(field.form()) + ", "
+                source.line("fields.add(" + Source.quoted(field.goName()) + ", " + shape(field.wireType()) + ", "
                         + struct.name() + "::" + component.name() + ");");
             }
         }
@@ -29,9 +29,9 @@ final class SelectorsSource {
         return new Imports(struct.packageName(), struct.name(), selectors).apply(source.toString());
     }
 
-    private static String shape(WireType form) {
+    private static String shape(WireType wireType) {
         String shapes = TypeNames.FILTER + ".Shapes.";
-        return switch (form) {
+        return switch (wireType) {
             case WireType.Struct struct -> struct.javaType() + "Selectors.ALL";
             case WireType.ListOf list -> shapes + "list(" + shape(list.element()) + ")";
             case WireType.MapOf map -> shapes + "map(" + shape(map.element()) + ")";

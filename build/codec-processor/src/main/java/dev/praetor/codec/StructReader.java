@@ -87,7 +87,7 @@ final class StructReader {
         }
         boolean nullable = has(component.asType(), TypeNames.NULLABLE)
                 || has(component.getAccessor().getReturnType(), TypeNames.NULLABLE);
-        WireType form = form(component, component.asType(), nullable);
+        WireType wireType = wireTypeOf(component, component.asType(), nullable);
         String goName = textOr(component, TypeNames.KEY, TypeNames.capitalized(name));
         boolean addition = mirror(component, TypeNames.ADDITION) != null;
         Field field = new Field(
@@ -107,16 +107,16 @@ final class StructReader {
                 mirror(component, TypeNames.SMALL_IS_SECONDS) != null,
                 nullable,
                 mirror(component, TypeNames.NOT_FILTERABLE) == null,
-                form,
-                textOr(component, TypeNames.GO_TYPE, form.goType()));
-        return new Component(name, form.javaType(), field, List.of());
+                wireType,
+                textOr(component, TypeNames.GO_TYPE, wireType.goType()));
+        return new Component(name, wireType.javaType(), field, List.of());
     }
 
-    private WireType form(RecordComponentElement component, TypeMirror type, boolean nullable) {
+    private WireType wireTypeOf(RecordComponentElement component, TypeMirror type, boolean nullable) {
         return switch (type.getKind()) {
             case BOOLEAN -> new WireType.Scalar("boolean", "bool", "bool", "false", "BOOL");
             case INT -> new WireType.Scalar("int", "int32", "int", "0", "INT");
-            case LONG -> longForm(component, type);
+            case LONG -> longWireType(component, type);
             case FLOAT -> new WireType.Scalar("float", "float32", "float32", "0", "FLOAT32");
             case DOUBLE -> new WireType.Scalar("double", "float64", "float64", "0", "FLOAT64");
             case DECLARED -> declared(component, (DeclaredType) type, nullable);
@@ -124,7 +124,7 @@ final class StructReader {
         };
     }
 
-    private static WireType longForm(RecordComponentElement component, TypeMirror type) {
+    private static WireType longWireType(RecordComponentElement component, TypeMirror type) {
         boolean unsigned =
                 has(type, TypeNames.UNSIGNED) || has(component.getAccessor().getReturnType(), TypeNames.UNSIGNED);
         return unsigned
@@ -157,9 +157,10 @@ final class StructReader {
                         ? new WireType.Scalar(name, "bytes", "[]uint8", "null", "BYTES")
                         : new WireType.Scalar(name, "rawString", "string", name + ".EMPTY", "RAW_STRING");
             case "java.util.List" ->
-                new WireType.ListOf(form(component, type.getTypeArguments().get(0), false));
+                new WireType.ListOf(
+                        wireTypeOf(component, type.getTypeArguments().get(0), false));
             case "java.util.Map" ->
-                new WireType.MapOf(form(component, type.getTypeArguments().get(1), false));
+                new WireType.MapOf(wireTypeOf(component, type.getTypeArguments().get(1), false));
             default -> struct(component, type, element);
         };
     }
@@ -172,8 +173,8 @@ final class StructReader {
         return new WireType.Struct(name, name + "Codec", goType(element));
     }
 
-    private static @Nullable AnnotationMirror mirror(AnnotatedConstruct of, String annotation) {
-        for (AnnotationMirror mirror : of.getAnnotationMirrors()) {
+    private static @Nullable AnnotationMirror mirror(AnnotatedConstruct construct, String annotation) {
+        for (AnnotationMirror mirror : construct.getAnnotationMirrors()) {
             Element element = mirror.getAnnotationType().asElement();
             if (((TypeElement) element).getQualifiedName().contentEquals(annotation)) {
                 return mirror;
@@ -186,8 +187,8 @@ final class StructReader {
         return type.getKind() != TypeKind.NONE && mirror(type, annotation) != null;
     }
 
-    private @Nullable AnnotationValue value(AnnotatedConstruct of, String annotation, String member) {
-        AnnotationMirror mirror = mirror(of, annotation);
+    private @Nullable AnnotationValue value(AnnotatedConstruct construct, String annotation, String member) {
+        AnnotationMirror mirror = mirror(construct, annotation);
         if (mirror == null) {
             return null;
         }
@@ -199,18 +200,18 @@ final class StructReader {
         return null;
     }
 
-    private String text(AnnotatedConstruct of, String annotation, String member) {
-        AnnotationValue value = value(of, annotation, member);
+    private String text(AnnotatedConstruct construct, String annotation, String member) {
+        AnnotationValue value = value(construct, annotation, member);
         return value == null ? "" : value.getValue().toString();
     }
 
-    private String textOr(AnnotatedConstruct of, String annotation, String otherwise) {
-        AnnotationValue value = value(of, annotation, "value");
-        return value == null ? otherwise : value.getValue().toString();
+    private String textOr(AnnotatedConstruct construct, String annotation, String fallback) {
+        AnnotationValue value = value(construct, annotation, "value");
+        return value == null ? fallback : value.getValue().toString();
     }
 
-    private List<String> strings(AnnotatedConstruct of, String annotation, String member) {
-        AnnotationValue value = value(of, annotation, member);
+    private List<String> strings(AnnotatedConstruct construct, String annotation, String member) {
+        AnnotationValue value = value(construct, annotation, member);
         List<String> strings = new ArrayList<>();
         if (value != null && value.getValue() instanceof List<?> list) {
             for (Object item : list) {

@@ -7,9 +7,9 @@ package dev.praetor.cli.client;
  * @param host the host, or the socket path for {@code unix}
  * @param port 0 for {@code unix}
  * @param pathPrefix prepended to every request path; empty or starting with a slash
- * @param given host and port as the user wrote them; for {@code unix}, {@code localhost} or a relative socket path
+ * @param rawAuthority host and port as the user wrote them; for {@code unix}, {@code localhost} or a relative socket path
  */
-record Address(String scheme, String host, int port, String pathPrefix, String given) {
+record Address(String scheme, String host, int port, String pathPrefix, String rawAuthority) {
 
     /**
      * Parses {@code -http-addr} or its environment variable.
@@ -17,10 +17,10 @@ record Address(String scheme, String host, int port, String pathPrefix, String g
      * @param secure whether to use HTTPS instead of HTTP
      */
     static Address parse(String text, boolean secure) throws ClientException {
-        String given = text.isEmpty() ? "127.0.0.1:8500" : text;
-        int mark = given.indexOf("://");
-        String scheme = mark < 0 ? (secure ? "https" : "http") : given.substring(0, mark);
-        String rest = mark < 0 ? given : given.substring(mark + 3);
+        String input = text.isEmpty() ? "127.0.0.1:8500" : text;
+        int schemeEnd = input.indexOf("://");
+        String scheme = schemeEnd < 0 ? (secure ? "https" : "http") : input.substring(0, schemeEnd);
+        String rest = schemeEnd < 0 ? input : input.substring(schemeEnd + 3);
         if (scheme.equals("unix")) {
             return new Address(scheme, rest, 0, "", rest.startsWith("/") ? "localhost" : rest);
         }
@@ -33,7 +33,7 @@ record Address(String scheme, String host, int port, String pathPrefix, String g
         }
         String prefix = "";
         int slash = rest.indexOf('/');
-        if (mark >= 0 && slash >= 0) {
+        if (schemeEnd >= 0 && slash >= 0) {
             prefix = rest.substring(slash);
             rest = rest.substring(0, slash);
         }
@@ -56,7 +56,7 @@ record Address(String scheme, String host, int port, String pathPrefix, String g
 
     /** The value of the {@code Host} header. */
     String authority() {
-        return given;
+        return rawAuthority;
     }
 
     /** The scheme and authority, for URLs in error messages. */

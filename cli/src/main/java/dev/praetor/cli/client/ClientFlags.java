@@ -79,14 +79,14 @@ public final class ClientFlags {
     }
 
     private ConsulClient connect(Terminal terminal, String secret) throws ClientException {
-        boolean secure = isTrue(terminal, "CONSUL_HTTP_SSL", false);
+        boolean secure = boolEnv(terminal, "CONSUL_HTTP_SSL", false);
         ClientTls tls = new TlsSettings(
                         caFile(terminal),
                         caPath(terminal),
-                        choose(certificate, terminal, "CONSUL_CLIENT_CERT"),
-                        choose(key, terminal, "CONSUL_CLIENT_KEY"),
-                        choose(serverName, terminal, "CONSUL_TLS_SERVER_NAME"),
-                        isTrue(terminal, "CONSUL_HTTP_SSL_VERIFY", true))
+                        flagOrEnv(certificate, terminal, "CONSUL_CLIENT_CERT"),
+                        flagOrEnv(key, terminal, "CONSUL_CLIENT_KEY"),
+                        flagOrEnv(serverName, terminal, "CONSUL_TLS_SERVER_NAME"),
+                        boolEnv(terminal, "CONSUL_HTTP_SSL_VERIFY", true))
                 .load();
         List<String> headers = new ArrayList<>();
         if (secret.chars().anyMatch(Character::isISOControl)) {
@@ -101,19 +101,19 @@ public final class ClientFlags {
             headers.add("Authorization: Basic "
                     + Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8)));
         }
-        Address agent = Address.parse(choose(address, terminal, "CONSUL_HTTP_ADDR"), secure);
+        Address agent = Address.parse(flagOrEnv(address, terminal, "CONSUL_HTTP_ADDR"), secure);
         return new ConsulClient(new Route(agent, tls, ProxySettings.of(terminal.environment())), headers);
     }
 
     public String caFile(Terminal terminal) {
-        return choose(caFile, terminal, "CONSUL_CACERT");
+        return flagOrEnv(caFile, terminal, "CONSUL_CACERT");
     }
 
     public String caPath(Terminal terminal) {
-        return choose(caPath, terminal, "CONSUL_CAPATH");
+        return flagOrEnv(caPath, terminal, "CONSUL_CAPATH");
     }
 
-    private static String choose(Setting<String> flag, Terminal terminal, String variable) {
+    private static String flagOrEnv(Setting<String> flag, Terminal terminal, String variable) {
         return flag.get().isEmpty() ? terminal.variable(variable) : flag.get().strip();
     }
 
@@ -147,25 +147,25 @@ public final class ClientFlags {
     }
 
     private static String read(String file) throws ClientException {
-        String start = "Error loading token file " + file + " : open " + file + ": ";
+        String prefix = "Error loading token file " + file + " : open " + file + ": ";
         try {
             return new String(TextDecoder.read(Path.of(file)), StandardCharsets.UTF_8).strip();
         } catch (TextException e) {
             throw new ClientException("Error loading token file " + file + " : " + e.text());
         } catch (NoSuchFileException e) {
-            throw new ClientException(start + "no such file or directory");
+            throw new ClientException(prefix + "no such file or directory");
         } catch (IOException e) {
             throw new ClientException(
                     Files.isDirectory(Path.of(file))
                             ? "Error loading token file " + file + " : read " + file + ": is a directory"
-                            : start + (e instanceof AccessDeniedException ? "permission denied" : e.getMessage()));
+                            : prefix + (e instanceof AccessDeniedException ? "permission denied" : e.getMessage()));
         }
     }
 
-    private static boolean isTrue(Terminal terminal, String variable, boolean otherwise) {
+    private static boolean boolEnv(Terminal terminal, String variable, boolean defaultValue) {
         String text = terminal.variable(variable);
         return switch (text) {
-            case "" -> otherwise;
+            case "" -> defaultValue;
             case "1", "t", "T", "true", "TRUE", "True" -> true;
             case "0", "f", "F", "false", "FALSE", "False" -> false;
             default -> {
@@ -176,7 +176,7 @@ public final class ClientFlags {
                 // Consul parses these variables twice and prints the warning twice (cli.md 1.2).
                 terminal.error().println(warning);
                 terminal.error().println(warning);
-                yield otherwise;
+                yield defaultValue;
             }
         };
     }

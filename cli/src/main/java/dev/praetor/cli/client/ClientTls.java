@@ -55,12 +55,12 @@ final class ClientTls {
         String name = serverName.isEmpty() ? host : serverName;
         SSLSocket socket = (SSLSocket) context().getSocketFactory().createSocket(plain, name, port, true);
         SSLParameters parameters = socket.getSSLParameters();
-        ServerName.call(parameters, name, verify);
+        ServerName.configure(parameters, name, verify);
         socket.setSSLParameters(parameters);
         socket.setSoTimeout(HANDSHAKE_MILLIS);
         try {
             socket.startHandshake();
-        } catch (SocketTimeoutException late) {
+        } catch (SocketTimeoutException timeout) {
             throw new ClientException("net/http: TLS handshake timeout");
         }
         socket.setSoTimeout(0);

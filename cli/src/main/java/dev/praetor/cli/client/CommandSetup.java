@@ -19,13 +19,14 @@ public final class CommandSetup {
         try {
             return flags.parse(arguments);
         } catch (FlagException e) {
-            e.print(flags, terminal.error(), terminal.showsErrors());
+            e.print(flags, terminal.error(), terminal.isStderrTty());
             return null;
         }
     }
 
     /** Like {@link #parse}, but prints the error twice, as some Consul commands do. */
-    public static @Nullable List<String> parseOrThrow(List<String> arguments, FlagSet flags, Terminal terminal) {
+    public static @Nullable List<String> parseWithRepeatedError(
+            List<String> arguments, FlagSet flags, Terminal terminal) {
         try {
             return flags.parse(arguments);
         } catch (FlagException e) {
@@ -45,13 +46,13 @@ public final class CommandSetup {
     /**
      * Returns a client, or null after printing the error with a custom prefix.
      *
-     * @param failure the prefix of the error message
+     * @param errorPrefix the prefix of the error message
      */
-    public static @Nullable ConsulClient connect(ClientFlags flags, String failure, Terminal terminal) {
+    public static @Nullable ConsulClient connect(ClientFlags flags, String errorPrefix, Terminal terminal) {
         try {
             return flags.connect(terminal);
         } catch (ClientException e) {
-            terminal.error().println(failure + e.getMessage());
+            terminal.error().println(errorPrefix + e.getMessage());
             return null;
         }
     }

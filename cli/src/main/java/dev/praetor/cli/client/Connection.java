@@ -71,24 +71,24 @@ record Connection(Closeable socket, InputStream in, OutputStream out) implements
 
     /** Prepares a connected socket for use, for example with a TLS handshake or a proxy tunnel. */
     @FunctionalInterface
-    interface Greeting {
+    interface Handshake {
         /** Returns the socket to use from now on. */
         Socket apply(Socket socket) throws IOException, ClientException;
     }
 
     /** Runs {@code handshake} on the socket, and closes the socket if it fails. */
-    static Connection greet(Socket socket, Greeting greeting) throws ClientException {
-        String ends = formatAddress(socket.getLocalAddress()) + ":" + socket.getLocalPort() + "->"
+    static Connection establish(Socket socket, Handshake handshake) throws ClientException {
+        String endpoints = formatAddress(socket.getLocalAddress()) + ":" + socket.getLocalPort() + "->"
                 + formatAddress(socket.getInetAddress()) + ":" + socket.getPort();
         try {
-            Socket used = greeting.apply(socket);
-            return new Connection(used, used.getInputStream(), used.getOutputStream());
+            Socket prepared = handshake.apply(socket);
+            return new Connection(prepared, prepared.getInputStream(), prepared.getOutputStream());
         } catch (ClientException e) {
             closeQuietly(socket);
             throw e;
         } catch (SSLException e) {
             closeQuietly(socket);
-            throw new ClientException(TlsFailure.ofHttp(e));
+            throw new ClientException(TlsFailure.describeHttp(e));
         } catch (ProxyException e) {
             closeQuietly(socket);
             throw new ClientException(String.valueOf(e.getMessage()));
@@ -96,8 +96,8 @@ record Connection(Closeable socket, InputStream in, OutputStream out) implements
             closeQuietly(socket);
             throw new ClientException(
                     String.valueOf(e.getMessage()).contains("Broken pipe")
-                            ? "write tcp " + ends + ": write: broken pipe"
-                            : "read tcp " + ends + ": read: connection reset by peer");
+                            ? "write tcp " + endpoints + ": write: broken pipe"
+                            : "read tcp " + endpoints + ": read: connection reset by peer");
         }
     }
 

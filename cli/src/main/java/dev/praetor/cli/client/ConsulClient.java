@@ -48,9 +48,9 @@ public final class ConsulClient {
         try {
             return upload(path, body);
         } catch (SSLException e) {
-            throw new ClientException(failure("PUT", path, TlsFailure.ofHttp(e)));
+            throw new ClientException(errorMessage("PUT", path, TlsFailure.describeHttp(e)));
         } catch (ClientException | IOException e) {
-            throw new ClientException(failure("PUT", path, String.valueOf(e.getMessage())));
+            throw new ClientException(errorMessage("PUT", path, String.valueOf(e.getMessage())));
         }
     }
 
@@ -95,11 +95,11 @@ public final class ConsulClient {
             throws ClientException {
         String path = address.pathPrefix() + target;
         try {
-            return follow(method, path, body, sink);
+            return followRedirects(method, path, body, sink);
         } catch (SSLException e) {
-            throw new ClientException(failure(method, path, TlsFailure.ofHttp(e)));
+            throw new ClientException(errorMessage(method, path, TlsFailure.describeHttp(e)));
         } catch (ClientException | IOException e) {
-            throw new ClientException(failure(method, path, String.valueOf(e.getMessage())));
+            throw new ClientException(errorMessage(method, path, String.valueOf(e.getMessage())));
         }
     }
 
@@ -107,7 +107,7 @@ public final class ConsulClient {
      * Follows redirects within the agent, which it sends for keys with empty or dot segments ({@code a//b} becomes
      * {@code a/b}).
      */
-    private AgentResponse follow(String method, String path, byte[] body, @Nullable OutputStream sink)
+    private AgentResponse followRedirects(String method, String path, byte[] body, @Nullable OutputStream sink)
             throws ClientException, IOException {
         String currentMethod = method;
         String currentPath = path;
@@ -129,7 +129,7 @@ public final class ConsulClient {
         throw new ClientException("stopped after " + MAX_REDIRECTS + " redirects");
     }
 
-    private String failure(String method, String path, String cause) {
+    private String errorMessage(String method, String path, String cause) {
         String verb = method.charAt(0) + method.substring(1).toLowerCase(Locale.ROOT);
         return verb + " \"" + address.origin() + path + "\": " + cause;
     }
@@ -139,7 +139,7 @@ public final class ConsulClient {
         StringBuilder head = new StringBuilder(256);
         head.append(method)
                 .append(' ')
-                .append(route.requested(path))
+                .append(route.requestTarget(path))
                 .append(" HTTP/1.1\r\nHost: ")
                 .append(address.authority());
         head.append("\r\nUser-Agent: praetor\r\nConnection: close\r\n").append(route.proxyHeader());

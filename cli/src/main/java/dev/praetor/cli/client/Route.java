@@ -42,7 +42,7 @@ final class Route {
     }
 
     /** Returns the request target: the path, or the absolute URL if the request goes to an HTTP proxy. */
-    String requested(String path) throws ClientException {
+    String requestTarget(String path) throws ClientException {
         return needsAbsoluteUrl(proxy()) ? address.origin() + path : path;
     }
 
@@ -72,9 +72,9 @@ final class Route {
         }
         ProxyAddress proxy = proxy();
         if (proxy == null) {
-            return Connection.greet(Connection.dial(address.bareHost(), address.port()), this::secured);
+            return Connection.establish(Connection.dial(address.bareHost(), address.port()), this::applyTls);
         }
-        return Connection.greet(dial(proxy), socket -> secured(through(proxy, socket)));
+        return Connection.establish(dial(proxy), socket -> applyTls(openTunnel(proxy, socket)));
     }
 
     private static Socket dial(ProxyAddress proxy) throws ClientException {
@@ -85,15 +85,20 @@ final class Route {
         }
     }
 
-    private Socket through(ProxyAddress proxy, Socket socket) throws IOException, ClientException {
-        Socket used = proxy.scheme().equals("https") ? tls.secure(socket, proxy.host(), proxy.port()) : socket;
+    private Socket openTunnel(ProxyAddress proxy, Socket socket) throws IOException, ClientException {
+        Socket proxySocket = proxy.scheme().equals("https") ? tls.secure(socket, proxy.host(), proxy.port()) : socket;
         if (Tunnel.isNeeded(proxy, isSecure())) {
-            Tunnel.open(proxy, address.bareHost(), address.port(), used.getInputStream(), used.getOutputStream());
+            Tunnel.open(
+                    proxy,
+                    address.bareHost(),
+                    address.port(),
+                    proxySocket.getInputStream(),
+                    proxySocket.getOutputStream());
         }
-        return used;
+        return proxySocket;
     }
 
-    private Socket secured(Socket socket) throws IOException, ClientException {
+    private Socket applyTls(Socket socket) throws IOException, ClientException {
         return isSecure() ? tls.secure(socket, address.bareHost(), address.port()) : socket;
     }
 }

@@ -7,18 +7,18 @@ import dev.praetor.cli.terminal.Terminal;
 /** The datacenter, namespace, partition and {@code -stale} flags, which become query parameters. */
 public final class ScopeFlags {
 
-    private final FlagSet servers = new FlagSet();
-    private final FlagSet tenants = new FlagSet();
-    private final Setting<String> datacenter = servers.value(
+    private final FlagSet serverFlags = new FlagSet();
+    private final FlagSet tenancyFlags = new FlagSet();
+    private final Setting<String> datacenter = serverFlags.value(
             "datacenter",
             "Name of the datacenter to query. If unspecified, this will default to the datacenter of the queried"
                     + " agent.");
-    private final Setting<Boolean> stale = servers.longBool(
+    private final Setting<Boolean> stale = serverFlags.boolValue(
             "stale",
             "Permit any Consul server (non-leader) to respond to this request. This allows for lower latency and higher"
                     + " throughput, but can result in stale data. This option has no effect on non-read operations. The"
                     + " default value is false.");
-    private final Setting<String> partition = tenants.value(
+    private final Setting<String> partition = tenancyFlags.value(
             "partition",
             "Specifies the admin partition to query. If not provided, the admin partition will be inferred from the"
                     + " request's ACL token, or will default to the `default` admin partition. Admin Partitions are a"
@@ -31,7 +31,7 @@ public final class ScopeFlags {
      * @param withNamespace whether the command accepts {@code -namespace} in addition to {@code -partition}
      */
     public ScopeFlags(boolean withNamespace) {
-        FlagSet optional = withNamespace ? tenants : new FlagSet();
+        FlagSet optional = withNamespace ? tenancyFlags : new FlagSet();
         namespace = optional.value(
                 "namespace",
                 "Specifies the namespace to query. If not provided, the namespace will be inferred from the request's"
@@ -40,13 +40,13 @@ public final class ScopeFlags {
     }
 
     /** {@code -datacenter} and {@code -stale}. */
-    public FlagSet servers() {
-        return servers;
+    public FlagSet serverFlags() {
+        return serverFlags;
     }
 
     /** {@code -namespace} and {@code -partition}. */
-    public FlagSet tenants() {
-        return tenants;
+    public FlagSet tenancyFlags() {
+        return tenancyFlags;
     }
 
     /** Whether a datacenter was given. */
@@ -60,7 +60,7 @@ public final class ScopeFlags {
     }
 
     /** Adds the datacenter, namespace, partition and {@code -stale} to a request. */
-    public Target scope(Target target, Terminal terminal) {
+    public Target applyScopeAndStale(Target target, Terminal terminal) {
         if (stale.get()) {
             target.with("stale", "");
         }

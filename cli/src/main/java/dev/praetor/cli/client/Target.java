@@ -9,9 +9,9 @@ import java.util.TreeMap;
 /** A request path and query, escaped like Go's {@code net/url}. Not thread-safe. */
 public final class Target {
 
-    private static final String NAME_MARKS = "$&+,:;=@-_.~";
-    private static final String PATH_MARKS = NAME_MARKS + "/";
-    private static final String QUERY_MARKS = "-_.~";
+    private static final String NAME_SAFE_CHARS = "$&+,:;=@-_.~";
+    private static final String PATH_SAFE_CHARS = NAME_SAFE_CHARS + "/";
+    private static final String QUERY_SAFE_CHARS = "-_.~";
 
     private final StringBuilder path = new StringBuilder();
     private final Map<String, List<String>> query = new TreeMap<>();
@@ -36,10 +36,10 @@ public final class Target {
         for (String part : path.split("/", -1)) {
             this.path.append(separator);
             // Escape ".." so that it is not resolved: deleting "a/.." would otherwise delete everything.
-            escape(this.path, part, part.equals("..") ? "" : PATH_MARKS, false);
+            escape(this.path, part, part.equals("..") ? "" : PATH_SAFE_CHARS, false);
             separator = "/";
         }
-        escape(this.path, name, name.equals(".") || name.equals("..") ? "" : NAME_MARKS, false);
+        escape(this.path, name, name.equals(".") || name.equals("..") ? "" : NAME_SAFE_CHARS, false);
     }
 
     /** Sets a parameter; an empty value is kept. */
@@ -60,20 +60,23 @@ public final class Target {
         char separator = '?';
         for (Map.Entry<String, List<String>> parameter : query.entrySet()) {
             for (String value : parameter.getValue()) {
-                escape(out.append(separator), parameter.getKey(), QUERY_MARKS, true);
-                escape(out.append('='), value, QUERY_MARKS, true);
+                escape(out.append(separator), parameter.getKey(), QUERY_SAFE_CHARS, true);
+                escape(out.append('='), value, QUERY_SAFE_CHARS, true);
                 separator = '&';
             }
         }
         return out.toString();
     }
 
-    private static void escape(StringBuilder out, String text, String marks, boolean plusForBlank) {
+    private static void escape(StringBuilder out, String text, String safeChars, boolean spaceAsPlus) {
         for (byte b : text.getBytes(StandardCharsets.UTF_8)) {
             char c = (char) (b & 0xff);
-            if ((c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || marks.indexOf(c) >= 0) {
+            if ((c >= 'a' && c <= 'z')
+                    || (c >= 'A' && c <= 'Z')
+                    || (c >= '0' && c <= '9')
+                    || safeChars.indexOf(c) >= 0) {
                 out.append(c);
-            } else if (plusForBlank && c == ' ') {
+            } else if (spaceAsPlus && c == ' ') {
                 out.append('+');
             } else {
                 out.append('%').append(Character.toUpperCase(Character.forDigit(c >> 4, 16)));

@@ -65,7 +65,7 @@ record TlsSettings(
 
     private static List<X509Certificate> readCaFile(String file, String context) throws ClientException {
         try {
-            List<X509Certificate> found = CaCertificates.in(file);
+            List<X509Certificate> found = CaCertificates.readFile(file);
             if (found.isEmpty()) {
                 throw new ClientException(context + "Couldn't parse PEM in: " + file);
             }

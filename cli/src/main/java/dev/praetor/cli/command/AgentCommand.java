@@ -14,7 +14,7 @@ import java.util.List;
 public final class AgentCommand implements Command {
 
     /** The first error that new users see. The hint is added here because it names this command's flags. */
-    private static final String NO_DIRECTORY = "data_dir cannot be empty";
+    private static final String NO_DATA_DIR = "data_dir cannot be empty";
 
     private final AgentFlags flags = new AgentFlags();
 
@@ -35,18 +35,18 @@ public final class AgentCommand implements Command {
             return new AgentProcess(sources, terminal.rawOut(), terminal.rawOut(), terminal.error()).run();
         } catch (StartException e) {
             int code = fail(terminal, e.text());
-            String advice = e.text().equals(NO_DIRECTORY)
+            String hint = e.text().equals(NO_DATA_DIR)
                     ? "Set -data-dir, or use -dev for an in-memory development server."
                     : e.advice();
-            if (!advice.isEmpty()) {
-                terminal.error().println(advice);
+            if (!hint.isEmpty()) {
+                terminal.error().println(hint);
             }
             return code;
         }
     }
 
-    private static int fail(Terminal terminal, String text) {
-        terminal.error().println("==> " + text);
+    private static int fail(Terminal terminal, String message) {
+        terminal.error().println("==> " + message);
         return 1;
     }
 

@@ -16,7 +16,7 @@ final class AgentFlags {
     private final List<ListFlag> lists = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final Setting<Boolean> dev =
-            flags.longBool("dev", "Runs an in-memory server for development. Nothing is saved to disk.");
+            flags.boolValue("dev", "Runs an in-memory server for development. Nothing is saved to disk.");
     private final PathList paths = new PathList();
     private final Setting<String> format = flags.string(
             "config-format", "", "Parses all configuration files as hcl or json, regardless of their extensions.");
@@ -28,7 +28,7 @@ final class AgentFlags {
     private record Scalar(String key, Setting<?> setting) {}
 
     /** A repeatable flag that appends to a list. */
-    private record ListFlag(String key, Setting<List<String>> setting, String old) {}
+    private record ListFlag(String key, Setting<List<String>> setting, String deprecatedName) {}
 
     /** Keeps configuration files and directories in command-line order. */
     private static final class PathList {
@@ -70,30 +70,30 @@ final class AgentFlags {
     }
 
     private void stringFlags() {
-        text("advertise", "advertise_addr", "Address to advertise to other cluster members.");
-        text("advertise-wan", "advertise_addr_wan", "Address to advertise to other datacenters.");
-        text("alt-domain", "alt_domain", "Additional domain to serve DNS queries for.");
-        text("bind", "bind_addr", "Bind address for cluster traffic (gossip and server RPC).");
-        text("client", "client_addr", "Bind address for the HTTP, gRPC and DNS interfaces.");
-        text("data-dir", "data_dir", "Directory in which the agent stores its state.");
-        text("datacenter", "datacenter", "Name of the agent's datacenter.");
-        text("default-query-time", "default_query_time", "Wait time for blocking queries that do not specify one.");
-        text("domain", "domain", "Domain to serve DNS queries for.");
-        text("encrypt", "encrypt", "Gossip encryption key, base64-encoded.");
-        text("log-file", "log_file", "File to write logs to, in addition to standard output.");
-        text("log-level", "log_level", "Log level: trace, debug, info, warn or err.");
-        text("log-rotate-duration", "log_rotate_duration", "Age at which the log file is rotated.");
-        text("max-query-time", "max_query_time", "Maximum wait time for blocking queries.");
-        text("node", "node_name", "Node name. Must be unique in the cluster.");
-        text("node-id", "node_id", "Node ID. Must be a UUID that no other node has used.");
-        text("pid-file", "pid_file", "File to write the process ID to.");
-        text("retry-interval", "retry_interval", "Delay between attempts to join the LAN pool.");
-        text("retry-interval-wan", "retry_interval_wan", "Delay between attempts to join the WAN pool.");
-        text("segment", "segment", "Network segment (Consul Enterprise only).");
-        text("serf-lan-bind", "serf_lan", "Bind address for LAN gossip.");
-        text("serf-wan-bind", "serf_wan", "Bind address for WAN gossip.");
-        text("ui-content-path", "ui_config.content_path", "URL path at which the web UI is served.");
-        text("ui-dir", "ui_config.dir", "Directory of a custom web UI to serve.");
+        string("advertise", "advertise_addr", "Address to advertise to other cluster members.");
+        string("advertise-wan", "advertise_addr_wan", "Address to advertise to other datacenters.");
+        string("alt-domain", "alt_domain", "Additional domain to serve DNS queries for.");
+        string("bind", "bind_addr", "Bind address for cluster traffic (gossip and server RPC).");
+        string("client", "client_addr", "Bind address for the HTTP, gRPC and DNS interfaces.");
+        string("data-dir", "data_dir", "Directory in which the agent stores its state.");
+        string("datacenter", "datacenter", "Name of the agent's datacenter.");
+        string("default-query-time", "default_query_time", "Wait time for blocking queries that do not specify one.");
+        string("domain", "domain", "Domain to serve DNS queries for.");
+        string("encrypt", "encrypt", "Gossip encryption key, base64-encoded.");
+        string("log-file", "log_file", "File to write logs to, in addition to standard output.");
+        string("log-level", "log_level", "Log level: trace, debug, info, warn or err.");
+        string("log-rotate-duration", "log_rotate_duration", "Age at which the log file is rotated.");
+        string("max-query-time", "max_query_time", "Maximum wait time for blocking queries.");
+        string("node", "node_name", "Node name. Must be unique in the cluster.");
+        string("node-id", "node_id", "Node ID. Must be a UUID that no other node has used.");
+        string("pid-file", "pid_file", "File to write the process ID to.");
+        string("retry-interval", "retry_interval", "Delay between attempts to join the LAN pool.");
+        string("retry-interval-wan", "retry_interval_wan", "Delay between attempts to join the WAN pool.");
+        string("segment", "segment", "Network segment (Consul Enterprise only).");
+        string("serf-lan-bind", "serf_lan", "Bind address for LAN gossip.");
+        string("serf-wan-bind", "serf_wan", "Bind address for WAN gossip.");
+        string("ui-content-path", "ui_config.content_path", "URL path at which the web UI is served.");
+        string("ui-dir", "ui_config.dir", "Directory of a custom web UI to serve.");
     }
 
     private void boolFlags() {
@@ -149,12 +149,12 @@ final class AgentFlags {
         number("server-port", "ports.server", "Server RPC port.");
     }
 
-    private void text(String name, String key, String usage) {
+    private void string(String name, String key, String usage) {
         scalars.add(new Scalar(key, flags.value(name, usage)));
     }
 
     private void bool(String name, String key, String usage) {
-        scalars.add(new Scalar(key, flags.longBool(name, usage)));
+        scalars.add(new Scalar(key, flags.boolValue(name, usage)));
     }
 
     private void number(String name, String key, String usage) {
@@ -174,9 +174,9 @@ final class AgentFlags {
         Map<String, Object> listTree = new LinkedHashMap<>();
         for (ListFlag each : lists) {
             if (each.setting().isGiven()) {
-                if (!each.old().isEmpty()) {
-                    warnings.add("The flag '-" + each.old() + "' is deprecated. Use the '-retry-" + each.old()
-                            + "' flag instead.");
+                if (!each.deprecatedName().isEmpty()) {
+                    warnings.add("The flag '-" + each.deprecatedName() + "' is deprecated. Use the '-retry-"
+                            + each.deprecatedName() + "' flag instead.");
                 }
                 append(listTree, each.key(), each.setting().get());
             }
@@ -213,12 +213,12 @@ final class AgentFlags {
         put((Map<String, Object>) nested, key.substring(dot + 1), value);
     }
 
-    private static void append(Map<String, Object> tree, String key, List<String> more) {
+    private static void append(Map<String, Object> tree, String key, List<String> values) {
         List<Object> all = new ArrayList<>();
         if (tree.get(key) instanceof List<?> before) {
             all.addAll(before);
         }
-        all.addAll(more);
+        all.addAll(values);
         put(tree, key, all);
     }
 }

@@ -31,9 +31,9 @@ public final class EventCommand implements Command {
             terminal.error().println("Event name must be specified\n");
             return SHOW_HELP;
         }
-        String misuse = filter.misuse();
-        if (!misuse.isEmpty()) {
-            terminal.error().println(misuse);
+        String usageError = filter.usageError();
+        if (!usageError.isEmpty()) {
+            terminal.error().println(usageError);
             return 1;
         }
         if (rest.size() > 1) {

@@ -25,7 +25,7 @@ public final class ForceLeaveCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> names =
-                CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.tenants()), terminal);
+                CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.tenancyFlags()), terminal);
         if (names == null) {
             return 1;
         }
@@ -63,6 +63,6 @@ public final class ForceLeaveCommand implements Command {
 
               -prune    Removes the member from the member list immediately
               -wan      Applies the change to the WAN pool only\
-            """, client.flags(), commandFlags.and(scope.tenants()));
+            """, client.flags(), commandFlags.and(scope.tenancyFlags()));
     }
 }

@@ -30,7 +30,7 @@ public final class InfoCommand implements Command {
             return 1;
         }
         try {
-            Object self = agent.get(new ScopeFlags(true).scope(new Target("/v1/agent/self"), terminal))
+            Object self = agent.get(new ScopeFlags(true).applyScopeAndStale(new Target("/v1/agent/self"), terminal))
                     .json();
             Map<String, @Nullable Object> stats =
                     Fields.object(Fields.object(self).get("Stats"));

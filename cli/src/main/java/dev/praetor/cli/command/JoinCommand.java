@@ -23,7 +23,7 @@ public final class JoinCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> addresses =
-                CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.tenants()), terminal);
+                CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.tenancyFlags()), terminal);
         if (addresses == null) {
             return 1;
         }
@@ -63,6 +63,6 @@ public final class JoinCommand implements Command {
 
               Joins the running agent to a cluster by contacting the given members. The
               command succeeds if at least one of them responds.\
-            """, client.flags(), commandFlags.and(scope.tenants()));
+            """, client.flags(), commandFlags.and(scope.tenancyFlags()));
     }
 }

@@ -8,11 +8,11 @@ enum KeyringAction {
     USE("Changing primary gossip encryption key...", "PUT"),
     REMOVE("Removing gossip encryption key...", "DELETE");
 
-    private final String announcement;
+    private final String progressMessage;
     private final String detail;
 
-    KeyringAction(String announcement, String detail) {
-        this.announcement = announcement;
+    KeyringAction(String progressMessage, String detail) {
+        this.progressMessage = progressMessage;
         this.detail = detail;
     }
 
@@ -21,8 +21,8 @@ enum KeyringAction {
     }
 
     /** The progress line printed before the operation. */
-    String announcement() {
-        return "==> " + announcement;
+    String progressMessage() {
+        return "==> " + progressMessage;
     }
 
     /** The response field to print for a list operation, or the HTTP method for a change. */

@@ -48,9 +48,9 @@ public final class KeyringCommand implements Command {
         if (requested.isEmpty()) {
             return SHOW_HELP;
         }
-        String validate = validate(requested);
-        if (validate != null) {
-            terminal.error().println(validate);
+        String usageError = validate(requested);
+        if (usageError != null) {
+            terminal.error().println(usageError);
             return 1;
         }
         ConsulClient agent = CommandSetup.connect(client, terminal);
@@ -58,7 +58,7 @@ public final class KeyringCommand implements Command {
             return 1;
         }
         KeyringAction action = requested.keySet().iterator().next();
-        terminal.out().println(action.announcement());
+        terminal.out().println(action.progressMessage());
         try {
             if (action.isList()) {
                 print(Fields.objects(agent.get(target()).json()), action.detail(), terminal);
@@ -80,13 +80,13 @@ public final class KeyringCommand implements Command {
         if (listPrimary.get()) {
             requested.put(KeyringAction.LIST_PRIMARY, "");
         }
-        putGiven(requested, KeyringAction.INSTALL, install);
-        putGiven(requested, KeyringAction.USE, use);
-        putGiven(requested, KeyringAction.REMOVE, remove);
+        putIfSet(requested, KeyringAction.INSTALL, install);
+        putIfSet(requested, KeyringAction.USE, use);
+        putIfSet(requested, KeyringAction.REMOVE, remove);
         return requested;
     }
 
-    private static void putGiven(Map<KeyringAction, String> requested, KeyringAction action, Setting<String> key) {
+    private static void putIfSet(Map<KeyringAction, String> requested, KeyringAction action, Setting<String> key) {
         if (!key.get().isEmpty()) {
             requested.put(action, key.get());
         }

@@ -36,9 +36,9 @@ public final class MaintCommand implements Command {
         if (CommandSetup.parse(arguments, commandFlags.and(client.flags()), terminal) == null) {
             return 1;
         }
-        String misuse = misuse();
-        if (!misuse.isEmpty()) {
-            terminal.error().println(misuse);
+        String error = usageError();
+        if (!error.isEmpty()) {
+            terminal.error().println(error);
             return 1;
         }
         ConsulClient agent = CommandSetup.connect(client, terminal);
@@ -48,7 +48,7 @@ public final class MaintCommand implements Command {
         return enable.get() || disable.get() ? change(agent, terminal) : list(agent, terminal);
     }
 
-    private String misuse() {
+    private String usageError() {
         if (enable.get() && disable.get()) {
             return "Only one of -enable or -disable may be provided";
         }
@@ -70,17 +70,17 @@ public final class MaintCommand implements Command {
         if (enable.get()) {
             target.with("reason", reason.get());
         }
-        String what = wholeNode ? "node" : "service";
+        String subject = wholeNode ? "node" : "service";
         try {
             agent.put(target, new byte[0]).requireSuccess();
         } catch (ClientException e) {
             terminal.error()
-                    .println("Error " + (enable.get() ? "enabling" : "disabling") + " " + what + " maintenance: "
+                    .println("Error " + (enable.get() ? "enabling" : "disabling") + " " + subject + " maintenance: "
                             + e.getMessage());
             return 1;
         }
-        String now = " maintenance is now " + (enable.get() ? "enabled" : "disabled");
-        terminal.out().println(wholeNode ? "Node" + now : "Service" + now + " for \"" + service.get() + "\"");
+        String suffix = " maintenance is now " + (enable.get() ? "enabled" : "disabled");
+        terminal.out().println(wholeNode ? "Node" + suffix : "Service" + suffix + " for \"" + service.get() + "\"");
         return 0;
     }
 
@@ -104,15 +104,15 @@ public final class MaintCommand implements Command {
         checks.forEach((id, value) -> {
             Map<String, @Nullable Object> check = Fields.object(value);
             if (id.equals(NODE_CHECK)) {
-                block(terminal, "Node", "Name:   " + node, check);
+                printEntry(terminal, "Node", "Name:   " + node, check);
             } else if (id.startsWith(SERVICE_CHECK)) {
-                block(terminal, "Service", "ID:     " + Fields.text(check, "ServiceID"), check);
+                printEntry(terminal, "Service", "ID:     " + Fields.text(check, "ServiceID"), check);
             }
         });
         return 0;
     }
 
-    private static void block(Terminal terminal, String title, String line, Map<String, @Nullable Object> check) {
+    private static void printEntry(Terminal terminal, String title, String line, Map<String, @Nullable Object> check) {
         terminal.out().println(title + ":");
         terminal.out().println("  " + line);
         terminal.out().println("  Reason: " + Fields.text(check, "Notes"));

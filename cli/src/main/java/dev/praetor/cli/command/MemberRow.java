@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 record MemberRow(String name, String address, String status, Map<String, String> tags) {
 
     /** Sorts by partition, then servers before clients, then segment and name. */
-    static final Comparator<MemberRow> ORDER = (left, right) -> Arrays.compare(left.rank(), right.rank());
+    static final Comparator<MemberRow> ORDER = (left, right) -> Arrays.compare(left.sortKey(), right.sortKey());
 
     static MemberRow of(Map<String, @Nullable Object> member) {
         Map<String, String> tags = new TreeMap<>();
@@ -33,7 +33,7 @@ record MemberRow(String name, String address, String status, Map<String, String>
         return new MemberRow(Fields.text(member, "Name"), address, status, tags);
     }
 
-    private String[] rank() {
+    private String[] sortKey() {
         return new String[] {partition(), type().equals("server") ? "" : segment(), name};
     }
 

@@ -44,12 +44,13 @@ public final class MembersCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.tenants()), terminal) == null) {
+        if (CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.tenancyFlags()), terminal)
+                == null) {
             return 1;
         }
-        GoRegexp expected;
+        GoRegexp statusPattern;
         try {
-            expected = GoRegexp.compile(status.get());
+            statusPattern = GoRegexp.compile(status.get());
         } catch (GoParseException e) {
             terminal.error().println("Failed to compile status regexp: " + e.getMessage());
             return 1;
@@ -58,7 +59,8 @@ public final class MembersCommand implements Command {
         if (agent == null) {
             return 1;
         }
-        Target target = scope.scope(new Target("/v1/agent/members").with("segment", segment.get()), terminal);
+        Target target =
+                scope.applyScopeAndStale(new Target("/v1/agent/members").with("segment", segment.get()), terminal);
         if (wan.get()) {
             target.with("wan", "1");
         }
@@ -77,11 +79,11 @@ public final class MembersCommand implements Command {
             return 1;
         }
         members.sort(MemberRow.ORDER);
-        List<MemberRow> shown = members.stream()
-                .filter(member -> expected.isFoundIn(member.status()))
+        List<MemberRow> matching = members.stream()
+                .filter(member -> statusPattern.isFoundIn(member.status()))
                 .toList();
-        if (!shown.isEmpty()) {
-            terminal.out().print(table(shown));
+        if (!matching.isEmpty()) {
+            terminal.out().print(table(matching));
             terminal.out().flush();
         }
         if (members.isEmpty() && isHiddenByAcls(response)) {
@@ -93,7 +95,7 @@ public final class MembersCommand implements Command {
         if (clusters != null) {
             terminal.error().println(SplitClusterWarning.of(clusters, serversByCluster(members)));
         }
-        return shown.isEmpty() ? NO_MEMBERS : 0;
+        return matching.isEmpty() ? NO_MEMBERS : 0;
     }
 
     /**
@@ -147,6 +149,6 @@ public final class MembersCommand implements Command {
             Usage: praetor members [options]
 
               Lists the cluster members known to the agent, with their addresses and status.\
-            """, client.flags(), commandFlags.and(scope.tenants()));
+            """, client.flags(), commandFlags.and(scope.tenancyFlags()));
     }
 }

@@ -24,7 +24,7 @@ public final class NodeFilter {
     }
 
     /** Returns an error message if the flags are invalid, or an empty string. */
-    public String misuse() {
+    public String usageError() {
         try {
             compile("node", node);
             compile("service", service);
@@ -47,13 +47,13 @@ public final class NodeFilter {
 
     /** Adds the filters to the request that fires the event. */
     public Target apply(Target target) {
-        with(target, "node", node);
-        with(target, "service", service);
-        with(target, "tag", tag);
+        addIfSet(target, "node", node);
+        addIfSet(target, "service", service);
+        addIfSet(target, "tag", tag);
         return target;
     }
 
-    private static void with(Target target, String parameter, Setting<String> setting) {
+    private static void addIfSet(Target target, String parameter, Setting<String> setting) {
         if (!setting.get().isEmpty()) {
             target.with(parameter, setting.get());
         }

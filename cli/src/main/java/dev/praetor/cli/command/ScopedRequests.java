@@ -32,7 +32,7 @@ public final class ScopedRequests {
     public ScopedRequests(FlagSet commandFlags, int tenants) {
         this.commandFlags = commandFlags;
         this.scope = new ScopeFlags(tenants == 2);
-        this.tenants = tenants == 0 ? new FlagSet() : scope.tenants();
+        this.tenants = tenants == 0 ? new FlagSet() : scope.tenancyFlags();
     }
 
     /** Returns the positional arguments, or null after printing a flag error. */
@@ -48,10 +48,10 @@ public final class ScopedRequests {
     /**
      * Returns a client, or null after printing the error with a custom prefix.
      *
-     * @param failure the prefix of the error message
+     * @param errorPrefix the prefix of the error message
      */
-    public @Nullable ConsulClient connect(String failure, Terminal terminal) {
-        return CommandSetup.connect(client, failure, terminal);
+    public @Nullable ConsulClient connect(String errorPrefix, Terminal terminal) {
+        return CommandSetup.connect(client, errorPrefix, terminal);
     }
 
     /**
@@ -68,18 +68,18 @@ public final class ScopedRequests {
      * as in Consul, print flag errors twice. Returns null after printing an error.
      */
     public @Nullable ConsulClient connect(List<String> arguments, Terminal terminal) {
-        return CommandSetup.parseOrThrow(arguments, all(), terminal) == null
+        return CommandSetup.parseWithRepeatedError(arguments, all(), terminal) == null
                 ? null
                 : CommandSetup.connect(client, "Error initializing client: ", terminal);
     }
 
     private FlagSet all() {
-        return commandFlags.and(client.flags()).and(scope.servers()).and(tenants);
+        return commandFlags.and(client.flags()).and(scope.serverFlags()).and(tenants);
     }
 
     /** Builds a request that honors {@code -stale}. */
     public Target read(String path, Terminal terminal) {
-        return scope.scope(new Target(path), terminal);
+        return scope.applyScopeAndStale(new Target(path), terminal);
     }
 
     /** Builds a request without {@code -stale}. Many Consul commands accept that flag but never send it. */
@@ -98,7 +98,7 @@ public final class ScopedRequests {
     }
 
     /** Builds the command's help text. */
-    public String help(String prose) {
-        return Help.of(prose, client.flags().and(scope.servers()), commandFlags.and(tenants));
+    public String help(String description) {
+        return Help.of(description, client.flags().and(scope.serverFlags()), commandFlags.and(tenants));
     }
 }

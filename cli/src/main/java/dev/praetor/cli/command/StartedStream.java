@@ -6,11 +6,11 @@ import java.io.OutputStream;
 /** Forwards bytes and records whether any were written. Not thread-safe. */
 final class StartedStream extends OutputStream {
 
-    private final OutputStream to;
+    private final OutputStream delegate;
     private boolean started;
 
-    StartedStream(OutputStream to) {
-        this.to = to;
+    StartedStream(OutputStream delegate) {
+        this.delegate = delegate;
     }
 
     boolean hasStarted() {
@@ -20,17 +20,17 @@ final class StartedStream extends OutputStream {
     @Override
     public void write(int b) throws IOException {
         started = true;
-        to.write(b);
+        delegate.write(b);
     }
 
     @Override
     public void write(byte[] bytes, int from, int length) throws IOException {
         started = true;
-        to.write(bytes, from, length);
+        delegate.write(bytes, from, length);
     }
 
     @Override
     public void flush() throws IOException {
-        to.flush();
+        delegate.flush();
     }
 }

@@ -65,7 +65,7 @@ public final class ValidateCommand implements Command {
         }
         if (!quiet.get()) {
             config.warnings().forEach(terminal.error()::println);
-            config.unbuilt().forEach(terminal.error()::println);
+            config.unimplemented().forEach(terminal.error()::println);
             terminal.out().println("Configuration is valid!");
         }
         return 0;

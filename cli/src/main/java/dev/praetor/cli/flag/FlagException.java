@@ -31,14 +31,14 @@ public final class FlagException extends Exception {
     /**
      * Prints the error, if any, and the flag list.
      *
-     * @param again whether to repeat the error after the list, which may be longer than the screen
+     * @param repeat whether to repeat the error after the list, which may be longer than the screen
      */
-    public void print(FlagSet flags, PrintStream error, boolean again) {
+    public void print(FlagSet flags, PrintStream error, boolean repeat) {
         if (!isHelp()) {
             error.println(getMessage());
         }
         error.print(flags.usage());
-        if (!isHelp() && again) {
+        if (!isHelp() && repeat) {
             error.println();
             error.println(getMessage());
         }

@@ -24,40 +24,44 @@ public final class FlagSet {
     private static final BigInteger TWO_TO_64 = BigInteger.ONE.shiftLeft(64);
 
     private final Map<String, Flag> flags = new TreeMap<>();
-    private final Set<String> outdated = new HashSet<>();
+    private final Set<String> deprecated = new HashSet<>();
 
     /** Declares a boolean flag that defaults to false. */
     public Setting<Boolean> bool(String name, String usage) {
         Setting<Boolean> setting = new Setting<>(false);
-        add(new Flag(name, true, kind(usage, ""), usage, "", text -> setting.set(parseBoolean(text))));
+        add(new Flag(name, true, placeholder(usage, ""), usage, "", text -> setting.set(parseBoolean(text))));
         return setting;
     }
 
     public Setting<String> string(String name, String initial, String usage) {
         Setting<String> setting = new Setting<>(initial);
         add(new Flag(
-                name, kind(usage, "string"), usage, initial.isEmpty() ? "" : GoQuote.quote(initial), setting::set));
+                name,
+                placeholder(usage, "string"),
+                usage,
+                initial.isEmpty() ? "" : GoQuote.quote(initial),
+                setting::set));
         return setting;
     }
 
     /** Declares a string flag with no default and the placeholder {@code value}. */
     public Setting<String> value(String name, String usage) {
         Setting<String> setting = new Setting<>("");
-        add(new Flag(name, kind(usage, "value"), usage, "", setting::set));
+        add(new Flag(name, placeholder(usage, "value"), usage, "", setting::set));
         return setting;
     }
 
     /** Declares an unsigned 64-bit integer flag. */
     public Setting<Long> unsigned(String name, String usage) {
         Setting<Long> setting = new Setting<>(0L);
-        add(new Flag(name, kind(usage, "uint"), usage, "", text -> setting.set(parseUnsigned(text))));
+        add(new Flag(name, placeholder(usage, "uint"), usage, "", text -> setting.set(parseUnsigned(text))));
         return setting;
     }
 
     /** Declares a 64-bit integer flag. A nonzero default is shown in the flag list. */
     public Setting<Long> integer(String name, long initial, String usage) {
         Setting<Long> setting = new Setting<>(initial);
-        add(new Flag(name, kind(usage, "int"), usage, initial == 0 ? "" : Long.toString(initial), text -> {
+        add(new Flag(name, placeholder(usage, "int"), usage, initial == 0 ? "" : Long.toString(initial), text -> {
             BigInteger number = Numbers.parse(text);
             if (number == null) {
                 throw new FlagException("parse error");
@@ -73,8 +77,8 @@ public final class FlagSet {
     /** Declares a flag that takes a Go duration. A nonzero default is shown in the flag list. */
     public Setting<Duration> duration(String name, Duration initial, String usage) {
         Setting<Duration> setting = new Setting<>(initial);
-        String shown = initial.isZero() ? "" : GoDuration.format(initial);
-        add(new Flag(name, kind(usage, "duration"), usage, shown, text -> {
+        String defaultText = initial.isZero() ? "" : GoDuration.format(initial);
+        add(new Flag(name, placeholder(usage, "duration"), usage, defaultText, text -> {
             try {
                 setting.set(GoDuration.parse(text));
             } catch (GoParseException e) {
@@ -94,7 +98,7 @@ public final class FlagSet {
     /** Declares an integer flag with no default. Errors use the wording of Go's {@code strconv}. */
     public Setting<Integer> integerValue(String name, String usage) {
         Setting<Integer> setting = new Setting<>(0);
-        add(new Flag(name, kind(usage, "value"), usage, "", text -> {
+        add(new Flag(name, placeholder(usage, "value"), usage, "", text -> {
             try {
                 setting.set(Integer.parseInt(text));
             } catch (NumberFormatException e) {
@@ -110,7 +114,7 @@ public final class FlagSet {
     /** Declares an unsigned 64-bit integer flag with no default. Errors use the wording of Go's {@code strconv}. */
     public Setting<Long> unsignedValue(String name, String usage) {
         Setting<Long> setting = new Setting<>(0L);
-        add(new Flag(name, kind(usage, "value"), usage, "", text -> {
+        add(new Flag(name, placeholder(usage, "value"), usage, "", text -> {
             try {
                 setting.set(parseUnsigned(text));
             } catch (FlagException e) {
@@ -124,7 +128,7 @@ public final class FlagSet {
     /** Declares a flag that takes a Go duration and has no default. */
     public Setting<Duration> durationValue(String name, String usage) {
         Setting<Duration> setting = new Setting<>(Duration.ZERO);
-        add(new Flag(name, kind(usage, "value"), usage, "", text -> {
+        add(new Flag(name, placeholder(usage, "value"), usage, "", text -> {
             try {
                 setting.set(GoDuration.parse(text));
             } catch (GoParseException e) {
@@ -135,9 +139,9 @@ public final class FlagSet {
     }
 
     /** Declares a boolean flag with no default. Errors use the wording of Go's {@code strconv}. */
-    public Setting<Boolean> longBool(String name, String usage) {
+    public Setting<Boolean> boolValue(String name, String usage) {
         Setting<Boolean> setting = new Setting<>(false);
-        add(new Flag(name, true, kind(usage, ""), usage, "", text -> {
+        add(new Flag(name, true, placeholder(usage, ""), usage, "", text -> {
             try {
                 setting.set(parseBoolean(text));
             } catch (FlagException e) {
@@ -152,16 +156,16 @@ public final class FlagSet {
      * flags can fill one list in command-line order.
      */
     public void each(String name, String usage, Consumer<String> consumer) {
-        add(new Flag(name, kind(usage, "value"), usage, "", consumer::accept));
+        add(new Flag(name, placeholder(usage, "value"), usage, "", consumer::accept));
     }
 
     /** Declares a repeatable string flag. */
     public Setting<List<String>> list(String name, String usage) {
         Setting<List<String>> setting = new Setting<>(List.of());
-        add(new Flag(name, kind(usage, "value"), usage, "", text -> {
-            List<String> more = new ArrayList<>(setting.get());
-            more.add(text);
-            setting.set(List.copyOf(more));
+        add(new Flag(name, placeholder(usage, "value"), usage, "", text -> {
+            List<String> updated = new ArrayList<>(setting.get());
+            updated.add(text);
+            setting.set(List.copyOf(updated));
         }));
         return setting;
     }
@@ -169,11 +173,11 @@ public final class FlagSet {
     /** Declares a repeatable {@code key:value} flag. A value without a colon is a key with an empty value. */
     public Setting<Map<String, String>> pairs(String name, String usage) {
         Setting<Map<String, String>> setting = new Setting<>(Map.of());
-        add(new Flag(name, kind(usage, "key:value"), usage, "", text -> {
+        add(new Flag(name, placeholder(usage, "key:value"), usage, "", text -> {
             int colon = text.indexOf(':');
-            Map<String, String> more = new LinkedHashMap<>(setting.get());
-            more.put(colon < 0 ? text : text.substring(0, colon), colon < 0 ? "" : text.substring(colon + 1));
-            setting.set(more);
+            Map<String, String> updated = new LinkedHashMap<>(setting.get());
+            updated.put(colon < 0 ? text : text.substring(0, colon), colon < 0 ? "" : text.substring(colon + 1));
+            setting.set(updated);
         }));
         return setting;
     }
@@ -181,14 +185,14 @@ public final class FlagSet {
     /** Declares a repeatable {@code key=value} flag. The result is sorted by key. */
     public Setting<Map<String, String>> assignments(String name, String usage) {
         Setting<Map<String, String>> setting = new Setting<>(Map.of());
-        add(new Flag(name, kind(usage, "value"), usage, "", text -> {
+        add(new Flag(name, placeholder(usage, "value"), usage, "", text -> {
             int equals = text.indexOf('=');
             if (equals < 0) {
                 throw new FlagException("Missing \"=\" value in argument: " + text);
             }
-            Map<String, String> more = new TreeMap<>(setting.get());
-            more.put(text.substring(0, equals), text.substring(equals + 1));
-            setting.set(more);
+            Map<String, String> updated = new TreeMap<>(setting.get());
+            updated.put(text.substring(0, equals), text.substring(equals + 1));
+            setting.set(updated);
         }));
         return setting;
     }
@@ -196,17 +200,17 @@ public final class FlagSet {
     /**
      * Hides deprecated flags from help texts. They still work, and still appear in the list printed after a flag error.
      */
-    public void outdated(String... names) {
-        outdated.addAll(List.of(names));
+    public void deprecated(String... names) {
+        deprecated.addAll(List.of(names));
     }
 
     private void add(Flag flag) {
         flags.put(flag.name(), flag);
     }
 
-    private static String kind(String usage, String otherwise) {
+    private static String placeholder(String usage, String fallback) {
         int open = usage.indexOf('`');
-        return open < 0 ? otherwise : usage.substring(open + 1, usage.indexOf('`', open + 1));
+        return open < 0 ? fallback : usage.substring(open + 1, usage.indexOf('`', open + 1));
     }
 
     /**
@@ -215,13 +219,13 @@ public final class FlagSet {
      * @throws FlagException at the first invalid flag; earlier flags have already been set
      */
     public List<String> parse(List<String> arguments) throws FlagException {
-        int at = 0;
-        while (at < arguments.size()) {
-            String argument = arguments.get(at);
+        int index = 0;
+        while (index < arguments.size()) {
+            String argument = arguments.get(index);
             if (argument.length() < 2 || argument.charAt(0) != '-') {
                 break;
             }
-            at++;
+            index++;
             if (argument.equals("--")) {
                 break;
             }
@@ -240,14 +244,14 @@ public final class FlagSet {
                 throw new FlagException("flag provided but not defined: -" + name);
             }
             if (value == null && !flag.isBoolean()) {
-                if (at == arguments.size()) {
+                if (index == arguments.size()) {
                     throw new FlagException("flag needs an argument: -" + name);
                 }
-                value = arguments.get(at++);
+                value = arguments.get(index++);
             }
             set(flag, value);
         }
-        return arguments.subList(at, arguments.size());
+        return arguments.subList(index, arguments.size());
     }
 
     private static void set(Flag flag, @Nullable String value) throws FlagException {
@@ -255,9 +259,9 @@ public final class FlagSet {
         try {
             flag.value().set(text);
         } catch (FlagException e) {
-            String start = flag.isBoolean() ? "invalid boolean value " : "invalid value ";
-            String of = flag.isBoolean() ? " for -" : " for flag -";
-            throw new FlagException(start + GoQuote.quote(text) + of + flag.name() + ": " + e.getMessage());
+            String prefix = flag.isBoolean() ? "invalid boolean value " : "invalid value ";
+            String infix = flag.isBoolean() ? " for -" : " for flag -";
+            throw new FlagException(prefix + GoQuote.quote(text) + infix + flag.name() + ": " + e.getMessage());
         }
     }
 
@@ -285,12 +289,12 @@ public final class FlagSet {
         StringBuilder out = new StringBuilder("Usage:\n");
         for (Flag flag : flags.values()) {
             out.append("  -").append(flag.name());
-            if (!flag.kind().isEmpty()) {
-                out.append(' ').append(flag.kind());
+            if (!flag.placeholder().isEmpty()) {
+                out.append(' ').append(flag.placeholder());
             }
             out.append("\n    \t").append(flag.usage().replace("`", ""));
-            if (!flag.shownDefault().isEmpty()) {
-                out.append(" (default ").append(flag.shownDefault()).append(')');
+            if (!flag.defaultText().isEmpty()) {
+                out.append(" (default ").append(flag.defaultText()).append(')');
             }
             out.append('\n');
         }
@@ -301,12 +305,12 @@ public final class FlagSet {
     public String help() {
         StringBuilder out = new StringBuilder();
         for (Flag flag : flags.values()) {
-            if (outdated.contains(flag.name())) {
+            if (deprecated.contains(flag.name())) {
                 continue;
             }
             out.append("\n  -").append(flag.name());
-            if (!flag.kind().isEmpty()) {
-                out.append("=<").append(flag.kind()).append('>');
+            if (!flag.placeholder().isEmpty()) {
+                out.append("=<").append(flag.placeholder()).append('>');
             }
             out.append('\n');
             wrap(out, flag.usage().replace("`", ""));
@@ -329,11 +333,11 @@ public final class FlagSet {
 
     /** Returns the union of this set and {@code other}. */
     public FlagSet and(FlagSet other) {
-        FlagSet both = new FlagSet();
-        both.flags.putAll(flags);
-        both.flags.putAll(other.flags);
-        both.outdated.addAll(outdated);
-        both.outdated.addAll(other.outdated);
-        return both;
+        FlagSet union = new FlagSet();
+        union.flags.putAll(flags);
+        union.flags.putAll(other.flags);
+        union.deprecated.addAll(deprecated);
+        union.deprecated.addAll(other.deprecated);
+        return union;
     }
 }

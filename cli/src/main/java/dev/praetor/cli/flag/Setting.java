@@ -12,8 +12,8 @@ public final class Setting<T> {
         this.value = initial;
     }
 
-    void set(T changed) {
-        value = changed;
+    void set(T newValue) {
+        value = newValue;
         given = true;
     }
 

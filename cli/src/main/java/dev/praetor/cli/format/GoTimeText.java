@@ -15,7 +15,7 @@ public final class GoTimeText {
     private static final DateTimeFormatter ZONE = DateTimeFormatter.ofPattern("zzz", Locale.ENGLISH);
 
     /** The format for zones that have no abbreviation: {@code -03}, {@code +0545}. */
-    private static final DateTimeFormatter NAMELESS = DateTimeFormatter.ofPattern("x", Locale.ROOT);
+    private static final DateTimeFormatter NUMERIC_ZONE = DateTimeFormatter.ofPattern("x", Locale.ROOT);
 
     private static final DateTimeFormatter LONG =
             DateTimeFormatter.ofPattern("EEEE, dd-MMM-yy HH:mm:ss", Locale.ENGLISH);
@@ -36,16 +36,16 @@ public final class GoTimeText {
             return time;
         }
         int zone = Math.max(time.lastIndexOf('+'), Math.max(time.lastIndexOf('-'), time.lastIndexOf('Z')));
-        return time.substring(0, zone).replace('T', ' ') + " " + OFFSET.format(parsed) + " " + name(parsed, local);
+        return time.substring(0, zone).replace('T', ' ') + " " + OFFSET.format(parsed) + " " + zoneName(parsed, local);
     }
 
     /** Formats a time in Go's {@code RFC850} layout: {@code Saturday, 21-Nov-26 07:13:06 UTC}. */
     public static String longForm(Instant time, ZoneId local) {
-        OffsetDateTime present = time.atZone(local).toOffsetDateTime();
-        return LONG.format(present) + " " + name(present, local);
+        OffsetDateTime localTime = time.atZone(local).toOffsetDateTime();
+        return LONG.format(localTime) + " " + zoneName(localTime, local);
     }
 
-    private static String name(OffsetDateTime time, ZoneId local) {
+    private static String zoneName(OffsetDateTime time, ZoneId local) {
         if (time.getOffset().equals(ZoneOffset.UTC)) {
             return "UTC";
         }
@@ -53,6 +53,6 @@ public final class GoTimeText {
             return OFFSET.format(time);
         }
         String name = ZONE.format(time.atZoneSameInstant(local));
-        return name.startsWith("GMT") ? NAMELESS.format(time) : name;
+        return name.startsWith("GMT") ? NUMERIC_ZONE.format(time) : name;
     }
 }

@@ -10,19 +10,19 @@ public final class Help {
     /**
      * Builds a command's help text.
      *
-     * @param prose starts with the usage line and has no trailing newline
+     * @param description starts with the usage line and has no trailing newline
      * @param client the flags for the "HTTP API Options" section
      * @param flags the flags for the "Command Options" section
      */
-    public static String of(String prose, FlagSet client, FlagSet flags) {
+    public static String of(String description, FlagSet client, FlagSet flags) {
         String clientText = client.help();
-        String ownText = flags.help();
-        StringBuilder out = new StringBuilder(prose).append('\n');
+        String commandText = flags.help();
+        StringBuilder out = new StringBuilder(description).append('\n');
         if (!clientText.isEmpty()) {
             out.append("\nHTTP API Options\n").append(clientText);
         }
-        if (!ownText.isEmpty()) {
-            out.append("\nCommand Options\n").append(ownText);
+        if (!commandText.isEmpty()) {
+            out.append("\nCommand Options\n").append(commandText);
         }
         return out.toString().stripTrailing();
     }

@@ -28,7 +28,7 @@ public final class IndentedJson {
     }
 
     /** Returns compact JSON on one line. */
-    public static byte[] inOneLine(@Nullable Object tree) {
+    public static byte[] compact(@Nullable Object tree) {
         return new IndentedJson(null).bytes(tree);
     }
 

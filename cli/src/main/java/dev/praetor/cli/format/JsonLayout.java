@@ -16,15 +16,15 @@ public final class JsonLayout {
     /**
      * A field of the output.
      *
-     * @param absent the value to print if the field is missing
+     * @param defaultValue the value to print if the field is missing
      * @param isOptional whether to omit the field if it is empty
-     * @param parts the layout of nested objects
+     * @param nested the layout of nested objects
      */
     private record Field(
             String name,
-            @Nullable Object absent,
+            @Nullable Object defaultValue,
             boolean isOptional,
-            @Nullable JsonLayout parts) {}
+            @Nullable JsonLayout nested) {}
 
     private final List<Field> fields;
 
@@ -37,32 +37,32 @@ public final class JsonLayout {
         return new JsonLayout(List.of()).with("", names);
     }
 
-    /** Appends fields that are always printed, with {@code absent} in place of missing values. */
-    public JsonLayout with(@Nullable Object absent, String... names) {
-        JsonLayout more = this;
+    /** Appends fields that are always printed, with {@code defaultValue} in place of missing values. */
+    public JsonLayout with(@Nullable Object defaultValue, String... names) {
+        JsonLayout layout = this;
         for (String name : names) {
-            more = more.and(new Field(name, absent, false, null));
+            layout = layout.and(new Field(name, defaultValue, false, null));
         }
-        return more;
+        return layout;
     }
 
     /** Appends fields that are omitted if empty. */
     public JsonLayout optional(String... names) {
-        JsonLayout more = this;
+        JsonLayout layout = this;
         for (String name : names) {
-            more = more.and(new Field(name, null, true, null));
+            layout = layout.and(new Field(name, null, true, null));
         }
-        return more;
+        return layout;
     }
 
     /** Appends a field that holds an object or a list of objects and is omitted if empty. */
-    public JsonLayout optional(String name, JsonLayout parts) {
-        return and(new Field(name, null, true, parts));
+    public JsonLayout optional(String name, JsonLayout nested) {
+        return and(new Field(name, null, true, nested));
     }
 
     /** Appends a field that holds a list of objects and is printed as {@code null} if missing. */
-    public JsonLayout list(String name, JsonLayout parts) {
-        return and(new Field(name, null, false, parts));
+    public JsonLayout list(String name, JsonLayout nested) {
+        return and(new Field(name, null, false, nested));
     }
 
     /** Appends the fields of another layout. */
@@ -78,14 +78,14 @@ public final class JsonLayout {
 
     /** Applies this layout to an object. */
     public Map<String, @Nullable Object> of(Map<String, @Nullable Object> object) {
-        Map<String, @Nullable Object> formed = new LinkedHashMap<>();
+        Map<String, @Nullable Object> result = new LinkedHashMap<>();
         for (Field field : fields) {
-            Object value = formed(find(object, field.name()), field.parts());
+            Object value = applyNested(find(object, field.name()), field.nested());
             if (!field.isOptional() || !isEmpty(value)) {
-                formed.put(field.name(), value == null ? field.absent() : value);
+                result.put(field.name(), value == null ? field.defaultValue() : value);
             }
         }
-        return formed;
+        return result;
     }
 
     /** Applies this layout to each object. */
@@ -93,13 +93,13 @@ public final class JsonLayout {
         return objects.stream().map(this::of).toList();
     }
 
-    private static @Nullable Object formed(@Nullable Object value, @Nullable JsonLayout parts) {
-        if (parts == null) {
+    private static @Nullable Object applyNested(@Nullable Object value, @Nullable JsonLayout nested) {
+        if (nested == null) {
             return value;
         }
         return switch (value) {
-            case List<?> list -> parts.of(Fields.objects(list));
-            case Map<?, ?> map -> parts.of(Fields.object(map));
+            case List<?> list -> nested.of(Fields.objects(list));
+            case Map<?, ?> map -> nested.of(Fields.object(map));
             case null, default -> null;
         };
     }

@@ -17,7 +17,7 @@ public final class TabbedText {
     private TabbedText() {}
 
     /** Returns the text with tabs expanded. A form feed ends the line and all columns. */
-    public static byte[] show(byte[] text) {
+    public static byte[] expand(byte[] text) {
         ByteArrayOutputStream out = new ByteArrayOutputStream(text.length);
         List<List<byte[]>> block = new ArrayList<>();
         List<byte[]> line = new ArrayList<>();
@@ -56,8 +56,8 @@ public final class TabbedText {
                 byte[] cell = cells.get(column);
                 out.writeBytes(cell);
                 if (column < cells.size() - 1) {
-                    int blanks = width(block, row, column) - width(cell);
-                    out.writeBytes(" ".repeat(blanks).getBytes(StandardCharsets.UTF_8));
+                    int padding = width(block, row, column) - width(cell);
+                    out.writeBytes(" ".repeat(padding).getBytes(StandardCharsets.UTF_8));
                 }
             }
         }

@@ -12,10 +12,10 @@ import java.util.Map;
 /** A child process that writes to the command's output streams. One thread waits for it; any thread may signal it. */
 public final class CommandProcess {
 
-    private final ChildProcess program;
+    private final ChildProcess process;
 
-    private CommandProcess(ChildProcess program) {
-        this.program = program;
+    private CommandProcess(ChildProcess process) {
+        this.process = process;
     }
 
     /** The child's standard input. */
@@ -25,10 +25,10 @@ public final class CommandProcess {
         record None() implements Input {}
 
         /** The command's own standard input. */
-        record Own() implements Input {}
+        record Inherit() implements Input {}
 
         /** A fixed sequence of bytes. */
-        record Given(byte[] bytes) implements Input {}
+        record Fixed(byte[] bytes) implements Input {}
     }
 
     /**
@@ -48,16 +48,18 @@ public final class CommandProcess {
     }
 
     private static ProcessStreams streams(Terminal terminal, Input input) throws IOException {
-        boolean inheritsInput = input instanceof Input.Own;
-        byte[] given = input instanceof Input.Given(byte[] bytes) ? bytes : new byte[0];
+        boolean inheritsInput = input instanceof Input.Inherit;
+        byte[] inputBytes = input instanceof Input.Fixed(byte[] bytes) ? bytes : new byte[0];
         if (terminal.isProcess()) {
-            return new ProcessStreams.Inherited(inheritsInput, given);
+            return new ProcessStreams.Inherited(inheritsInput, inputBytes);
         }
         return new ProcessStreams.Piped(
-                inheritsInput ? terminal.in().readAllBytes() : given, to(terminal.out()), to(terminal.error()));
+                inheritsInput ? terminal.in().readAllBytes() : inputBytes,
+                forwardTo(terminal.out()),
+                forwardTo(terminal.error()));
     }
 
-    private static ProcessStreams.Printed to(PrintStream stream) {
+    private static ProcessStreams.OutputConsumer forwardTo(PrintStream stream) {
         return (bytes, length) -> {
             stream.write(bytes, 0, length);
             stream.flush();
@@ -65,12 +67,12 @@ public final class CommandProcess {
     }
 
     public long id() {
-        return program.id();
+        return process.id();
     }
 
     /** Waits for the process to exit and for all of its output, and returns the exit status as Java reports it. */
     public int await() throws InterruptedException {
-        return program.await();
+        return process.await();
     }
 
     /**
@@ -79,11 +81,11 @@ public final class CommandProcess {
      * @param name the signal name without {@code SIG}, such as {@code TERM}
      */
     public void signal(String name) {
-        program.signal(name);
+        process.signal(name);
     }
 
     /** Kills the process and its descendants. */
     public void kill() {
-        program.kill();
+        process.kill();
     }
 }

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SignalForwarder {
 
-    private @Nullable CommandProcess program;
+    private @Nullable CommandProcess child;
 
     /** Starts the child process that will receive the signals. */
-    public interface Start {
+    public interface Starter {
         CommandProcess start() throws IOException;
     }
 
@@ -42,22 +42,22 @@ public final class SignalForwarder {
 
     /** Forwards a signal and returns whether a child was running. */
     public synchronized boolean forward(String signal) {
-        if (program == null) {
+        if (child == null) {
             return false;
         }
-        program.signal(signal);
+        child.signal(signal);
         return true;
     }
 
-    /** Starts a child and forwards signals to it until {@link #ended} is called. */
-    public synchronized CommandProcess start(Start start) throws IOException {
-        CommandProcess started = start.start();
-        program = started;
+    /** Starts a child and forwards signals to it until {@link #childExited} is called. */
+    public synchronized CommandProcess start(Starter starter) throws IOException {
+        CommandProcess started = starter.start();
+        child = started;
         return started;
     }
 
     /** Stops forwarding signals. */
-    public synchronized void ended() {
-        program = null;
+    public synchronized void childExited() {
+        child = null;
     }
 }

@@ -14,9 +14,9 @@ public final class EscapingStream extends PrintStream {
 
     private final PrintStream raw;
 
-    public EscapingStream(OutputStream screen) {
-        super(new Escaping(screen), false, StandardCharsets.UTF_8);
-        raw = new PrintStream(screen, false, StandardCharsets.UTF_8);
+    public EscapingStream(OutputStream tty) {
+        super(new Escaping(tty), false, StandardCharsets.UTF_8);
+        raw = new PrintStream(tty, false, StandardCharsets.UTF_8);
     }
 
     /** The same terminal without escaping. Writes to both streams keep their order. */
@@ -34,36 +34,36 @@ public final class EscapingStream extends PrintStream {
     /** Each write is decoded by itself; bytes that are not UTF-8 become U+FFFD. */
     private static final class Escaping extends OutputStream {
 
-        private final OutputStream screen;
+        private final OutputStream tty;
 
-        Escaping(OutputStream screen) {
-            this.screen = screen;
+        Escaping(OutputStream tty) {
+            this.tty = tty;
         }
 
         @Override
-        public void write(int single) throws IOException {
-            write(new byte[] {(byte) single}, 0, 1);
+        public void write(int b) throws IOException {
+            write(new byte[] {(byte) b}, 0, 1);
         }
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
             String text = new String(bytes, offset, length, StandardCharsets.UTF_8);
-            StringBuilder shown = new StringBuilder(text.length());
+            StringBuilder escaped = new StringBuilder(text.length());
             for (int at = 0; at < text.length(); at++) {
                 char character = text.charAt(at);
                 if (!isControl(character) || character == '\n' || character == '\t' || text.startsWith("\r\n", at)) {
-                    shown.append(character);
+                    escaped.append(character);
                 } else {
                     String quoted = GoQuote.quote(String.valueOf(character));
-                    shown.append(quoted, 1, quoted.length() - 1);
+                    escaped.append(quoted, 1, quoted.length() - 1);
                 }
             }
-            screen.write(shown.toString().getBytes(StandardCharsets.UTF_8));
+            tty.write(escaped.toString().getBytes(StandardCharsets.UTF_8));
         }
 
         @Override
         public void flush() throws IOException {
-            screen.flush();
+            tty.flush();
         }
     }
 }

@@ -19,19 +19,19 @@ public record Terminal(InputStream in, PrintStream out, PrintStream error, Map<S
 
     /** Standard output for stored values and the output of other programs, which reach a terminal unchanged. {@link #out} escapes control characters there. */
     public PrintStream rawOut() {
-        return out instanceof EscapingStream screen ? screen.raw() : out;
+        return out instanceof EscapingStream escaping ? escaping.raw() : out;
     }
 
     /** Formats a name for a listing. On a terminal, a name with control characters is quoted, so that a newline or tab in it cannot be mistaken for another row or column. */
-    public String listed(String name) {
+    public String quoteForListing(String name) {
         return out instanceof EscapingStream && name.chars().anyMatch(EscapingStream::isControl)
                 ? GoQuote.quote(name)
                 : name;
     }
 
     /** Whether standard error is a terminal. If it is not, the output must match Consul's byte for byte. */
-    public boolean showsErrors() {
-        return isProcess() && Tty.showsErrors();
+    public boolean isStderrTty() {
+        return isProcess() && Tty.isStderrTty();
     }
 
     /**

@@ -11,13 +11,13 @@ public final class Tty {
     private Tty() {}
 
     /** Whether standard output is a terminal. */
-    public static boolean showsOutput() {
-        return isScreen(Path.of("/proc/self/fd/1"));
+    public static boolean isStdoutTty() {
+        return isTty(Path.of("/proc/self/fd/1"));
     }
 
     /** Whether standard error is a terminal. */
-    public static boolean showsErrors() {
-        return isScreen(Path.of("/proc/self/fd/2"));
+    public static boolean isStderrTty() {
+        return isTty(Path.of("/proc/self/fd/2"));
     }
 
     /**
@@ -26,7 +26,7 @@ public final class Tty {
      */
     @SuppressWarnings(
             "SystemConsoleNull") // since JDK 25, System.console() is null again when the streams are redirected
-    static boolean isScreen(Path openFile) {
+    static boolean isTty(Path openFile) {
         try {
             Path file = Files.readSymbolicLink(openFile);
             return file.startsWith("/dev/pts") || file.toString().startsWith("/dev/tty");

@@ -40,8 +40,8 @@ public final class CommandTraining {
 
     /** Exits with the status of the last command, which reads the key {@code training/key}. */
     public static void main(String[] arguments) {
-        PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        Terminal terminal = new Terminal(InputStream.nullInputStream(), nowhere, nowhere, System.getenv());
+        PrintStream discard = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+        Terminal terminal = new Terminal(InputStream.nullInputStream(), discard, discard, System.getenv());
         for (String command : COMMANDS) {
             CommandLine.run(List.of(command.split(" ", -1)), terminal);
         }

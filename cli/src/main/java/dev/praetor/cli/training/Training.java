@@ -96,9 +96,9 @@ public final class Training {
 
     /** Loads a server first as a follower and then as the leader, since any server may start as either. */
     private void loadInBothRoles() throws IOException, InterruptedException {
-        takeRole(false);
+        switchRole(false);
         TrainingLoad.write(GoHosts.lookup(host, port), FOLLOWING_TIME);
-        takeRole(true);
+        switchRole(true);
         load();
     }
 
@@ -112,7 +112,7 @@ public final class Training {
      * Makes the server the leader or the follower of its two-server cluster. If that fails, it is trained in its
      * current role.
      */
-    private void takeRole(boolean leader) {
+    private void switchRole(boolean leader) {
         try {
             // Blocks until there is a leader.
             writeKey();
@@ -127,7 +127,7 @@ public final class Training {
     }
 
     private void writeKey() throws ClientException {
-        client.put(new Target("/v1/kv/training/key"), text("value")).requireSuccess();
+        client.put(new Target("/v1/kv/training/key"), utf8("value")).requireSuccess();
     }
 
     private static ConsulClient client(Map<String, String> environment) throws ClientException {
@@ -150,11 +150,11 @@ public final class Training {
     }
 
     private void exerciseApi() throws ClientException, IOException {
-        client.put(new Target("/v1/agent/service/register"), text("""
+        client.put(new Target("/v1/agent/service/register"), utf8("""
             {"Name": "training", "Checks": [{"TTL": "10s"}, {"HTTP": "http://%s:%d/v1/status/leader", "Interval": "1s"}]}\
             """.formatted(host, port)))
                 .requireSuccess();
-        client.put(new Target("/v1/session/create"), text("{\"Name\": \"training\"}"))
+        client.put(new Target("/v1/session/create"), utf8("{\"Name\": \"training\"}"))
                 .requireSuccess();
         for (String path : PATHS) {
             client.get(new Target(path).with("recurse", ""));
@@ -168,7 +168,7 @@ public final class Training {
     }
 
     private void exerciseTls(String caFile) throws ClientException {
-        ConsulClient secured = client(Map.of(
+        ConsulClient tlsClient = client(Map.of(
                 "CONSUL_HTTP_ADDR",
                 "https://" + host + ":" + (port + 1),
                 "CONSUL_CACERT",
@@ -176,11 +176,11 @@ public final class Training {
                 "CONSUL_TLS_SERVER_NAME",
                 "server.dc1.consul"));
         for (int handshake = 0; handshake < HANDSHAKES; handshake++) {
-            secured.get(new Target("/v1/status/leader"));
+            tlsClient.get(new Target("/v1/status/leader"));
         }
     }
 
-    private static byte[] text(String body) {
+    private static byte[] utf8(String body) {
         return body.getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -48,7 +48,7 @@ final class TrainingLoad {
         TrainingLoad writers = new TrainingLoad(agent, time);
         for (int client = 0; client < CLIENTS; client++) {
             AtomicInteger number = new AtomicInteger(client);
-            writers.start(last -> request(number.getAndIncrement()));
+            writers.start(previous -> request(number.getAndIncrement()));
         }
         writers.await();
     }
@@ -60,7 +60,7 @@ final class TrainingLoad {
             watchers.start(TrainingLoad::next);
         }
         AtomicInteger change = new AtomicInteger();
-        watchers.start(last -> change(change.getAndIncrement()));
+        watchers.start(previous -> change(change.getAndIncrement()));
         watchers.await();
     }
 
@@ -85,14 +85,14 @@ final class TrainingLoad {
             socket.setTcpNoDelay(true);
             InputStream in = socket.getInputStream();
             OutputStream out = socket.getOutputStream();
-            AgentResponse last = new AgentResponse(0, Map.of(), new byte[0]);
+            AgentResponse previous = new AgentResponse(0, Map.of(), new byte[0]);
             while (System.nanoTime() < deadline) {
-                out.write(next.apply(last).getBytes(StandardCharsets.US_ASCII));
-                last = AgentResponse.read(in, null);
+                out.write(next.apply(previous).getBytes(StandardCharsets.US_ASCII));
+                previous = AgentResponse.read(in, null);
             }
-        } catch (IOException gone) {
+        } catch (IOException closed) {
             // If the agent closes a connection, training continues with one client fewer.
-            System.err.println("training: " + gone.getMessage());
+            System.err.println("training: " + closed.getMessage());
         }
     }
 
@@ -104,9 +104,9 @@ final class TrainingLoad {
         return put("kv/training/load/" + number % KEYS, value);
     }
 
-    private static String next(AgentResponse last) {
+    private static String next(AgentResponse previous) {
         return get("health/service/training?passing&wait=1s&index="
-                + last.headers().getOrDefault("x-consul-index", "0"));
+                + previous.headers().getOrDefault("x-consul-index", "0"));
     }
 
     /**
@@ -114,16 +114,16 @@ final class TrainingLoad {
      * node.
      */
     private static String change(int number) {
-        int turn = number / 2;
+        int round = number / 2;
         if (number % 2 == 0) {
-            return put("agent/check/" + (turn % 2 == 0 ? "pass" : "fail") + "/service:training:1", "");
+            return put("agent/check/" + (round % 2 == 0 ? "pass" : "fail") + "/service:training:1", "");
         }
         return put(
                 "catalog/register", """
                     {"Node": "training-%d", "Address": "127.0.0.1",
                      "Service": {"Service": "training", "Port": 80, "Tags": ["tag"], "Meta": {"key": "value"}},
                      "Check": {"Name": "training", "ServiceID": "training", "Status": "%s"}}\
-                    """.formatted(turn % INSTANCES, turn % FAIL_EVERY == 0 ? "critical" : "passing"));
+                    """.formatted(round % INSTANCES, round % FAIL_EVERY == 0 ? "critical" : "passing"));
     }
 
     private static String get(String path) {

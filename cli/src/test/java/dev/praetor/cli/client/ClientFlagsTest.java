@@ -15,10 +15,10 @@ class ClientFlagsTest {
     @Test
     void trimsWhitespaceFromEnvironmentVariables() {
         try (FakeAgent agent = new FakeAgent().respond("PUT /v1/agent/leave", "")) {
-            agent.variable("CONSUL_HTTP_ADDR", " " + agent.address() + "\r")
-                    .variable("CONSUL_HTTP_TOKEN", "abc\r\n")
-                    .variable("CONSUL_HTTP_SSL", "false\r")
-                    .variable("CONSUL_NAMESPACE", "\r");
+            agent.withEnv("CONSUL_HTTP_ADDR", " " + agent.address() + "\r")
+                    .withEnv("CONSUL_HTTP_TOKEN", "abc\r\n")
+                    .withEnv("CONSUL_HTTP_SSL", "false\r")
+                    .withEnv("CONSUL_NAMESPACE", "\r");
             assertThat(agent.run("leave").error()).isEmpty();
             assertThat(agent.requests()).containsExactly("PUT /v1/agent/leave");
             assertThat(agent.lastHeader("X-Consul-Token")).isEqualTo("abc");
@@ -27,7 +27,7 @@ class ClientFlagsTest {
 
     @Test
     void rejectsAMultilineToken() {
-        try (FakeAgent agent = new FakeAgent().variable("CONSUL_HTTP_TOKEN", "abc\r\nX-Other: 1")) {
+        try (FakeAgent agent = new FakeAgent().withEnv("CONSUL_HTTP_TOKEN", "abc\r\nX-Other: 1")) {
             assertThat(agent.run("leave").error())
                     .contains("the ACL token contains a newline or another control character");
             assertThat(agent.requests()).isEmpty();

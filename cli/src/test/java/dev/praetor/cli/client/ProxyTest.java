@@ -19,8 +19,8 @@ class ProxyTest {
     @Test
     void usesTheProxyForARemoteAgent() {
         proxy.respond("PUT http://consul.test:8500/v1/agent/leave", "")
-                .variable("http_proxy", "http://name:word@" + proxy.address())
-                .variable("CONSUL_HTTP_ADDR", "consul.test:8500");
+                .withEnv("http_proxy", "http://name:word@" + proxy.address())
+                .withEnv("CONSUL_HTTP_ADDR", "consul.test:8500");
         assertThat(proxy.run("leave").error()).isEmpty();
         assertThat(proxy.requests()).containsExactly("PUT http://consul.test:8500/v1/agent/leave");
         assertThat(proxy.lastHeader("Proxy-Authorization")).isEqualTo("Basic bmFtZTp3b3Jk");
@@ -28,9 +28,9 @@ class ProxyTest {
 
     @Test
     void bypassesTheProxyForALocalAgent() {
-        proxy.respond("PUT /v1/agent/leave", "").variable("HTTP_PROXY", "127.0.0.1:1");
+        proxy.respond("PUT /v1/agent/leave", "").withEnv("HTTP_PROXY", "127.0.0.1:1");
         assertThat(proxy.run("leave").error()).isEmpty();
-        proxy.variable("CONSUL_HTTP_ADDR", "consul.test:8500");
+        proxy.withEnv("CONSUL_HTTP_ADDR", "consul.test:8500");
         assertThat(proxy.run("leave").error()).contains("proxyconnect tcp: dial tcp 127.0.0.1:1: connect: ");
     }
 }

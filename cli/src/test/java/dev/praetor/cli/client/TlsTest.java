@@ -34,32 +34,32 @@ class TlsTest {
     @TempDir
     private static Path directory;
 
-    private static final KeyPair EC = TestAuthority.keys("EC");
-    private static TestAuthority authority;
+    private static final KeyPair EC = TestAuthority.generateKeys("EC");
+    private static TestAuthority ca;
     private static DevAgent agent;
     private static String address;
     private static String socket;
-    private static String trusted;
+    private static String caFile;
     private static String certificate;
     private static String key;
 
     @BeforeAll
     static void startAgent() throws IOException {
-        authority = new TestAuthority(directory, "ca");
-        trusted = path("ca.pem");
-        KeyPair server = TestAuthority.keys("RSA");
-        authority.issue("server.pem", server, "127.0.0.1", "server.dc1.consul", "localhost");
-        authority.key("server.key", server);
-        certificate = authority.issue("ec.pem", EC);
-        key = authority.key("ec.key", EC);
+        ca = new TestAuthority(directory, "ca");
+        caFile = path("ca.pem");
+        KeyPair server = TestAuthority.generateKeys("RSA");
+        ca.issue("server.pem", server, "127.0.0.1", "server.dc1.consul", "localhost");
+        ca.writeKey("server.key", server);
+        certificate = ca.issue("ec.pem", EC);
+        key = ca.writeKey("ec.key", EC);
         int port = Ports.free();
         address = "https://127.0.0.1:" + port;
         socket = path("http.sock");
         agent = DevAgent.start(
                 "ports { https = " + port + " }",
                 "addresses { http = \"127.0.0.1 unix://" + socket + "\" }",
-                "tls { defaults { ca_file = \"" + trusted + "\" cert_file = \"" + path("server.pem")
-                        + "\" key_file = \"" + path("server.key") + "\" } https { verify_incoming = true } }");
+                "tls { defaults { ca_file = \"" + caFile + "\" cert_file = \"" + path("server.pem") + "\" key_file = \""
+                        + path("server.key") + "\" } https { verify_incoming = true } }");
     }
 
     @AfterAll
@@ -116,7 +116,7 @@ class TlsTest {
                     Map.of("CONSUL_HTTP_ADDR", "https://n1.node.consul:8501", "HTTPS_PROXY", proxy.address());
             assertThat(run(
                             environment,
-                            "-ca-file=" + trusted,
+                            "-ca-file=" + caFile,
                             "-client-cert=" + certificate,
                             "-client-key=" + key,
                             "-tls-server-name=localhost"))
@@ -127,20 +127,20 @@ class TlsTest {
 
     @Test
     void supportsAllClientKeyTypesAndEncodings() throws IOException {
-        KeyPair rsa = TestAuthority.keys("RSA");
-        KeyPair edwards = TestAuthority.keys("Ed25519");
-        String rsaCertificate = authority.issue("rsa.pem", rsa);
+        KeyPair rsa = TestAuthority.generateKeys("RSA");
+        KeyPair edwards = TestAuthority.generateKeys("Ed25519");
+        String rsaCertificate = ca.issue("rsa.pem", rsa);
         String both = file("both.pem", Files.readString(Path.of(certificate)) + Files.readString(Path.of(key)));
         String[][] pairs = {
-            {rsaCertificate, authority.key("rsa1.key", rsa)},
-            {rsaCertificate, authority.pkcs8("rsa8.key", rsa)},
+            {rsaCertificate, ca.writeKey("rsa1.key", rsa)},
+            {rsaCertificate, ca.writePkcs8("rsa8.key", rsa)},
             {certificate, key},
-            {certificate, authority.pkcs8("ec8.key", EC)},
-            {authority.issue("ed.pem", edwards), authority.pkcs8("ed.key", edwards)},
+            {certificate, ca.writePkcs8("ec8.key", EC)},
+            {ca.issue("ed.pem", edwards), ca.writePkcs8("ed.key", edwards)},
             {both, both},
         };
         for (String[] pair : pairs) {
-            assertThat(run("-ca-file=" + trusted, "-client-cert=" + pair[0], "-client-key=" + pair[1]))
+            assertThat(run("-ca-file=" + caFile, "-client-cert=" + pair[0], "-client-key=" + pair[1]))
                     .as(pair[1])
                     .isEqualTo("dc1\n");
         }
@@ -148,10 +148,10 @@ class TlsTest {
 
     @Test
     void readsSettingsFromTheEnvironmentAndPrefersFlags() throws IOException {
-        file("authorities/ca.pem", Files.readString(Path.of(trusted)));
+        file("authorities/ca.pem", Files.readString(Path.of(caFile)));
         Map<String, String> environment = new HashMap<>(Map.of(
                 "CONSUL_HTTP_ADDR", address,
-                "CONSUL_CACERT", trusted,
+                "CONSUL_CACERT", caFile,
                 "CONSUL_CLIENT_CERT", certificate,
                 "CONSUL_CLIENT_KEY", key,
                 "CONSUL_TLS_SERVER_NAME", "server.dc1.consul"));
@@ -179,14 +179,14 @@ class TlsTest {
         assertThat(runWithClientCert()).isEqualTo(unknown);
         assertThat(runWithClientCert("-ca-file=" + path("other.pem"))).isEqualTo(unknown);
         assertThat(runWithClientCert("-ca-path=" + path("nobody"))).isEqualTo(unknown);
-        assertThat(runWithClientCert("-ca-file=" + trusted, "-ca-path=" + path("nobody")))
+        assertThat(runWithClientCert("-ca-file=" + caFile, "-ca-path=" + path("nobody")))
                 .isEqualTo("dc1\n");
-        assertThat(runWithClientCert("-ca-file=" + trusted, "-tls-server-name=127.0.0.2"))
+        assertThat(runWithClientCert("-ca-file=" + caFile, "-tls-server-name=127.0.0.2"))
                 .isEqualTo("1 GET tls: failed to verify certificate: x509: certificate is valid for 127.0.0.1, not"
                         + " 127.0.0.2\n");
-        assertThat(run("-ca-file=" + trusted)).startsWith("1 GET ").doesNotContain("dc1");
+        assertThat(run("-ca-file=" + caFile)).startsWith("1 GET ").doesNotContain("dc1");
         String foreign = other.issue("foreign.pem", EC);
-        assertThat(run("-ca-file=" + trusted, "-client-cert=" + foreign, "-client-key=" + key))
+        assertThat(run("-ca-file=" + caFile, "-client-cert=" + foreign, "-client-key=" + key))
                 .startsWith("1 GET ")
                 .doesNotContain("dc1");
     }
@@ -194,10 +194,10 @@ class TlsTest {
     @Test
     void reportsUnusableFilesBeforeConnecting() throws IOException {
         String junk = file("junk/junk.pem", "junk\n");
-        String start = "1 Error connecting to Consul agent: ";
+        String prefix = "1 Error connecting to Consul agent: ";
         String none = path("none");
         String directoryPath = directory.toString();
-        String both = start + "both client cert and client key must be provided\n";
+        String both = prefix + "both client cert and client key must be provided\n";
         assertThat(run("-client-cert=" + certificate)).isEqualTo(both);
         assertThat(run("-client-key=" + key)).isEqualTo(both);
         String[][] cases = {
@@ -215,33 +215,33 @@ class TlsTest {
             {certificate, certificate, "tls: found a certificate rather than a key in the PEM for the private key"},
             {
                 certificate,
-                authority.key("strange.key", TestAuthority.keys("EC")),
+                ca.writeKey("strange.key", TestAuthority.generateKeys("EC")),
                 "tls: private key does not match public key"
             },
             {
                 certificate,
-                authority.key("strangeRsa.key", TestAuthority.keys("RSA")),
+                ca.writeKey("strangeRsa.key", TestAuthority.generateKeys("RSA")),
                 "tls: private key type does not match public key type"
             },
         };
         for (String[] testCase : cases) {
             assertThat(run("-client-cert=" + testCase[0], "-client-key=" + testCase[1]))
-                    .isEqualTo(start + testCase[2] + "\n");
+                    .isEqualTo(prefix + testCase[2] + "\n");
         }
         assertThat(run("-ca-file=" + none))
-                .isEqualTo(start + "Error loading CA File: open " + none + ": no such file or directory\n");
+                .isEqualTo(prefix + "Error loading CA File: open " + none + ": no such file or directory\n");
         assertThat(run("-ca-file=" + directoryPath))
-                .isEqualTo(start + "Error loading CA File: read " + directoryPath + ": is a directory\n");
+                .isEqualTo(prefix + "Error loading CA File: read " + directoryPath + ": is a directory\n");
         assertThat(run("-ca-file=" + junk))
-                .isEqualTo(start + "Error loading CA File: Couldn't parse PEM in: " + junk + "\n");
-        assertThat(run("-ca-path=" + none)).isEqualTo(start + "lstat " + none + ": no such file or directory\n");
+                .isEqualTo(prefix + "Error loading CA File: Couldn't parse PEM in: " + junk + "\n");
+        assertThat(run("-ca-path=" + none)).isEqualTo(prefix + "lstat " + none + ": no such file or directory\n");
         assertThat(run("-ca-path=" + path("junk")))
-                .isEqualTo(start + "Error loading CA Path: Couldn't parse PEM in: " + junk + "\n");
+                .isEqualTo(prefix + "Error loading CA Path: Couldn't parse PEM in: " + junk + "\n");
     }
 
     @Test
     void reportsAPlaintextServer() {
-        assertThat(run(Map.of(), "-http-addr=https://" + agent.address(), "-ca-file=" + trusted))
+        assertThat(run(Map.of(), "-http-addr=https://" + agent.address(), "-ca-file=" + caFile))
                 .endsWith(": http: server gave HTTP response to HTTPS client\n");
     }
 

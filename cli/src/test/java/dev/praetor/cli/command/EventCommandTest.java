@@ -3,7 +3,7 @@ package dev.praetor.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.cli.FakeAgent;
-import dev.praetor.cli.FakeAgent.Ended;
+import dev.praetor.cli.FakeAgent.CommandResult;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +21,7 @@ class EventCommandTest {
     void checksTheAgentThenFires() {
         agent.respond("PUT /v1/event/fire/a%2Fb%25c", "{\"ID\":\"x1\"}");
         assertThat(agent.run("event", "-name=a/b%c", "-node=.*", "-service=s", "-tag=t", "pay load"))
-                .isEqualTo(new Ended(0, "Event ID: x1\n", ""));
+                .isEqualTo(new CommandResult(0, "Event ID: x1\n", ""));
         assertThat(agent.requests())
                 .containsExactly(
                         "GET /v1/agent/self", "PUT /v1/event/fire/a%2Fb%25c?node=.%2A&service=s&tag=t pay load");
@@ -37,9 +37,10 @@ class EventCommandTest {
     @Test
     void distinguishesARejectedEventFromAnAgentError() {
         assertThat(agent.respond("PUT /v1/event/fire/x", 500, "too large\n").run("event", "-name=x"))
-                .isEqualTo(new Ended(1, "", "Error firing event: Unexpected response code: 500 (too large)\n"));
+                .isEqualTo(new CommandResult(1, "", "Error firing event: Unexpected response code: 500 (too large)\n"));
         assertThat(agent.respond("GET /v1/agent/self", 403, "no").run("event", "-name=x"))
-                .isEqualTo(new Ended(1, "", "Error querying Consul agent: Unexpected response code: 403 (no)\n"));
+                .isEqualTo(
+                        new CommandResult(1, "", "Error querying Consul agent: Unexpected response code: 403 (no)\n"));
     }
 
     @Test
@@ -58,7 +59,7 @@ class EventCommandTest {
         for (String[] testCase : cases) {
             for (String kind : new String[] {"node", "service", "tag"}) {
                 assertThat(agent.run("event", "-name=x", "-" + kind + "=" + testCase[0]))
-                        .isEqualTo(new Ended(
+                        .isEqualTo(new CommandResult(
                                 1,
                                 "",
                                 "Failed to compile " + kind + " filter regexp: error parsing regexp: " + testCase[1]
@@ -75,7 +76,7 @@ class EventCommandTest {
         assertThat(agent.run("event", "-name=x", "a", "b").error())
                 .startsWith("Too many command line arguments.\n\nUsage: praetor event [options] [payload]\n");
         assertThat(agent.run("event", "-name=x", "-tag=t"))
-                .isEqualTo(new Ended(1, "", "Cannot provide tag filter without service filter.\n"));
+                .isEqualTo(new CommandResult(1, "", "Cannot provide tag filter without service filter.\n"));
         assertThat(agent.run("event", "-name=x", "-datacenter=d").error())
                 .startsWith("flag provided but not defined: -datacenter\nUsage:\n  -ca-file value\n");
         assertThat(agent.requests()).isEmpty();

@@ -106,13 +106,13 @@ class MaintenanceCommandsTest {
 
     @Test
     void streamsTheLog() {
-        Run run = Run.begin(agent.address(), "monitor", "-log-level=debug");
+        Run run = Run.start(agent.address(), "monitor", "-log-level=debug");
         // The stream omits earlier lines, so keep generating log lines until one appears.
         await().until(() -> {
             agent.put("/v1/agent/check/register", "{\"Name\":\"beat\",\"TTL\":\"10s\"}");
             return run.out().contains("[DEBUG] ");
         });
-        assertThat(run.hasEnded()).isFalse();
+        assertThat(run.hasExited()).isFalse();
     }
 
     @Test
@@ -131,9 +131,9 @@ class MaintenanceCommandsTest {
     private static void respondWithOneLine(ServerSocket server) {
         try (Socket client = server.accept()) {
             InputStream in = client.getInputStream();
-            for (int ends = 0; ends < 2; ) {
+            for (int newlines = 0; newlines < 2; ) {
                 int read = in.read();
-                ends = read == '\n' ? ends + 1 : read == '\r' ? ends : 0;
+                newlines = read == '\n' ? newlines + 1 : read == '\r' ? newlines : 0;
             }
             client.getOutputStream()
                     .write("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n7\r\na line\n\r\n"

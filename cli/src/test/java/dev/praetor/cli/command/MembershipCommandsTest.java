@@ -3,7 +3,7 @@ package dev.praetor.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.cli.FakeAgent;
-import dev.praetor.cli.FakeAgent.Ended;
+import dev.praetor.cli.FakeAgent.CommandResult;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,14 +28,14 @@ class MembershipCommandsTest {
     void joinsEachAddressAndCountsSuccesses() {
         agent.respond("PUT /v1/agent/join/10.0.0.1", "").respond("PUT /v1/agent/join/10.0.0.2", 500, "no\n");
         assertThat(agent.run("join", "10.0.0.1", "10.0.0.2", "10.0.0.1"))
-                .isEqualTo(new Ended(
+                .isEqualTo(new CommandResult(
                         0,
                         "Successfully joined cluster by contacting 2 nodes.\n",
                         "Error joining address '10.0.0.2': Unexpected response code: 500 (no)\n"));
         assertThat(agent.run("join", "-wan", "-partition=p", "10.0.0.1").code()).isZero();
         assertThat(agent.lastRequest()).isEqualTo("PUT /v1/agent/join/10.0.0.1?partition=p&wan=1");
         assertThat(agent.run("join", "10.0.0.2").error()).endsWith("\nFailed to join any nodes.\n");
-        Ended none = agent.run("join", "-wan");
+        CommandResult none = agent.run("join", "-wan");
         assertThat(none.code()).isEqualTo(1);
         assertThat(none.error())
                 .startsWith("At least one address to join must be specified.\n\nUsage: praetor join [options] address");
@@ -44,16 +44,16 @@ class MembershipCommandsTest {
     @Test
     void forceLeavesOneMember() {
         agent.respond("PUT /v1/agent/force-leave/n", "");
-        assertThat(agent.run("force-leave", "-prune", "-wan", "n")).isEqualTo(new Ended(0, "", ""));
+        assertThat(agent.run("force-leave", "-prune", "-wan", "n")).isEqualTo(new CommandResult(0, "", ""));
         assertThat(agent.lastRequest()).isEqualTo("PUT /v1/agent/force-leave/n?prune=1&wan=1");
         agent.respond("PUT /v1/agent/force-leave/g", 500, "agent: No node found with name 'g'");
         assertThat(agent.run("force-leave", "g"))
-                .isEqualTo(new Ended(
+                .isEqualTo(new CommandResult(
                         1,
                         "",
                         "Error force leaving: Unexpected response code: 500 (agent: No node found with name 'g')\n"));
-        for (String[] wrong : new String[][] {{"force-leave"}, {"force-leave", "a", "b"}}) {
-            assertThat(agent.run(wrong).error())
+        for (String[] invalid : new String[][] {{"force-leave"}, {"force-leave", "a", "b"}}) {
+            assertThat(agent.run(invalid).error())
                     .startsWith("A single node name must be specified to force leave.\n\nUsage: praetor force-leave ");
         }
     }
@@ -96,11 +96,11 @@ class MembershipCommandsTest {
     })
     void changesKeys(String flag, String method, String text) {
         agent.respond(method + " /v1/operator/keyring", "");
-        assertThat(agent.run("keyring", flag, KEY)).isEqualTo(new Ended(0, "==> " + text + "\n", ""));
+        assertThat(agent.run("keyring", flag, KEY)).isEqualTo(new CommandResult(0, "==> " + text + "\n", ""));
         assertThat(agent.lastRequest()).isEqualTo(method + " /v1/operator/keyring {\"Key\":\"" + KEY + "\"}");
         agent.respond(method + " /v1/operator/keyring", 500, "1 error occurred:\n\t* n: no\n\n");
         assertThat(agent.run("keyring", flag + "=x"))
-                .isEqualTo(new Ended(
+                .isEqualTo(new CommandResult(
                         1,
                         "==> " + text + "\n",
                         "error: Unexpected response code: 500 (1 error occurred:\n\t* n: no)\n"));
@@ -111,7 +111,8 @@ class MembershipCommandsTest {
         assertThat(agent.run("keyring", "-list", "-install=x").error()).isEqualTo("Only a single action is allowed\n");
         for (String factor : new String[] {"6", "-1"}) {
             assertThat(agent.run("keyring", "-list", "-relay-factor=" + factor))
-                    .isEqualTo(new Ended(1, "", "Error parsing relay factor: Relay factor must be in range: [0, 5]\n"));
+                    .isEqualTo(new CommandResult(
+                            1, "", "Error parsing relay factor: Relay factor must be in range: [0, 5]\n"));
         }
         for (String action : new String[] {"-install=x", "-list-primary"}) {
             assertThat(agent.run("keyring", action, "-local-only").error())
@@ -135,7 +136,7 @@ class MembershipCommandsTest {
                         + "},{\"Node\":\"b\",\"Segment\":\"\",\"Coord\":" + coordinate(0.0035, 0.00001) + "}]");
         agent.respond("GET /v1/agent/self", "{\"Config\":{\"NodeName\":\"b\",\"Datacenter\":\"dc1\"}}");
         assertThat(agent.run("rtt", "a", "b"))
-                .isEqualTo(new Ended(0, "Estimated a <-> b rtt: 2.610 ms (using LAN coordinates)\n", ""));
+                .isEqualTo(new CommandResult(0, "Estimated a <-> b rtt: 2.610 ms (using LAN coordinates)\n", ""));
         assertThat(agent.run("rtt", "a").out()).isEqualTo("Estimated a <-> b rtt: 2.610 ms (using LAN coordinates)\n");
         assertThat(agent.run("rtt", "a", "x").error()).isEqualTo("Could not find a coordinate for node \"x\"\n");
         assertThat(agent.run("rtt", "x", "y").error()).isEqualTo("Could not find a coordinate for node \"x\"\n");
@@ -155,8 +156,8 @@ class MembershipCommandsTest {
         assertThat(agent.run("rtt", "-wan", "a.dc2").out()).isEqualTo(estimated);
         assertThat(agent.run("rtt", "-wan", "a.dc1", "b.dc1").error())
                 .isEqualTo("Could not find a coordinate for node \"a.dc1\"\n");
-        for (String wrong : new String[] {"a", "a.b.c"}) {
-            assertThat(agent.run("rtt", "-wan", wrong).error())
+        for (String invalid : new String[] {"a", "a.b.c"}) {
+            assertThat(agent.run("rtt", "-wan", invalid).error())
                     .isEqualTo("Node names must be specified as <node name>.<datacenter> with -wan\n");
         }
     }

@@ -3,7 +3,7 @@ package dev.praetor.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.cli.FakeAgent;
-import dev.praetor.cli.FakeAgent.Ended;
+import dev.praetor.cli.FakeAgent.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** cli.md section 2.1, row {@code validate}. The expected messages are those of Consul 1.21.4 for the same files. */
 class ValidateCommandTest {
 
-    private static final Ended VALID = new Ended(0, "Configuration is valid!\n", "");
+    private static final CommandResult VALID = new CommandResult(0, "Configuration is valid!\n", "");
 
     private final FakeAgent agent = new FakeAgent();
 
@@ -35,8 +35,8 @@ class ValidateCommandTest {
         return Files.writeString(file, content).toString();
     }
 
-    private static Ended invalid(String text) {
-        return new Ended(1, "", "Config validation failed: " + text + "\n");
+    private static CommandResult invalid(String text) {
+        return new CommandResult(1, "", "Config validation failed: " + text + "\n");
     }
 
     @Test
@@ -46,7 +46,7 @@ class ValidateCommandTest {
         assertThat(agent.run("validate", json)).isEqualTo(VALID);
         assertThat(agent.run("validate", hcl, json)).isEqualTo(VALID);
         assertThat(agent.run("validate", "--", directory.toString())).isEqualTo(VALID);
-        assertThat(agent.run("validate", "-quiet", json)).isEqualTo(new Ended(0, "", ""));
+        assertThat(agent.run("validate", "-quiet", json)).isEqualTo(new CommandResult(0, "", ""));
         assertThat(agent.run("validate", "-config-format=hcl", json)).isEqualTo(VALID);
     }
 
@@ -57,20 +57,20 @@ class ValidateCommandTest {
         String other = file("d/other.txt", "x");
         String path = directory.resolve("d").toString();
         assertThat(agent.run("validate", path))
-                .isEqualTo(new Ended(
+                .isEqualTo(new CommandResult(
                         0,
                         "Configuration is valid!\n",
                         "skipping file " + other + ", extension must be .hcl or .json, or config format must be set\n"
                                 + "BootstrapExpect is set to 1; this is the same as Bootstrap mode.\n"
                                 + "bootstrap = true: do not enable unless necessary\n"));
-        assertThat(agent.run("validate", "-quiet", path)).isEqualTo(new Ended(0, "", ""));
+        assertThat(agent.run("validate", "-quiet", path)).isEqualTo(new CommandResult(0, "", ""));
     }
 
     @Test
     void reportsUnreadableFiles() throws IOException {
         String none = directory.resolve("none.json").toString();
         String file = file("a.json", "{}");
-        String odd = file("odd", "x");
+        String noExtension = file("odd", "x");
         assertThat(agent.run("validate", "-quiet", none))
                 .isEqualTo(
                         invalid("config: Open failed on " + none + ". open " + none + ": no such file or directory"));
@@ -78,8 +78,8 @@ class ValidateCommandTest {
                 .isEqualTo(invalid("config: Open failed on " + file + "/x. open " + file + "/x: not a directory"));
         assertThat(agent.run("validate", ""))
                 .isEqualTo(invalid("config: Open failed on . open : no such file or directory"));
-        assertThat(agent.run("validate", odd))
-                .isEqualTo(invalid("file " + odd
+        assertThat(agent.run("validate", noExtension))
+                .isEqualTo(invalid("file " + noExtension
                         + " has unknown extension; must be .hcl or .json, or config format must be" + " set"));
         Files.createSymbolicLink(directory.resolve("link.json"), Path.of("nowhere"));
         String link = directory.resolve("link.json").toString();
@@ -92,15 +92,16 @@ class ValidateCommandTest {
     void reportsErrorsWithTheirLocation() throws IOException {
         String unknown = file("a.json", "{\"data_dir\":\"/tmp/x\",\"no_such_key\":1}");
         String hcl = file("b.hcl", "service {\n name = \"x\n}");
-        String cut = file("c.json", "{\"data_dir\":");
+        String truncated = file("c.json", "{\"data_dir\":");
         String none = file("d.json", "{}");
         assertThat(agent.run("validate", unknown))
                 .isEqualTo(invalid(
                         "failed to parse " + unknown + ": 1 error occurred:\n\t* invalid config key no_such_key\n\n"));
         assertThat(agent.run("validate", hcl))
                 .isEqualTo(invalid("failed to parse " + hcl + ": At 2:11: literal not terminated"));
-        assertThat(agent.run("validate", cut))
-                .isEqualTo(invalid("failed to parse " + cut + ": unexpected end of JSON input (line 1, column 13)"));
+        assertThat(agent.run("validate", truncated))
+                .isEqualTo(
+                        invalid("failed to parse " + truncated + ": unexpected end of JSON input (line 1, column 13)"));
         assertThat(agent.run("validate", none)).isEqualTo(invalid("data_dir cannot be empty"));
     }
 
@@ -145,14 +146,14 @@ class ValidateCommandTest {
     @Test
     void reportsUsageErrors() {
         String undefined = "flag provided but not defined: -x\n";
-        Ended refused = agent.run("validate", "-x");
-        assertThat(refused.code()).isOne();
-        assertThat(refused.error())
+        CommandResult rejected = agent.run("validate", "-x");
+        assertThat(rejected.code()).isOne();
+        assertThat(rejected.error())
                 .matches(undefined + "Usage:\n  -config-format string\n    \t.+\n  -quiet\n    \t.+\n" + undefined);
         assertThat(agent.run("validate", "-config-format=xml").error())
                 .isEqualTo("Must specify at least one config file or directory\n");
         assertThat(agent.run("validate", "-config-format=xml", "file"))
-                .isEqualTo(new Ended(1, "", "-config-format must be either 'hcl' or 'json\n"));
+                .isEqualTo(new CommandResult(1, "", "-config-format must be either 'hcl' or 'json\n"));
         assertThat(agent.run("validate", "-h").out())
                 .startsWith("Usage: praetor validate [options] FILE_OR_DIRECTORY...\n");
     }

@@ -80,13 +80,13 @@ class FlagSetTest {
     void repeatsTheErrorAfterTheListOnATerminal() {
         FlagSet flags = new FlagSet();
         flags.string("a", "", "Text.");
-        for (boolean again : new boolean[] {false, true}) {
+        for (boolean repeat : new boolean[] {false, true}) {
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             assertThatThrownBy(() -> flags.parse(List.of("-b")))
                     .isInstanceOfSatisfying(
-                            FlagException.class, wrong -> wrong.print(flags, new PrintStream(out), again));
+                            FlagException.class, error -> error.print(flags, new PrintStream(out), repeat));
             String message = "flag provided but not defined: -b\n";
-            assertThat(out).hasToString(message + flags.usage() + (again ? "\n" + message : ""));
+            assertThat(out).hasToString(message + flags.usage() + (repeat ? "\n" + message : ""));
         }
     }
 

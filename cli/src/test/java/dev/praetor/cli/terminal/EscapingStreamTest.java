@@ -16,35 +16,35 @@ class EscapingStreamTest {
 
     private static final String TITLE = "\u001b]0;owned\u0007";
 
-    private static String onScreen(DevAgent agent, String... arguments) {
-        ByteArrayOutputStream screen = new ByteArrayOutputStream();
-        EscapingStream stream = new EscapingStream(screen);
+    private static String runOnTty(DevAgent agent, String... arguments) {
+        ByteArrayOutputStream tty = new ByteArrayOutputStream();
+        EscapingStream stream = new EscapingStream(tty);
         CommandLine.run(
                 List.of(arguments),
                 new Terminal(
                         InputStream.nullInputStream(), stream, stream, Map.of("CONSUL_HTTP_ADDR", agent.address())));
-        return screen.toString(UTF_8);
+        return tty.toString(UTF_8);
     }
 
     @Test
     void escapesControlCharactersButKeepsTextAndLayout() {
-        ByteArrayOutputStream screen = new ByteArrayOutputStream();
-        EscapingStream stream = new EscapingStream(screen);
+        ByteArrayOutputStream tty = new ByteArrayOutputStream();
+        EscapingStream stream = new EscapingStream(tty);
 
         stream.print("é😀\t\"\\\r\n" + TITLE + "\r\b" + (char) 0x9b + (char) 0x202e + "\n");
         stream.write(0x9b);
 
-        assertThat(screen.toString(UTF_8)).isEqualTo("é😀\t\"\\\r\n\\x1b]0;owned\\a\\r\\b\\u009b\\u202e\n\ufffd");
+        assertThat(tty.toString(UTF_8)).isEqualTo("é😀\t\"\\\r\n\\x1b]0;owned\\a\\r\\b\\u009b\\u202e\n\ufffd");
     }
 
     @Test
-    void keepsCharactersWholeInLongText() {
-        ByteArrayOutputStream screen = new ByteArrayOutputStream();
+    void doesNotSplitCharactersInLongText() {
+        ByteArrayOutputStream tty = new ByteArrayOutputStream();
         String text = "a日😀".repeat(10_000);
 
-        new EscapingStream(screen).print(text);
+        new EscapingStream(tty).print(text);
 
-        assertThat(screen.toString(UTF_8)).isEqualTo(text);
+        assertThat(tty.toString(UTF_8)).isEqualTo(text);
     }
 
     @Test
@@ -55,12 +55,12 @@ class EscapingStreamTest {
                 {"Node": "n\\u001b[2J", "Address": "10.0.0.1", "Service": {"Service": "s\\u001b[2J", "Tags": ["t\\n"]}}
                 """);
 
-            assertThat(onScreen(agent, "kv", "get", "-keys")).isEqualTo("\"k\\x1b\\nx\"\n");
-            assertThat(onScreen(agent, "kv", "get", "-recurse")).isEqualTo("\"k\\x1b\\nx\":" + TITLE + "\n");
-            assertThat(onScreen(agent, "kv", "get", "k\u001b\nx")).isEqualTo(TITLE + "\n");
-            assertThat(onScreen(agent, "catalog", "nodes")).contains("\"n\\x1b[2J\"");
-            assertThat(onScreen(agent, "catalog", "services")).contains("\"s\\x1b[2J\"\n");
-            assertThat(onScreen(agent, "catalog", "services", "-tags")).contains("\"s\\x1b[2J\"", "\"t\\n\"");
+            assertThat(runOnTty(agent, "kv", "get", "-keys")).isEqualTo("\"k\\x1b\\nx\"\n");
+            assertThat(runOnTty(agent, "kv", "get", "-recurse")).isEqualTo("\"k\\x1b\\nx\":" + TITLE + "\n");
+            assertThat(runOnTty(agent, "kv", "get", "k\u001b\nx")).isEqualTo(TITLE + "\n");
+            assertThat(runOnTty(agent, "catalog", "nodes")).contains("\"n\\x1b[2J\"");
+            assertThat(runOnTty(agent, "catalog", "services")).contains("\"s\\x1b[2J\"\n");
+            assertThat(runOnTty(agent, "catalog", "services", "-tags")).contains("\"s\\x1b[2J\"", "\"t\\n\"");
             assertThat(Run.of(agent.address(), "kv", "get", "-keys").out()).isEqualTo("k\u001b\nx\n");
         }
     }

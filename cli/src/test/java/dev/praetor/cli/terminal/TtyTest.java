@@ -15,9 +15,7 @@ class TtyTest {
         String[] others = {"/dev/null", "pipe:[1234]", "/var/log/a.log", "/dev/pts/3", "/dev/tty1"};
         for (String file : others) {
             Path link = Files.createSymbolicLink(directory.resolve("fd"), Path.of(file));
-            assertThat(Tty.isScreen(link))
-                    .as(file)
-                    .isEqualTo(file.startsWith("/dev/pts") || file.startsWith("/dev/tty"));
+            assertThat(Tty.isTty(link)).as(file).isEqualTo(file.startsWith("/dev/pts") || file.startsWith("/dev/tty"));
             Files.delete(link);
         }
     }

@@ -28,37 +28,37 @@ final class CatchUp {
     }
 
     /** Appends no-op entries until {@code addition} completes, and returns its result. */
-    Reply<Void> until(Reply<Void> addition) {
-        Waiting waiting = new Waiting();
+    Reply<Void> runUntil(Reply<Void> addition) {
+        NoOpWriter writer = new NoOpWriter();
         PendingReply<Void> reply = new PendingReply<>();
-        waiting.later();
+        writer.scheduleNext();
         addition.whenDone(outcome -> {
-            waiting.over = true;
+            writer.done = true;
             reply.complete(outcome);
         });
         return reply;
     }
 
-    private final class Waiting {
+    private final class NoOpWriter {
 
-        private volatile boolean over;
+        private volatile boolean done;
 
-        void later() {
+        void scheduleNext() {
             timers.schedule(interval, this::write);
         }
 
         private void write() {
-            if (over) {
+            if (done) {
                 return;
             }
             Task task = new Task();
-            task.setData(ByteBuffer.wrap(CommandCodec.nothing()));
+            task.setData(ByteBuffer.wrap(CommandCodec.noOp()));
             try {
                 node.apply(task);
             } catch (IllegalStateException shuttingDown) {
                 return;
             }
-            later();
+            scheduleNext();
         }
     }
 }

@@ -20,12 +20,12 @@ final class ChunkAssembler {
     }
 
     /** Restores the incomplete command from a snapshot. */
-    void restore(PartialCommand kept) {
-        partial = kept;
+    void restore(PartialCommand saved) {
+        partial = saved;
     }
 
     /** Called with the term of each entry. Discards chunks from older terms, which can never be completed. */
-    void enter(long term) {
+    void observeTerm(long term) {
         if (partial.term() != term) {
             partial = PartialCommand.NONE;
         }
@@ -57,7 +57,7 @@ final class ChunkAssembler {
         boolean continues = partial.term() == term
                 && partial.command() == command
                 && partial.count() == count
-                && partial.pieces().size() == number;
+                && partial.chunks().size() == number;
         if (!continues) {
             partial = PartialCommand.NONE;
             return null;
@@ -66,8 +66,8 @@ final class ChunkAssembler {
         if (!partial.isComplete()) {
             return null;
         }
-        byte[] whole = partial.whole();
+        byte[] assembled = partial.assemble();
         partial = PartialCommand.NONE;
-        return whole;
+        return assembled;
     }
 }

@@ -18,24 +18,24 @@ final class Chunks {
     static final int HEADER = 1 + Long.BYTES + 2 * Integer.BYTES;
 
     /** Entries up to this size are not split. */
-    static final int LARGEST_WHOLE = 1 << 20;
+    static final int MAX_UNCHUNKED_SIZE = 1 << 20;
 
     private static final int CHUNK_SIZE = 1 << 19;
 
     private Chunks() {}
 
-    static boolean isPiece(ByteBuffer entry) {
+    static boolean isChunk(ByteBuffer entry) {
         return entry.hasRemaining() && entry.get(entry.position()) == TYPE;
     }
 
     /** Splits an entry into chunks, in order. */
     static List<byte[]> split(long command, byte[] entry) {
         int count = (entry.length + CHUNK_SIZE - 1) / CHUNK_SIZE;
-        List<byte[]> pieces = new ArrayList<>(count);
+        List<byte[]> chunks = new ArrayList<>(count);
         for (int number = 0; number < count; number++) {
             byte[] bytes =
                     Arrays.copyOfRange(entry, number * CHUNK_SIZE, Math.min(entry.length, (number + 1) * CHUNK_SIZE));
-            pieces.add(ByteBuffer.allocate(HEADER + bytes.length)
+            chunks.add(ByteBuffer.allocate(HEADER + bytes.length)
                     .put(TYPE)
                     .putLong(command)
                     .putInt(number)
@@ -43,6 +43,6 @@ final class Chunks {
                     .put(bytes)
                     .array());
         }
-        return pieces;
+        return chunks;
     }
 }

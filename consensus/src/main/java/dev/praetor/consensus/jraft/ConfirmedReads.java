@@ -23,7 +23,7 @@ final class ConfirmedReads {
     private final Membership membership;
     private final LeadershipCheck check;
     private final RaftObserver observer;
-    private final ReadRounds rounds = new ReadRounds(this::leads, ConfirmedReads::callerExecutor);
+    private final ReadRounds rounds = new ReadRounds(this::verifyLeadership, ConfirmedReads::callerExecutor);
 
     ConfirmedReads(
             LeadershipFeed feed, MetaFile meta, Membership membership, LeadershipCheck check, RaftObserver observer) {
@@ -36,7 +36,7 @@ final class ConfirmedReads {
 
     /** Confirms leadership. If called on an event loop, completes on the same loop. */
     Reply<Void> confirm() {
-        if (!feed.newest().leading()) {
+        if (!feed.latest().leading()) {
             return Statuses.notLeader();
         }
         if (membership.isOnlyVoter()) {
@@ -54,9 +54,11 @@ final class ConfirmedReads {
      * Also checks the stored term, because a member may vote in a later term before it learns that it is no longer the
      * leader.
      */
-    private Reply<Boolean> leads() {
-        Leadership now = feed.newest();
-        return now.leading() && meta.getTerm() == now.term() ? check.isLatest(now.term()) : Reply.of(false);
+    private Reply<Boolean> verifyLeadership() {
+        Leadership leadership = feed.latest();
+        return leadership.leading() && meta.getTerm() == leadership.term()
+                ? check.isLatest(leadership.term())
+                : Reply.of(false);
     }
 
     /** Prefers the calling event loop, which can respond on its own connections without waking another thread. */

@@ -62,12 +62,12 @@ final class FastFailover {
     void leaderClosed(Leadership leader) {
         transport.probe(leader.leaderId(), gone -> {
             if (gone) {
-                wait(leader);
+                scheduleCampaign(leader);
             }
         });
     }
 
-    private void wait(Leadership leader) {
+    private void scheduleCampaign(Leadership leader) {
         List<String> candidates = membership.members().stream()
                 .filter(Member::voter)
                 .map(Member::id)
@@ -86,9 +86,9 @@ final class FastFailover {
      * denied the vote has an older log.
      */
     private void campaign(Leadership leader) {
-        Leadership now = feed.newest();
-        boolean mayCampaign = now.equals(leader)
-                || (now.leaderId().isEmpty() && meta.getVotedFor().isEmpty());
+        Leadership current = feed.latest();
+        boolean mayCampaign = current.equals(leader)
+                || (current.leaderId().isEmpty() && meta.getVotedFor().isEmpty());
         if (!mayCampaign) {
             return;
         }

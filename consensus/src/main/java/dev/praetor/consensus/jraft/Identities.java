@@ -27,7 +27,7 @@ final class Identities {
         boolean isEmpty = isNew(settings, log);
         ClusterIdentity identity = new ClusterIdentity(isEmpty ? "" : file.load(), file::save);
         if (isEmpty && !settings.initialMembers().isEmpty()) {
-            identity.begin(settings.initialMembers());
+            identity.bootstrap(settings.initialMembers());
         }
         return identity;
     }
@@ -49,7 +49,7 @@ final class Identities {
             if (ids.size() > 1) {
                 throw new IdentityFile(settings.directory(), fatal).missing();
             }
-            identity.begin(List.of(settings.self()));
+            identity.bootstrap(List.of(settings.self()));
         }
         if (!ids.isEmpty() && !ids.contains(self)) {
             LOG.atWarn()

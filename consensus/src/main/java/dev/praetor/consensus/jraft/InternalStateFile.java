@@ -24,8 +24,8 @@ public record InternalStateFile(Schema schema) implements StateFile {
     public StateSnapshot read(InputStream in) throws IOException {
         try {
             return InternalSnapshot.read(schema, in);
-        } catch (MsgpackException damaged) {
-            throw new IOException(damaged.getMessage(), damaged);
+        } catch (MsgpackException corrupt) {
+            throw new IOException(corrupt.getMessage(), corrupt);
         }
     }
 }

@@ -86,7 +86,7 @@ public final class JRaftConsensus implements Consensus {
     private long largeCommands;
 
     /** The snapshot schedule. Guarded by this object's lock, as is the next field. */
-    private SnapshotRule snapshotRule;
+    private SnapshotPolicy snapshotPolicy;
 
     private Timers.Timeout nextSnapshot;
 
@@ -106,7 +106,7 @@ public final class JRaftConsensus implements Consensus {
             FatalErrorHandler fatal) {
         this.settings = settings;
         this.observer = observer;
-        snapshotRule = new SnapshotRule(settings.snapshotInterval(), settings.snapshotThreshold());
+        snapshotPolicy = new SnapshotPolicy(settings.snapshotInterval(), settings.snapshotThreshold());
         this.timers = timers;
         String id = settings.self().id();
         events = Executors.newSingleThreadExecutor(
@@ -130,7 +130,7 @@ public final class JRaftConsensus implements Consensus {
                 ? settings.initialMembers().stream().map(Member::id).toList()
                 : List.of();
         cluster = openIdentity(fatal);
-        MeasuredLog measured = new MeasuredLog(log, () -> feed.newest().leading(), observer);
+        MeasuredLog measured = new MeasuredLog(log, () -> feed.latest().leading(), observer);
         TransportOptions options = EngineOptions.of(settings, transport, new Storages(measured, meta), machine);
         NodeManager.getInstance().addAddress(self.getEndpoint());
         node = new NodeImpl(GROUP, self);
@@ -140,7 +140,7 @@ public final class JRaftConsensus implements Consensus {
         catchUp = new CatchUp(node, timers, settings.electionTimeout());
         LeadershipCheck check = new LeadershipCheck(node, self, transport, () -> electionTimeout);
         reads = new ConfirmedReads(feed, meta, membership, check, observer);
-        FastFailover succession = new FastFailover(
+        FastFailover failover = new FastFailover(
                 node,
                 self,
                 meta,
@@ -150,8 +150,8 @@ public final class JRaftConsensus implements Consensus {
                 timers,
                 settings.self().id(),
                 () -> electionTimeout);
-        contact = new LeaderContact(new RequestDispatcher(meta::getTerm), feed, succession::leaderClosed);
-        cluster.connect(this::bootstrapVoters, voters -> events.execute(() -> begin(voters)));
+        contact = new LeaderContact(new RequestDispatcher(meta::getTerm), feed, failover::leaderClosed);
+        cluster.connect(this::bootstrapVoters, voters -> events.execute(() -> applyBootstrap(voters)));
         registration = transport.serve(id, cluster, contact);
         boolean initialised = node.init(options);
         String cause = machine.started();
@@ -201,11 +201,15 @@ public final class JRaftConsensus implements Consensus {
     }
 
     private RocksLog openLog(
-            JRaftSettings given, StateMachine state, StateFile stateFile, MetaFile meta, FatalErrorHandler fatal) {
-        RocksLog opened = new RocksLog(given.directory().resolve("log"), fatal);
+            JRaftSettings raftSettings,
+            StateMachine state,
+            StateFile stateFile,
+            MetaFile meta,
+            FatalErrorHandler fatal) {
+        RocksLog opened = new RocksLog(raftSettings.directory().resolve("log"), fatal);
         try {
-            Recovery.run(given, opened, state, stateFile);
-            LostTerm.restore(given, opened, meta);
+            Recovery.run(raftSettings, opened, state, stateFile);
+            LostTerm.restore(raftSettings, opened, meta);
         } catch (ConsensusStartException rejected) {
             opened.shutdown();
             events.shutdown();
@@ -224,20 +228,20 @@ public final class JRaftConsensus implements Consensus {
         }
     }
 
-    private record SnapshotRule(Duration interval, long threshold) {}
+    private record SnapshotPolicy(Duration interval, long threshold) {}
 
     @Override
     public synchronized void configureSnapshots(Duration interval, long threshold) {
-        boolean otherInterval = !interval.equals(snapshotRule.interval());
-        snapshotRule = new SnapshotRule(interval, threshold);
-        if (otherInterval && !closed) {
+        boolean intervalChanged = !interval.equals(snapshotPolicy.interval());
+        snapshotPolicy = new SnapshotPolicy(interval, threshold);
+        if (intervalChanged && !closed) {
             nextSnapshot.cancel();
             nextSnapshot = scheduleSnapshot();
         }
     }
 
     private Timers.Timeout scheduleSnapshot() {
-        return timers.schedule(snapshotRule.interval(), this::snapshotIfDue);
+        return timers.schedule(snapshotPolicy.interval(), this::snapshotIfDue);
     }
 
     private synchronized void snapshotIfDue() {
@@ -246,7 +250,8 @@ public final class JRaftConsensus implements Consensus {
         }
         // RocksDB keeps creating files with its own permissions.
         Thread.startVirtualThread(() -> PrivateFiles.restrictTree(settings.directory()));
-        if (machine.isRestoreInLog() || machine.appliedIndex() - machine.snapshotIndex() >= snapshotRule.threshold()) {
+        if (machine.isRestoreInLog()
+                || machine.appliedIndex() - machine.snapshotIndex() >= snapshotPolicy.threshold()) {
             Tasks.run("raft_snapshot", this::createSnapshot);
         }
         nextSnapshot = scheduleSnapshot();
@@ -271,8 +276,8 @@ public final class JRaftConsensus implements Consensus {
     public boolean bootstrap(List<Member> voters) {
         return !closed
                 && isNew()
-                && cluster.begin(voters)
-                && begin(voters.stream().map(Member::id).toList());
+                && cluster.bootstrap(voters)
+                && applyBootstrap(voters.stream().map(Member::id).toList());
     }
 
     /** Returns whether this member has neither a log nor a configuration. */
@@ -280,7 +285,7 @@ public final class JRaftConsensus implements Consensus {
         return logPositions().last() == 0 && members().isEmpty();
     }
 
-    private synchronized boolean begin(List<String> voters) {
+    private synchronized boolean applyBootstrap(List<String> voters) {
         if (closed || !isNew()) {
             return false;
         }
@@ -324,7 +329,7 @@ public final class JRaftConsensus implements Consensus {
         Proposal proposal = new Proposal(command, expectedTerm);
         ProposalClosure closure = new ProposalClosure(proposal, inFlight);
         byte[] entry = CommandCodec.encode(command);
-        if (entry.length > Chunks.LARGEST_WHOLE) {
+        if (entry.length > Chunks.MAX_UNCHUNKED_SIZE) {
             proposeInChunks(entry, expectedTerm, closure);
         } else {
             propose(entry, expectedTerm, closure);
@@ -334,10 +339,10 @@ public final class JRaftConsensus implements Consensus {
 
     /** Synchronized so that the chunks of two commands are never interleaved. */
     private synchronized void proposeInChunks(byte[] entry, long expectedTerm, ProposalClosure closure) {
-        List<byte[]> pieces = Chunks.split(++largeCommands, entry);
-        ChunkClosure piece = new ChunkClosure(closure);
-        pieces.subList(0, pieces.size() - 1).forEach(each -> propose(each, expectedTerm, piece));
-        propose(pieces.getLast(), expectedTerm, closure);
+        List<byte[]> chunks = Chunks.split(++largeCommands, entry);
+        ChunkClosure chunkClosure = new ChunkClosure(closure);
+        chunks.subList(0, chunks.size() - 1).forEach(each -> propose(each, expectedTerm, chunkClosure));
+        propose(chunks.getLast(), expectedTerm, closure);
     }
 
     private void propose(byte[] entry, long expectedTerm, Closure done) {
@@ -366,8 +371,8 @@ public final class JRaftConsensus implements Consensus {
 
     @Override
     public Leadership leadership() {
-        Leadership now = feed.newest();
-        return closed ? new Leadership(now.term(), "", false) : now;
+        Leadership current = feed.latest();
+        return closed ? new Leadership(current.term(), "", false) : current;
     }
 
     @Override
@@ -387,7 +392,7 @@ public final class JRaftConsensus implements Consensus {
 
     @Override
     public Reply<Void> addMember(Member member) {
-        return asLeader(() -> catchUp.until(membership.add(member)));
+        return asLeader(() -> catchUp.runUntil(membership.add(member)));
     }
 
     @Override
@@ -401,12 +406,12 @@ public final class JRaftConsensus implements Consensus {
     }
 
     private Reply<Void> asLeader(Supplier<Reply<Void>> action) {
-        return closed || !feed.newest().leading() ? Statuses.notLeader() : action.get();
+        return closed || !feed.latest().leading() ? Statuses.notLeader() : action.get();
     }
 
     @Override
     public Reply<Void> transferLeadership(String id) {
-        return asLeader(() -> transfer.to(id));
+        return asLeader(() -> transfer.transferTo(id));
     }
 
     @Override
@@ -437,13 +442,13 @@ public final class JRaftConsensus implements Consensus {
 
     @Override
     public RaftStats stats() {
-        Leadership now = feed.newest();
+        Leadership current = feed.latest();
         LogPositions positions = logPositions();
         return new RaftStats(
                 stateName(),
-                now.term(),
+                current.term(),
                 positions.last(),
-                lastTerm(positions.last(), now.term()),
+                lastTerm(positions.last(), current.term()),
                 positions.committed(),
                 positions.applied(),
                 inFlight.get(),

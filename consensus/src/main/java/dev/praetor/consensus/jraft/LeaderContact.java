@@ -15,17 +15,17 @@ final class LeaderContact implements RaftTransport.Handler {
 
     private final RaftTransport.Handler next;
     private final LeadershipFeed feed;
-    private final Consumer<Leadership> lost;
-    private volatile boolean heard;
+    private final Consumer<Leadership> onLeaderLost;
+    private volatile boolean hasContact;
     private volatile long lastContactNanos;
 
     /**
-     * @param lost called with the current leadership when the leader's connection closes
+     * @param onLeaderLost called with the current leadership when the leader's connection closes
      */
-    LeaderContact(RaftTransport.Handler next, LeadershipFeed feed, Consumer<Leadership> lost) {
+    LeaderContact(RaftTransport.Handler next, LeadershipFeed feed, Consumer<Leadership> onLeaderLost) {
         this.next = next;
         this.feed = feed;
-        this.lost = lost;
+        this.onLeaderLost = onLeaderLost;
     }
 
     @Override
@@ -34,18 +34,18 @@ final class LeaderContact implements RaftTransport.Handler {
             case APPEND, HEARTBEAT, INSTALL_SNAPSHOT -> true;
             case VOTE, GET_FILE, TIMEOUT_NOW, READ_INDEX, PING -> false;
         };
-        if (fromLeader && from.equals(feed.newest().leaderId())) {
+        if (fromLeader && from.equals(feed.latest().leaderId())) {
             lastContactNanos = System.nanoTime();
-            heard = true;
+            hasContact = true;
         }
         next.handle(from, kind, request, response);
     }
 
     @Override
     public void closed(String from) {
-        Leadership now = feed.newest();
-        if (from.equals(now.leaderId()) && !now.leading()) {
-            lost.accept(now);
+        Leadership leadership = feed.latest();
+        if (from.equals(leadership.leaderId()) && !leadership.leading()) {
+            onLeaderLost.accept(leadership);
         }
         next.closed(from);
     }
@@ -55,10 +55,10 @@ final class LeaderContact implements RaftTransport.Handler {
      * contact.
      */
     long millis() {
-        Leadership now = feed.newest();
-        if (now.leading()) {
+        Leadership leadership = feed.latest();
+        if (leadership.leading()) {
             return 0;
         }
-        return heard ? TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastContactNanos) : -1;
+        return hasContact ? TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastContactNanos) : -1;
     }
 }

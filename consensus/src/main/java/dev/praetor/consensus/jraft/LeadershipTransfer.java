@@ -34,9 +34,9 @@ final class LeadershipTransfer {
         this.electionTimeout = electionTimeout;
     }
 
-    Reply<Void> to(String id) {
+    Reply<Void> transferTo(String id) {
         PendingReply<Void> reply = new PendingReply<>();
-        begin(id.isEmpty() ? PeerId.ANY_PEER : Peers.peer(id), reply, deadline());
+        tryTransfer(id.isEmpty() ? PeerId.ANY_PEER : Peers.peer(id), reply, deadline());
         return reply;
     }
 
@@ -44,21 +44,21 @@ final class LeadershipTransfer {
         return System.nanoTime() + electionTimeout.get().plus(GRACE_PERIOD).toNanos();
     }
 
-    private void begin(PeerId target, PendingReply<Void> reply, long deadline) {
+    private void tryTransfer(PeerId target, PendingReply<Void> reply, long deadline) {
         Status status = node.transferLeadershipTo(target);
         if (status.isOk()) {
-            await(reply, deadline());
+            awaitStepDown(reply, deadline());
             return;
         }
         if (status.getRaftError() == RaftError.EBUSY && System.nanoTime() - deadline < 0) {
-            timers.schedule(POLL_INTERVAL, () -> begin(target, reply, deadline));
+            timers.schedule(POLL_INTERVAL, () -> tryTransfer(target, reply, deadline));
             return;
         }
         reply.fail(new IllegalArgumentException("cannot transfer leadership: " + status.getErrorMsg()));
     }
 
-    private void await(PendingReply<Void> reply, long deadline) {
-        if (!feed.newest().leading()) {
+    private void awaitStepDown(PendingReply<Void> reply, long deadline) {
+        if (!feed.latest().leading()) {
             reply.complete(Outcome.done());
             return;
         }
@@ -66,6 +66,6 @@ final class LeadershipTransfer {
             reply.fail(new IllegalStateException("leadership transfer timeout"));
             return;
         }
-        timers.schedule(POLL_INTERVAL, () -> await(reply, deadline));
+        timers.schedule(POLL_INTERVAL, () -> awaitStepDown(reply, deadline));
     }
 }

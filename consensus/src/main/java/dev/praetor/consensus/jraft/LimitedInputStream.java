@@ -7,33 +7,33 @@ import java.io.InputStream;
 /** Limits a stream to its first {@code length} bytes. */
 final class LimitedInputStream extends FilterInputStream {
 
-    private long left;
+    private long remaining;
 
     LimitedInputStream(InputStream source, long length) {
         super(source);
-        left = length;
+        remaining = length;
     }
 
     @Override
     public int read() throws IOException {
-        if (left <= 0) {
+        if (remaining <= 0) {
             return -1;
         }
         int next = in.read();
         if (next >= 0) {
-            left--;
+            remaining--;
         }
         return next;
     }
 
     @Override
     public int read(byte[] buffer, int offset, int length) throws IOException {
-        if (left <= 0) {
+        if (remaining <= 0) {
             return -1;
         }
-        int count = in.read(buffer, offset, (int) Math.min(length, left));
+        int count = in.read(buffer, offset, (int) Math.min(length, remaining));
         if (count > 0) {
-            left -= count;
+            remaining -= count;
         }
         return count;
     }

@@ -44,13 +44,13 @@ final class Membership {
      * read.
      */
     List<Member> members() {
-        Configuration now = node.getCurrentConf();
-        if (now == null) {
+        Configuration configuration = node.getCurrentConf();
+        if (configuration == null) {
             return List.of();
         }
         List<Member> members = new ArrayList<>();
-        now.getPeers().forEach(peer -> members.add(member(peer, true)));
-        now.getLearners().forEach(peer -> members.add(member(peer, false)));
+        configuration.getPeers().forEach(peer -> members.add(member(peer, true)));
+        configuration.getLearners().forEach(peer -> members.add(member(peer, false)));
         return List.copyOf(members);
     }
 
@@ -67,12 +67,12 @@ final class Membership {
     Reply<Void> add(Member member) {
         return serialized(() -> {
             boolean alreadyVoter = member.voter() && isVoter(current(), member.id());
-            return alreadyVoter ? Reply.done() : change(next -> join(next, member));
+            return alreadyVoter ? Reply.done() : change(next -> addTo(next, member));
         });
     }
 
-    private static void join(Configuration next, Member member) {
-        leave(next, member.id());
+    private static void addTo(Configuration next, Member member) {
+        removeFrom(next, member.id());
         if (member.voter()) {
             next.addPeer(Peers.peer(member.id()));
             return;
@@ -82,22 +82,23 @@ final class Membership {
 
     Reply<Void> demote(String id) {
         return serialized(() ->
-                isVoter(current(), id) ? change(next -> join(next, new Member(id, "", false))) : unknown(id));
+                isVoter(current(), id) ? change(next -> addTo(next, new Member(id, "", false))) : unknownMember(id));
     }
 
     Reply<Void> remove(String id) {
         return serialized(() -> {
-            Configuration now = current();
-            boolean isMember = isVoter(now, id) || now.getLearners().contains(Peers.nonVoter(id));
-            return isMember ? change(next -> leave(next, id)) : unknown(id);
+            Configuration configuration = current();
+            boolean isMember =
+                    isVoter(configuration, id) || configuration.getLearners().contains(Peers.nonVoter(id));
+            return isMember ? change(next -> removeFrom(next, id)) : unknownMember(id);
         });
     }
 
-    private static boolean isVoter(Configuration now, String id) {
-        return now.contains(Peers.peer(id));
+    private static boolean isVoter(Configuration configuration, String id) {
+        return configuration.contains(Peers.peer(id));
     }
 
-    private static void leave(Configuration next, String id) {
+    private static void removeFrom(Configuration next, String id) {
         next.removePeer(Peers.peer(id));
         next.removeLearner(Peers.nonVoter(id));
     }
@@ -139,14 +140,14 @@ final class Membership {
     }
 
     private Configuration current() {
-        Configuration now = node.getCurrentConf();
-        if (now == null) {
+        Configuration configuration = node.getCurrentConf();
+        if (configuration == null) {
             throw new IllegalStateException("the Raft log has not been read yet");
         }
-        return now;
+        return configuration;
     }
 
-    private static Reply<Void> unknown(String id) {
+    private static Reply<Void> unknownMember(String id) {
         return Reply.failed(new IllegalArgumentException("no member has the ID " + id));
     }
 

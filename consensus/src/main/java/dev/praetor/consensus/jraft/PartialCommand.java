@@ -9,38 +9,38 @@ import java.util.List;
  * @param term the term of the chunks; the rest are appended in the same term or never
  * @param command the command number
  * @param count the total number of chunks
- * @param pieces the chunks received, in order
+ * @param chunks the chunks received, in order
  */
-record PartialCommand(long term, long command, int count, List<byte[]> pieces) {
+record PartialCommand(long term, long command, int count, List<byte[]> chunks) {
 
     /** No command is incomplete. */
     static final PartialCommand NONE = new PartialCommand(0, 0, 0, List.of());
 
     PartialCommand {
-        pieces = List.copyOf(pieces);
+        chunks = List.copyOf(chunks);
     }
 
-    PartialCommand with(byte[] piece) {
-        List<byte[]> more = new ArrayList<>(pieces);
-        more.add(piece);
-        return new PartialCommand(term, command, count, more);
+    PartialCommand with(byte[] chunk) {
+        List<byte[]> extended = new ArrayList<>(chunks);
+        extended.add(chunk);
+        return new PartialCommand(term, command, count, extended);
     }
 
     boolean isComplete() {
-        return pieces.size() == count;
+        return chunks.size() == count;
     }
 
-    byte[] whole() {
+    byte[] assemble() {
         int length = 0;
-        for (byte[] piece : pieces) {
-            length = Math.addExact(length, piece.length);
+        for (byte[] chunk : chunks) {
+            length = Math.addExact(length, chunk.length);
         }
-        byte[] whole = new byte[length];
+        byte[] entry = new byte[length];
         int position = 0;
-        for (byte[] piece : pieces) {
-            System.arraycopy(piece, 0, whole, position, piece.length);
-            position += piece.length;
+        for (byte[] chunk : chunks) {
+            System.arraycopy(chunk, 0, entry, position, chunk.length);
+            position += chunk.length;
         }
-        return whole;
+        return entry;
     }
 }

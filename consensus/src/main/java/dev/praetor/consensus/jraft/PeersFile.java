@@ -121,7 +121,7 @@ final class PeersFile {
             check(members);
             return members;
         } catch (JsonSyntaxException e) {
-            throw new ConsensusStartException("recovery failed to parse peers.json: " + e.located(), e);
+            throw new ConsensusStartException("recovery failed to parse peers.json: " + e.messageWithPosition(), e);
         }
     }
 

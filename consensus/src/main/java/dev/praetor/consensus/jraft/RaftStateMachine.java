@@ -139,18 +139,18 @@ final class RaftStateMachine extends StateMachineAdapter {
     }
 
     private void apply(Iterator entries, List<ChangeSet> changes, List<Completion> completions) {
-        ProposalClosure closure = entries.done() instanceof ProposalClosure own ? own : null;
+        ProposalClosure closure = entries.done() instanceof ProposalClosure proposalClosure ? proposalClosure : null;
         ByteBuffer entry = entries.getData();
-        chunks.enter(entries.getTerm());
-        if (Chunks.isPiece(entry)) {
-            byte[] whole = chunks.add(entries.getTerm(), entry);
-            if (whole == null) {
+        chunks.observeTerm(entries.getTerm());
+        if (Chunks.isChunk(entry)) {
+            byte[] assembled = chunks.add(entries.getTerm(), entry);
+            if (assembled == null) {
                 if (closure != null) {
                     closure.incomplete();
                 }
                 return;
             }
-            entry = ByteBuffer.wrap(whole);
+            entry = ByteBuffer.wrap(assembled);
         }
         // The proposer still has the command object, so only other members and replays need to decode it.
         Command command = closure == null ? decode(entry) : closure.proposal().command();
@@ -263,7 +263,7 @@ final class RaftStateMachine extends StateMachineAdapter {
         if (status.getRaftError() == RaftError.ERAFTTIMEDOUT) {
             observer.quorumContactLost();
         }
-        feed.publish(new Leadership(feed.newest().term(), "", false));
+        feed.publish(new Leadership(feed.latest().term(), "", false));
     }
 
     @Override
@@ -276,7 +276,7 @@ final class RaftStateMachine extends StateMachineAdapter {
         if (context.getStatus().getRaftError() == RaftError.ERAFTTIMEDOUT) {
             observer.leaderContactLost();
         }
-        feed.publish(new Leadership(Math.max(context.getTerm(), feed.newest().term()), "", false));
+        feed.publish(new Leadership(Math.max(context.getTerm(), feed.latest().term()), "", false));
     }
 
     @Override
@@ -309,6 +309,6 @@ final class RaftStateMachine extends StateMachineAdapter {
 
     @Override
     public void onShutdown() {
-        feed.publish(new Leadership(feed.newest().term(), "", false));
+        feed.publish(new Leadership(feed.latest().term(), "", false));
     }
 }

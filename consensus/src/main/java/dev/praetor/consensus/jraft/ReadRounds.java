@@ -20,8 +20,8 @@ import java.util.function.Supplier;
  */
 final class ReadRounds {
 
-    private final Supplier<Reply<Boolean>> leads;
-    private final Supplier<Executor> home;
+    private final Supplier<Reply<Boolean>> leadershipCheck;
+    private final Supplier<Executor> callerExecutor;
     /**
      * The reads for the next round, by the executor that completes them. Guarded by this object's lock, as is the next
      * field.
@@ -33,12 +33,12 @@ final class ReadRounds {
     /**
      * Creates the batcher.
      *
-     * @param leads checks whether this member was the leader at the time of the call
-     * @param home returns the executor on which to complete the calling thread's read
+     * @param leadershipCheck checks whether this member was the leader at the time of the call
+     * @param callerExecutor returns the executor on which to complete the calling thread's read
      */
-    ReadRounds(Supplier<Reply<Boolean>> leads, Supplier<Executor> home) {
-        this.leads = leads;
-        this.home = home;
+    ReadRounds(Supplier<Reply<Boolean>> leadershipCheck, Supplier<Executor> callerExecutor) {
+        this.leadershipCheck = leadershipCheck;
+        this.callerExecutor = callerExecutor;
     }
 
     /**
@@ -47,7 +47,7 @@ final class ReadRounds {
      */
     Reply<Void> read() {
         PendingReply<Void> read = new PendingReply<>();
-        Executor executor = home.get();
+        Executor executor = callerExecutor.get();
         synchronized (this) {
             waiting.computeIfAbsent(executor, _ -> new ArrayList<>()).add(read);
             if (running) {
@@ -55,11 +55,11 @@ final class ReadRounds {
             }
             running = true;
         }
-        begin();
+        startRound();
         return read;
     }
 
-    private void begin() {
+    private void startRound() {
         Map<Executor, List<PendingReply<Void>>> round;
         synchronized (this) {
             round = waiting;
@@ -67,14 +67,14 @@ final class ReadRounds {
             running = !round.isEmpty();
         }
         if (!round.isEmpty()) {
-            checkLeadership().whenDone(outcome -> end(round, outcome.equals(new Outcome.Success<>(true))));
+            checkLeadership().whenDone(outcome -> finishRound(round, outcome.equals(new Outcome.Success<>(true))));
         }
     }
 
     /** Fails only the current round on an exception; otherwise later reads would wait forever. */
     private Reply<Boolean> checkLeadership() {
         try {
-            return leads.get();
+            return leadershipCheck.get();
         } catch (RuntimeException e) {
             return Reply.failed(e);
         }
@@ -84,13 +84,13 @@ final class ReadRounds {
      * Starts the next round only after each event loop has completed its reads. Clients that get a response send their
      * next request meanwhile, which doubles the batch size under load.
      */
-    private void end(Map<Executor, List<PendingReply<Void>>> round, boolean confirmed) {
+    private void finishRound(Map<Executor, List<PendingReply<Void>>> round, boolean confirmed) {
         AtomicInteger remaining = new AtomicInteger(round.size());
         round.forEach((executor, reads) -> {
             run(executor, () -> reads.forEach(read -> finish(read, confirmed)));
             run(executor, () -> {
                 if (remaining.decrementAndGet() == 0) {
-                    begin();
+                    startRound();
                 }
             });
         });

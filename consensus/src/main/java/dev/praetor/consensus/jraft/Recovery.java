@@ -62,19 +62,19 @@ final class Recovery {
 
     private void replace(List<Member> members) {
         try {
-            SnapshotBackup aside = new SnapshotBackup(settings.snapshots());
-            aside.revert();
-            LogId covered = readSnapshot();
-            LogId last = readLog(covered);
+            SnapshotBackup backup = new SnapshotBackup(settings.snapshots());
+            backup.revert();
+            LogId snapshotId = readSnapshot();
+            LogId last = readLog(snapshotId);
             if (last.getIndex() == 0) {
                 throw new IOException(
                         "refused to recover cluster with no initial state, this is probably an operator error");
             }
-            if (last.getIndex() == covered.getIndex()) {
-                aside.put(covered.getIndex());
+            if (last.getIndex() == snapshotId.getIndex()) {
+                backup.moveAside(snapshotId.getIndex());
             }
             writeSnapshot(last, members);
-            aside.drop();
+            backup.drop();
             log.clear();
         } catch (IOException | MsgpackException | UnknownCommandException cause) {
             throw new ConsensusStartException("recovery failed: " + cause.getMessage(), cause);
@@ -103,10 +103,10 @@ final class Recovery {
         }
     }
 
-    private LogId readLog(LogId covered) throws IOException {
-        LogId last = covered;
+    private LogId readLog(LogId snapshotId) throws IOException {
+        LogId last = snapshotId;
         long end = log.getLastLogIndex();
-        for (long index = covered.getIndex() + 1; index <= end; index++) {
+        for (long index = snapshotId.getIndex() + 1; index <= end; index++) {
             LogEntry entry = log.getEntry(index);
             if (entry == null) {
                 throw new IOException("entry " + index + " is not in the log in " + settings.directory());
@@ -123,13 +123,13 @@ final class Recovery {
 
     private void apply(LogEntry entry) {
         long term = entry.getId().getTerm();
-        chunks.enter(term);
+        chunks.observeTerm(term);
         if (entry.getType() != EntryType.ENTRY_TYPE_DATA) {
             return;
         }
         ByteBuffer data = entry.getData();
-        byte[] whole = Chunks.isPiece(data) ? chunks.add(term, data) : bytes(data);
-        Command command = whole == null ? null : CommandCodec.decode(machine.schema(), whole);
+        byte[] encoded = Chunks.isChunk(data) ? chunks.add(term, data) : bytes(data);
+        Command command = encoded == null ? null : CommandCodec.decode(machine.schema(), encoded);
         if (command != null) {
             machine.apply(entry.getId().getIndex(), command);
         }

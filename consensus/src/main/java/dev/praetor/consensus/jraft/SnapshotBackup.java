@@ -14,36 +14,36 @@ final class SnapshotBackup {
     private static final String NAME = "aside";
 
     private final Path directory;
-    private final Path aside;
+    private final Path backup;
 
     SnapshotBackup(Path directory) {
         this.directory = directory;
-        this.aside = directory.resolve(NAME);
+        this.backup = directory.resolve(NAME);
     }
 
     /** Recovers after a crash: restores the old snapshot if the new one is incomplete, and deletes it otherwise. */
     void revert() throws IOException {
-        if (!Files.isDirectory(aside)) {
+        if (!Files.isDirectory(backup)) {
             return;
         }
-        Path index = aside.resolve(NAME);
+        Path index = backup.resolve(NAME);
         Path original = directory.resolve(Snapshot.JRAFT_SNAPSHOT_PREFIX + Files.readString(index));
         if (Files.isDirectory(original)) {
             drop();
             return;
         }
         Files.delete(index);
-        Files.move(aside, original, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(backup, original, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    void put(long index) throws IOException {
+    void moveAside(long index) throws IOException {
         Path original = directory.resolve(Snapshot.JRAFT_SNAPSHOT_PREFIX + index);
         Files.writeString(original.resolve(NAME), Long.toString(index));
-        Files.move(original, aside, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(original, backup, StandardCopyOption.ATOMIC_MOVE);
         PrivateFiles.syncDirectory(directory);
     }
 
     void drop() {
-        FileUtils.deleteQuietly(aside.toFile());
+        FileUtils.deleteQuietly(backup.toFile());
     }
 }

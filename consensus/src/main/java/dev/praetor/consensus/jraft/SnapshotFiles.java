@@ -88,10 +88,10 @@ final class SnapshotFiles {
         out.writeLong(partial.term());
         out.writeLong(partial.command());
         out.writeInt(partial.count());
-        out.writeInt(partial.pieces().size());
-        for (byte[] piece : partial.pieces()) {
-            out.writeInt(piece.length);
-            out.write(piece);
+        out.writeInt(partial.chunks().size());
+        for (byte[] chunk : partial.chunks()) {
+            out.writeInt(chunk.length);
+            out.write(chunk);
         }
     }
 
@@ -100,11 +100,11 @@ final class SnapshotFiles {
         long term = in.readLong();
         long command = in.readLong();
         int count = in.readInt();
-        List<byte[]> pieces = new ArrayList<>();
+        List<byte[]> chunks = new ArrayList<>();
         for (int left = in.readInt(); left > 0; left--) {
-            pieces.add(in.readNBytes(in.readInt()));
+            chunks.add(in.readNBytes(in.readInt()));
         }
-        return new PartialCommand(term, command, count, pieces);
+        return new PartialCommand(term, command, count, chunks);
     }
 
     private static void verify(Path file, long length) throws IOException {

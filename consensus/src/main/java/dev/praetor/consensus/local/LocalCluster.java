@@ -34,7 +34,7 @@ public final class LocalCluster {
     /** As in Consul, the bootstrap configuration has term 1 and the first election has term 2. */
     private static final long BOOTSTRAP_TERM = 1;
 
-    private static final int KEPT_ENTRIES = 10_000;
+    private static final int RETAINED_ENTRIES = 10_000;
 
     private final Clock clock;
     private final Timers timers;
@@ -44,9 +44,9 @@ public final class LocalCluster {
     private final SequencedMap<String, Member> members = new LinkedHashMap<>();
     private final Map<String, LocalConsensus> running = new HashMap<>();
     /** The partition of each member, 0 by default. Members in different partitions cannot reach each other. */
-    private final Map<String, Integer> sides = new HashMap<>();
+    private final Map<String, Integer> partitions = new HashMap<>();
     /** The commit index known to each running member. */
-    private final Map<String, Long> known = new HashMap<>();
+    private final Map<String, Long> commitIndexes = new HashMap<>();
     /** When each running member last had contact with a leader, in monotonic nanoseconds. */
     private final Map<String, Long> lastContact = new HashMap<>();
 
@@ -55,9 +55,9 @@ public final class LocalCluster {
     private String leader = "";
     private boolean electionPending;
     /** The leader while it can reach a quorum. Derived from the fields above and updated whenever they change. */
-    private volatile @Nullable Working working;
+    private volatile @Nullable ActiveLeader activeLeader;
 
-    private record Working(String leader, long term) {}
+    private record ActiveLeader(String leader, long term) {}
 
     /** Creates a cluster whose members are not running yet. The timers must use the given clock. */
     public LocalCluster(Collection<Member> initial, Clock clock, Timers timers, Duration electionTimeout) {
@@ -73,14 +73,18 @@ public final class LocalCluster {
     /** Partitions the given members from the rest. They can still reach each other. */
     public void isolate(Collection<String> ids) {
         change(() -> {
-            int side = sides.values().stream().mapToInt(Integer::intValue).max().orElse(0) + 1;
-            ids.forEach(id -> sides.put(id, side));
+            int partition = partitions.values().stream()
+                            .mapToInt(Integer::intValue)
+                            .max()
+                            .orElse(0)
+                    + 1;
+            ids.forEach(id -> partitions.put(id, partition));
         });
     }
 
     /** Removes all partitions. */
     public void heal() {
-        change(sides::clear);
+        change(partitions::clear);
     }
 
     /**
@@ -88,21 +92,21 @@ public final class LocalCluster {
      */
     void truncate() {
         synchronized (this) {
-            log.truncate(neededFrom() - 1);
+            log.truncate(firstNeededIndex() - 1);
         }
     }
 
     void join(LocalConsensus node) {
         change(() -> {
             running.put(node.id(), node);
-            known.put(node.id(), 0L);
+            commitIndexes.put(node.id(), 0L);
         });
     }
 
     void leave(LocalConsensus node) {
         change(() -> {
             if (running.remove(node.id(), node)) {
-                known.remove(node.id());
+                commitIndexes.remove(node.id());
                 lastContact.remove(node.id());
                 if (leader.equals(node.id())) {
                     leader = "";
@@ -116,16 +120,16 @@ public final class LocalCluster {
         synchronized (this) {
             mutation.run();
             replicate();
-            settle();
-            working = hasWorkingLeader() ? new Working(leader, term) : null;
+            ensureLeader();
+            activeLeader = hasActiveLeader() ? new ActiveLeader(leader, term) : null;
             toWake = List.copyOf(running.values());
         }
         toWake.forEach(LocalConsensus::wake);
     }
 
     /** Elects a sole voter immediately. With several voters, schedules an election after the timeout. */
-    private void settle() {
-        if (hasWorkingLeader() || electionPending) {
+    private void ensureLeader() {
+        if (hasActiveLeader() || electionPending) {
             return;
         }
         if (leader.isEmpty() && voters() == 1) {
@@ -139,13 +143,13 @@ public final class LocalCluster {
     private void electionTimedOut() {
         change(() -> {
             electionPending = false;
-            if (!hasWorkingLeader()) {
+            if (!hasActiveLeader()) {
                 elect();
             }
         });
     }
 
-    private boolean hasWorkingLeader() {
+    private boolean hasActiveLeader() {
         return !leader.isEmpty() && reachesQuorum(leader);
     }
 
@@ -172,13 +176,13 @@ public final class LocalCluster {
 
     private boolean reachesQuorum(String id) {
         long reached = members.values().stream()
-                .filter(member -> member.voter() && reaches(id, member.id()))
+                .filter(member -> member.voter() && canReach(id, member.id()))
                 .count();
         return running.containsKey(id) && reached * 2 > voters();
     }
 
-    private boolean reaches(String from, String to) {
-        return running.containsKey(to) && side(from) == side(to);
+    private boolean canReach(String from, String to) {
+        return running.containsKey(to) && partitionOf(from) == partitionOf(to);
     }
 
     /**
@@ -190,18 +194,18 @@ public final class LocalCluster {
         return node != null && node.appliedIndex() + 1 >= log.firstIndex();
     }
 
-    private int side(String id) {
-        return sides.getOrDefault(id, 0);
+    private int partitionOf(String id) {
+        return partitions.getOrDefault(id, 0);
     }
 
     /** Replicates the log to every member that a leader with a quorum can reach. */
     private void replicate() {
-        if (!hasWorkingLeader()) {
+        if (!hasActiveLeader()) {
             return;
         }
         for (String id : running.keySet()) {
-            if (reaches(leader, id)) {
-                known.put(id, log.lastIndex());
+            if (canReach(leader, id)) {
+                commitIndexes.put(id, log.lastIndex());
                 lastContact.put(id, clock.nanoTime());
             }
         }
@@ -252,29 +256,29 @@ public final class LocalCluster {
      * read calls it.
      */
     boolean confirms(String id, long inTerm) {
-        Working now = working;
-        return now != null && now.term() == inTerm && now.leader().equals(id);
+        ActiveLeader active = activeLeader;
+        return active != null && active.term() == inTerm && active.leader().equals(id);
     }
 
     /** Returns the next step for a member that has applied the log up to {@code applied}. */
     synchronized Step next(String id, long applied, int limit) {
-        long through = known.getOrDefault(id, 0L);
-        if (applied >= through) {
+        long commitIndex = commitIndexes.getOrDefault(id, 0L);
+        if (applied >= commitIndex) {
             return Step.Idle.INSTANCE;
         }
         LocalConsensus source = running.get(leader);
         if (applied + 1 < log.firstIndex()) {
-            return source == null || !reaches(leader, id) ? Step.Idle.INSTANCE : new Step.Install(source);
+            return source == null || !canReach(leader, id) ? Step.Idle.INSTANCE : new Step.Install(source);
         }
-        return new Step.Apply(log.read(applied + 1, through, limit));
+        return new Step.Apply(log.read(applied + 1, commitIndex, limit));
     }
 
     /** Called after a member applies entries. Discards the entries that are no longer needed. */
     synchronized void applied() {
-        log.truncate(Math.max(neededFrom() - 1, log.lastIndex() - KEPT_ENTRIES));
+        log.truncate(Math.max(firstNeededIndex() - 1, log.lastIndex() - RETAINED_ENTRIES));
     }
 
-    private long neededFrom() {
+    private long firstNeededIndex() {
         long needed = log.lastIndex();
         for (LocalConsensus node : running.values()) {
             needed = Math.min(needed, node.appliedIndex());
@@ -284,7 +288,7 @@ public final class LocalCluster {
 
     /** Returns the leadership as seen by a member that has applied the log up to {@code applied}. */
     synchronized Leadership leadership(String id, long applied) {
-        if (leader.isEmpty() || !(leader.equals(id) || reaches(leader, id))) {
+        if (leader.isEmpty() || !(leader.equals(id) || canReach(leader, id))) {
             return new Leadership(term, "", false);
         }
         return new Leadership(term, leader, leader.equals(id) && applied >= termStart);
@@ -295,8 +299,8 @@ public final class LocalCluster {
     }
 
     /** Returns the commit index known to a member. */
-    synchronized long knownIndex(String id) {
-        return known.getOrDefault(id, 0L);
+    synchronized long commitIndex(String id) {
+        return commitIndexes.getOrDefault(id, 0L);
     }
 
     synchronized long lastTerm() {
@@ -308,7 +312,7 @@ public final class LocalCluster {
      * no contact.
      */
     synchronized long lastContactMillis(String id) {
-        if (leader.equals(id) || (hasWorkingLeader() && reaches(leader, id))) {
+        if (leader.equals(id) || (hasActiveLeader() && canReach(leader, id))) {
             return 0;
         }
         Long nanos = lastContact.get(id);
@@ -326,9 +330,9 @@ public final class LocalCluster {
             if (!confirms(id, inTerm)) {
                 return "node is not the leader";
             }
-            String hindrance = change.obstacle(members);
-            if (hindrance != null) {
-                return hindrance;
+            String error = change.validate(members);
+            if (error != null) {
+                return error;
             }
         }
         change(() -> {
@@ -369,9 +373,9 @@ public final class LocalCluster {
 
     private @Nullable String successor(String id, String target) {
         for (Member member : members.values()) {
-            boolean meant =
+            boolean matches =
                     target.isEmpty() ? !member.id().equals(id) : member.id().equals(target);
-            if (meant && member.voter() && reaches(id, member.id()) && hasState(member.id())) {
+            if (matches && member.voter() && canReach(id, member.id()) && hasState(member.id())) {
                 return member.id();
             }
         }

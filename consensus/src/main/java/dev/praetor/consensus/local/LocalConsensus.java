@@ -53,7 +53,7 @@ public final class LocalConsensus implements Consensus {
     private static final String SHUTDOWN = "raft is already shutdown";
 
     /** A committed proposal. */
-    private record InLog(long index, Proposal proposal) {}
+    private record AppendedProposal(long index, Proposal proposal) {}
 
     private record Completion(Proposal proposal, Submission submission) {}
 
@@ -70,7 +70,7 @@ public final class LocalConsensus implements Consensus {
     /** Proposals held until this leader can reach a quorum. All belong to {@link #waitingTerm}. */
     private final List<Proposal> waiting = new ArrayList<>();
 
-    private final ArrayDeque<InLog> inLog = new ArrayDeque<>();
+    private final ArrayDeque<AppendedProposal> appended = new ArrayDeque<>();
     private long waitingTerm;
 
     private volatile LocalCluster.Published published;
@@ -189,47 +189,47 @@ public final class LocalConsensus implements Consensus {
     }
 
     private void followLeadership() {
-        Leadership now = cluster.leadership(id, appliedIndex());
-        if (!waiting.isEmpty() && !(now.leaderId().equals(id) && now.term() == waitingTerm)) {
+        Leadership leadership = cluster.leadership(id, appliedIndex());
+        if (!waiting.isEmpty() && !(leadership.leaderId().equals(id) && leadership.term() == waitingTerm)) {
             failAll(waiting, new Submission.Unknown("leadership lost while committing log"));
         }
-        feed.publish(now);
+        feed.publish(leadership);
     }
 
     /** Appends queued proposals, and those that were waiting for a quorum, to the log. */
     private void propose() {
-        Leadership now = feed.newest();
-        boolean leads = now.leaderId().equals(id);
-        waitingTerm = now.term();
-        List<Proposal> refused = new ArrayList<>();
+        Leadership leadership = feed.latest();
+        boolean leads = leadership.leaderId().equals(id);
+        waitingTerm = leadership.term();
+        List<Proposal> failed = new ArrayList<>();
         for (int taken = 0; taken < BATCH; taken++) {
             Proposal proposal = queue.poll();
             if (proposal == null) {
                 break;
             }
-            if (leads && proposal.allowsTerm(now.term())) {
+            if (leads && proposal.allowsTerm(leadership.term())) {
                 waiting.add(proposal);
             } else {
-                refused.add(proposal);
+                failed.add(proposal);
             }
         }
-        failAll(refused, new Submission.NotAccepted(leads ? "the leader's term changed" : NOT_LEADER));
+        failAll(failed, new Submission.NotAccepted(leads ? "the leader's term changed" : NOT_LEADER));
         if (waiting.isEmpty()) {
             return;
         }
         long first = cluster.append(id, waitingTerm, waiting);
         if (first > 0) {
             for (Proposal proposal : waiting) {
-                inLog.add(new InLog(first++, proposal));
+                appended.add(new AppendedProposal(first++, proposal));
             }
             waiting.clear();
         }
     }
 
     private void failAll(List<Proposal> proposals, Submission submission) {
-        List<Proposal> refused = List.copyOf(proposals);
+        List<Proposal> failed = List.copyOf(proposals);
         proposals.clear();
-        for (Proposal proposal : refused) {
+        for (Proposal proposal : failed) {
             inFlight.decrementAndGet();
             proposal.complete(submission);
         }
@@ -256,13 +256,13 @@ public final class LocalConsensus implements Consensus {
                 apply(entry, changes, completions);
             }
         } catch (RuntimeException e) {
-            completions.forEach(response -> response.proposal().complete(new Submission.Unknown(SHUTDOWN)));
+            completions.forEach(completion -> completion.proposal().complete(new Submission.Unknown(SHUTDOWN)));
             throw e;
         }
         publish(entries.getLast(), changes);
         inFlight.addAndGet(-completions.size());
-        for (Completion response : completions) {
-            response.proposal().complete(response.submission());
+        for (Completion completion : completions) {
+            completion.proposal().complete(completion.submission());
         }
     }
 
@@ -290,7 +290,7 @@ public final class LocalConsensus implements Consensus {
             publish(entry, List.of());
             listener.replaced(published.snapshot());
         }
-        Proposal proposal = ownProposal(entry.index());
+        Proposal proposal = takeLocalProposal(entry.index());
         long waited = proposal == null ? -1 : proposal.waitedNanos(begin);
         listener.applied(entry.command(), waited, System.nanoTime() - begin);
         if (proposal != null) {
@@ -299,12 +299,12 @@ public final class LocalConsensus implements Consensus {
         }
     }
 
-    private @Nullable Proposal ownProposal(long index) {
-        InLog first = inLog.peekFirst();
+    private @Nullable Proposal takeLocalProposal(long index) {
+        AppendedProposal first = appended.peekFirst();
         if (first == null || first.index() != index) {
             return null;
         }
-        inLog.removeFirst();
+        appended.removeFirst();
         return first.proposal();
     }
 
@@ -313,18 +313,18 @@ public final class LocalConsensus implements Consensus {
         published = state;
         listener.replaced(state.snapshot());
         List<Proposal> covered = new ArrayList<>();
-        while (!inLog.isEmpty() && inLog.getFirst().index() <= state.raftIndex()) {
-            covered.add(inLog.removeFirst().proposal());
+        while (!appended.isEmpty() && appended.getFirst().index() <= state.raftIndex()) {
+            covered.add(appended.removeFirst().proposal());
         }
         failAll(covered, new Submission.Unknown("leadership lost while committing log"));
     }
 
     private void shutDown() {
-        feed.publish(new Leadership(feed.newest().term(), "", false));
+        feed.publish(new Leadership(feed.latest().term(), "", false));
         List<Proposal> pending = new ArrayList<>(waiting);
         waiting.clear();
-        inLog.forEach(entry -> pending.add(entry.proposal()));
-        inLog.clear();
+        appended.forEach(entry -> pending.add(entry.proposal()));
+        appended.clear();
         for (Proposal proposal = queue.poll(); proposal != null; proposal = queue.poll()) {
             pending.add(proposal);
         }
@@ -333,9 +333,9 @@ public final class LocalConsensus implements Consensus {
 
     @Override
     public Reply<Void> readIndex() {
-        Leadership now = feed.newest();
+        Leadership leadership = feed.latest();
         // A leader publishes each write before acknowledging it, so there is nothing to wait for.
-        boolean confirmed = !closed && now.leading() && cluster.confirms(id, now.term());
+        boolean confirmed = !closed && leadership.leading() && cluster.confirms(id, leadership.term());
         return confirmed ? Reply.done() : notLeader(NOT_LEADER);
     }
 
@@ -350,8 +350,8 @@ public final class LocalConsensus implements Consensus {
 
     @Override
     public Leadership leadership() {
-        Leadership now = feed.newest();
-        return closed ? new Leadership(now.term(), "", false) : now;
+        Leadership leadership = feed.latest();
+        return closed ? new Leadership(leadership.term(), "", false) : leadership;
     }
 
     @Override
@@ -395,11 +395,11 @@ public final class LocalConsensus implements Consensus {
     }
 
     private Reply<Void> asLeader(LeaderAction action) {
-        Leadership now = feed.newest();
-        if (closed || !now.leaderId().equals(id)) {
+        Leadership leadership = feed.latest();
+        if (closed || !leadership.leaderId().equals(id)) {
             return notLeader(NOT_LEADER);
         }
-        String error = action.run(now.term());
+        String error = action.run(leadership.term());
         if (error == null) {
             return Reply.done();
         }
@@ -417,12 +417,12 @@ public final class LocalConsensus implements Consensus {
 
     @Override
     public RaftStats stats() {
-        Leadership now = feed.newest();
+        Leadership leadership = feed.latest();
         LocalCluster.Published state = published;
-        long lastIndex = Math.max(cluster.knownIndex(id), state.raftIndex());
+        long lastIndex = Math.max(cluster.commitIndex(id), state.raftIndex());
         return new RaftStats(
-                stateName(now),
-                now.term(),
+                stateName(leadership),
+                leadership.term(),
                 lastIndex,
                 cluster.lastTerm(),
                 lastIndex,
@@ -433,14 +433,14 @@ public final class LocalConsensus implements Consensus {
                 cluster.lastContactMillis(id));
     }
 
-    private String stateName(Leadership now) {
+    private String stateName(Leadership leadership) {
         if (closed) {
             return "Shutdown";
         }
-        if (now.leaderId().equals(id)) {
+        if (leadership.leaderId().equals(id)) {
             return "Leader";
         }
-        return now.leaderId().isEmpty() ? "Candidate" : "Follower";
+        return leadership.leaderId().isEmpty() ? "Candidate" : "Follower";
     }
 
     @Override

@@ -9,13 +9,13 @@ sealed interface Reconfiguration {
 
     /** Returns the reason the change is not allowed, or null if it is. */
     @Nullable
-    String obstacle(SequencedMap<String, Member> members);
+    String validate(SequencedMap<String, Member> members);
 
     void apply(SequencedMap<String, Member> members);
 
     record Add(Member member) implements Reconfiguration {
         @Override
-        public @Nullable String obstacle(SequencedMap<String, Member> members) {
+        public @Nullable String validate(SequencedMap<String, Member> members) {
             return null;
         }
 
@@ -27,8 +27,8 @@ sealed interface Reconfiguration {
 
     record Demote(String id) implements Reconfiguration {
         @Override
-        public @Nullable String obstacle(SequencedMap<String, Member> members) {
-            return needsAnotherVoter(id, members);
+        public @Nullable String validate(SequencedMap<String, Member> members) {
+            return checkAnotherVoterRemains(id, members);
         }
 
         @Override
@@ -39,8 +39,8 @@ sealed interface Reconfiguration {
 
     record Remove(String id) implements Reconfiguration {
         @Override
-        public @Nullable String obstacle(SequencedMap<String, Member> members) {
-            return needsAnotherVoter(id, members);
+        public @Nullable String validate(SequencedMap<String, Member> members) {
+            return checkAnotherVoterRemains(id, members);
         }
 
         @Override
@@ -49,7 +49,7 @@ sealed interface Reconfiguration {
         }
     }
 
-    private static @Nullable String needsAnotherVoter(String id, SequencedMap<String, Member> members) {
+    private static @Nullable String checkAnotherVoterRemains(String id, SequencedMap<String, Member> members) {
         if (!members.containsKey(id)) {
             return "no member has the ID " + id;
         }

@@ -60,7 +60,7 @@ final class ClusterBench {
             for (String id : IDS) {
                 bench.start(id);
             }
-            bench.until("first", 60);
+            bench.awaitLine("first", 60);
             switch (arguments[1]) {
                 case "rate" -> bench.rate(amount);
                 case "kill" -> bench.kill(amount);
@@ -105,7 +105,7 @@ final class ClusterBench {
     }
 
     /** Waits for a line that starts with {@code kind} and returns its last word as a number. */
-    private long until(String kind, long seconds) throws InterruptedException {
+    private long awaitLine(String kind, long seconds) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (true) {
             Line line = lines.poll(Math.max(1, end - System.nanoTime()), TimeUnit.NANOSECONDS);
@@ -141,13 +141,13 @@ final class ClusterBench {
 
     private void rate(int seconds) throws Exception {
         for (int warm = 0; warm < 10; warm++) {
-            until("rate", 30);
+            awaitLine("rate", 30);
         }
         long before = ticks();
         long begin = System.nanoTime();
         long count = 0;
         for (int second = 0; second < seconds; second++) {
-            count += until("rate", 30);
+            count += awaitLine("rate", 30);
         }
         double took = (System.nanoTime() - begin) / 1e9;
         double cpu = (ticks() - before) * (1e6 / TICKS_PER_SECOND);
@@ -157,29 +157,29 @@ final class ClusterBench {
     }
 
     private void kill(int count) throws Exception {
-        List<Long> missed = new ArrayList<>();
+        List<Long> outages = new ArrayList<>();
         for (int round = 0; round < count; round++) {
             while (ready.size() < IDS.size()) {
-                until("ready", 60);
+                awaitLine("ready", 60);
             }
             for (int warm = 0; warm < 12; warm++) {
-                until("rate", 60);
+                awaitLine("rate", 60);
             }
             String killed = leader;
             Process process = running.get(killed);
             long at = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
             process.destroyForcibly();
-            long millis = (until("first", 30) - at) / 1_000;
-            missed.add(millis);
+            long millis = (awaitLine("first", 30) - at) / 1_000;
+            outages.add(millis);
             System.out.println("killed " + killed + ", " + leader + " led after " + (leadingAt - at) / 1_000
                     + " ms and acknowledged after " + millis + " ms");
             process.waitFor();
             ready.remove(killed);
             start(killed);
         }
-        missed.sort(null);
+        outages.sort(null);
         System.out.println(
-                "median " + missed.get(missed.size() / 2) + " ms, worst " + missed.getLast() + " ms of " + missed);
+                "median " + outages.get(outages.size() / 2) + " ms, worst " + outages.getLast() + " ms of " + outages);
     }
 
     private void quiet(int seconds) throws Exception {
@@ -187,7 +187,7 @@ final class ClusterBench {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         long count = 0;
         while (System.nanoTime() < end) {
-            count += until("rate", 30);
+            count += awaitLine("rate", 30);
         }
         System.out.println((elections - before) + " elections in " + seconds + " s, " + count + " writes");
     }

@@ -49,7 +49,7 @@ final class MemberProcess {
     private static final String VALUE = "x".repeat(64);
     private static final int KEYS = 10_000;
 
-    private static final CommitListener NOBODY = new CommitListener() {
+    private static final CommitListener NO_OP_LISTENER = new CommitListener() {
         @Override
         public void committed(StateSnapshot snapshot, ChangeSet changes) {}
 
@@ -98,7 +98,7 @@ final class MemberProcess {
         JRaftConsensus consensus = JRaftConsensus.start(
                 JRaftSettings.of(new Member(id, "127.0.0.1:8300", true), initial, directory, 1),
                 new StateMachine(),
-                NOBODY,
+                NO_OP_LISTENER,
                 InternalStateFile.INSTANCE,
                 transport,
                 _ -> "",

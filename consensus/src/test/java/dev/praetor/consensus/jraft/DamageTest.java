@@ -41,7 +41,7 @@ class DamageTest {
 
     private void write(int from, int to) {
         try (DurableNode node = new DurableNode(raft())) {
-            Consensus consensus = node.leading();
+            Consensus consensus = node.awaitLeader();
             for (int number = from; number < to; number++) {
                 assertThat(Commands.await(consensus.apply(Commands.set("key-" + number, "v"), Consensus.ANY_TERM)))
                         .isInstanceOf(Submission.Applied.class);
@@ -49,19 +49,19 @@ class DamageTest {
         }
     }
 
-    private int keys() {
+    private int countKeys() {
         try (DurableNode node = new DurableNode(raft())) {
             return new ListEntries(Bytes.EMPTY)
-                    .run(node.leading().snapshot())
+                    .run(node.awaitLeader().snapshot())
                     .value()
                     .size();
         }
     }
 
-    private List<Path> files(Path below, String ending) throws IOException {
-        try (Stream<Path> all = Files.walk(below)) {
+    private List<Path> files(Path root, String suffix) throws IOException {
+        try (Stream<Path> all = Files.walk(root)) {
             return all.filter(Files::isRegularFile)
-                    .filter(file -> file.getFileName().toString().endsWith(ending))
+                    .filter(file -> file.getFileName().toString().endsWith(suffix))
                     .sorted()
                     .toList();
         }
@@ -94,7 +94,7 @@ class DamageTest {
     void keepsDataAfterACleanShutdown() {
         write(0, 50);
         write(50, 100);
-        assertThat(keys()).isEqualTo(100);
+        assertThat(countKeys()).isEqualTo(100);
     }
 
     @Test
@@ -105,7 +105,7 @@ class DamageTest {
             access.setLength(access.length() - 3);
         }
         // At most the last entry was truncated.
-        assertThat(keys()).isBetween(99, 100);
+        assertThat(countKeys()).isBetween(99, 100);
     }
 
     @Test
@@ -143,7 +143,7 @@ class DamageTest {
         for (int trial = 0; trial < 40; trial++) {
             copy(original, raft());
             List<Path> files = files(raft().resolve("log"), "").stream()
-                    .filter(file -> size(file) > 0 && !isJournal(file))
+                    .filter(file -> size(file) > 0 && !isInfoLog(file))
                     .toList();
             Path damaged = files.get(random.nextInt(files.size()));
             // Avoid the end of the write-ahead log, where corruption looks like a crash.
@@ -151,7 +151,7 @@ class DamageTest {
             flip(damaged, position);
             String where = "seed %d trial %d: byte %d of %s".formatted(seed, trial, position, damaged);
             try (DurableNode node = new DurableNode(raft())) {
-                var keys = new ListEntries(Bytes.EMPTY).run(node.leading().snapshot());
+                var keys = new ListEntries(Bytes.EMPTY).run(node.awaitLeader().snapshot());
                 assertThat(keys.value()).as(where).hasSize(300);
             } catch (ConsensusStartException rejected) {
                 assertThat(rejected)
@@ -162,7 +162,7 @@ class DamageTest {
     }
 
     /** Matches RocksDB's info log. */
-    private static boolean isJournal(Path file) {
+    private static boolean isInfoLog(Path file) {
         return file.getFileName().toString().startsWith("LOG");
     }
 
@@ -174,7 +174,7 @@ class DamageTest {
     @Test
     void rejectsADirectoryInUse() {
         try (DurableNode node = new DurableNode(raft())) {
-            node.leading();
+            node.awaitLeader();
             assertThatThrownBy(() -> new DurableNode(raft()).close())
                     .isInstanceOf(ConsensusStartException.class)
                     .hasMessageContaining(raft().resolve("log").toString())
@@ -198,10 +198,10 @@ class DamageTest {
         write(0, 5);
         write(5, 10);
         Path file = raft().resolve(name);
-        byte[] whole = Files.readAllBytes(file);
-        for (int length : new int[] {0, whole.length / 2}) {
-            Files.write(file, Arrays.copyOf(whole, length));
-            assertThatThrownBy(this::keys)
+        byte[] content = Files.readAllBytes(file);
+        for (int length : new int[] {0, content.length / 2}) {
+            Files.write(file, Arrays.copyOf(content, length));
+            assertThatThrownBy(this::countKeys)
                     .isInstanceOf(ConsensusStartException.class)
                     .hasMessageContaining(file.toString())
                     .hasMessageContaining("if this is the only server, delete the file");
@@ -209,7 +209,7 @@ class DamageTest {
 
         Files.delete(file);
         write(10, 15);
-        assertThat(keys()).isEqualTo(15);
+        assertThat(countKeys()).isEqualTo(15);
     }
 
     @Test
@@ -217,12 +217,12 @@ class DamageTest {
         write(0, 5);
         long term;
         try (DurableNode node = new DurableNode(raft())) {
-            term = node.leading().leadership().term();
-            Commands.await(node.leading().takeSnapshot());
+            term = node.awaitLeader().leadership().term();
+            Commands.await(node.awaitLeader().takeSnapshot());
         }
         Files.delete(raft().resolve("raft_meta"));
         try (DurableNode node = new DurableNode(raft())) {
-            assertThat(node.leading().leadership().term()).isGreaterThan(term);
+            assertThat(node.awaitLeader().leadership().term()).isGreaterThan(term);
         }
     }
 
@@ -231,18 +231,18 @@ class DamageTest {
         write(0, 5);
         Path cluster = raft().resolve("cluster");
         Files.writeString(cluster, Files.readString(cluster).repeat(2));
-        assertThat(keys()).isEqualTo(5);
+        assertThat(countKeys()).isEqualTo(5);
 
         Path meta = raft().resolve("raft_meta");
         Files.writeString(meta, Files.readString(meta).repeat(2));
-        assertThatThrownBy(this::keys).hasMessageContaining(meta.toString());
+        assertThatThrownBy(this::countKeys).hasMessageContaining(meta.toString());
     }
 
     @Test
     void rejectsACorruptSnapshot() throws IOException {
         try (DurableNode node = new DurableNode(raft())) {
-            Commands.await(node.leading().apply(Commands.set("a", "v"), Consensus.ANY_TERM));
-            Commands.await(node.leading().takeSnapshot());
+            Commands.await(node.awaitLeader().apply(Commands.set("a", "v"), Consensus.ANY_TERM));
+            Commands.await(node.awaitLeader().takeSnapshot());
         }
         Path state = files(raft().resolve("snapshots"), SnapshotFiles.NAME).getLast();
         flip(state, Files.size(state) / 2);
@@ -255,14 +255,14 @@ class DamageTest {
     @Test
     void restrictsFilesToTheOwner() throws IOException {
         try (DurableNode node = new DurableNode(raft())) {
-            Commands.await(node.leading().apply(Commands.set("a", "v"), Consensus.ANY_TERM));
-            Commands.await(node.leading().takeSnapshot());
+            Commands.await(node.awaitLeader().apply(Commands.set("a", "v"), Consensus.ANY_TERM));
+            Commands.await(node.awaitLeader().takeSnapshot());
         }
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(raft())))
                 .isEqualTo("rwx------");
         try (DurableNode node = new DurableNode(raft());
                 Stream<Path> all = Files.walk(raft())) {
-            node.leading();
+            node.awaitLeader();
             assertThat(all)
                     .allSatisfy(path -> assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
                             .endsWith("------"));
@@ -274,9 +274,9 @@ class DamageTest {
         String token = "6b1f3f0c-5e0f-4b53-9a51-secret-token";
         try (DurableNode node = new DurableNode(raft())) {
             for (var command : Commands.oneOfEachType(token)) {
-                Commands.await(node.leading().apply(command, Consensus.ANY_TERM));
+                Commands.await(node.awaitLeader().apply(command, Consensus.ANY_TERM));
             }
-            Commands.await(node.leading().takeSnapshot());
+            Commands.await(node.awaitLeader().takeSnapshot());
         }
         for (Path file : files(raft(), "")) {
             String content = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);

@@ -19,7 +19,7 @@ import org.awaitility.Awaitility;
 /** A durable single-member cluster for tests. It takes a snapshot every few hundred entries. */
 final class DurableNode implements AutoCloseable {
 
-    private static final CommitListener NOBODY = new CommitListener() {
+    private static final CommitListener NO_OP_LISTENER = new CommitListener() {
         @Override
         public void committed(StateSnapshot snapshot, ChangeSet changes) {}
 
@@ -43,7 +43,7 @@ final class DurableNode implements AutoCloseable {
             consensus = JRaftConsensus.start(
                     settings,
                     new StateMachine(),
-                    NOBODY,
+                    NO_OP_LISTENER,
                     InternalStateFile.INSTANCE,
                     new InProcessTransport(timers),
                     _ -> "",
@@ -60,7 +60,7 @@ final class DurableNode implements AutoCloseable {
     }
 
     /** Waits until the node is the leader, which means it has applied its whole log, and returns it. */
-    Consensus leading() {
+    Consensus awaitLeader() {
         Awaitility.await()
                 .atMost(Duration.ofSeconds(60))
                 .until(() -> consensus.leadership().leading());

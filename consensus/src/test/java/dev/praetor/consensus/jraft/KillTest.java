@@ -45,7 +45,7 @@ class KillTest {
     }
 
     private final Set<String> acknowledged = new HashSet<>();
-    private final Set<String> had = new HashSet<>();
+    private final Set<String> recovered = new HashSet<>();
 
     @Test
     void keepsEveryAcknowledgedWriteWhenKilledAtAnyMoment() throws Exception {
@@ -55,13 +55,13 @@ class KillTest {
         for (int round = 0; round < ROUNDS; round++) {
             // Kill every third process during startup and the others during writes.
             boolean whileStarting = round % 3 == 2;
-            int instant = whileStarting ? random.nextInt(900) : 20 + random.nextInt(700);
-            ready += run("r" + round, whileStarting, instant, seed) ? 1 : 0;
+            int killDelayMillis = whileStarting ? random.nextInt(900) : 20 + random.nextInt(700);
+            ready += run("r" + round, whileStarting, killDelayMillis, seed) ? 1 : 0;
         }
         assertThat(ready).as("seed %d: processes that came up", seed).isPositive();
         assertThat(acknowledged).as("seed %d: acknowledged writes", seed).isNotEmpty();
         try (DurableNode node = new DurableNode(directory)) {
-            var snapshot = node.leading().snapshot();
+            var snapshot = node.awaitLeader().snapshot();
             for (String key : acknowledged) {
                 var entry = new GetKey(Bytes.of(key)).run(snapshot).value();
                 assertThat(entry).as("seed %d: key %s", seed, key).isNotNull();
@@ -71,16 +71,16 @@ class KillTest {
         }
     }
 
-    private boolean run(String round, boolean whileStarting, int instant, long seed) throws Exception {
+    private boolean run(String round, boolean whileStarting, int killDelayMillis, long seed) throws Exception {
         Process process = start(round);
         AtomicBoolean ready = new AtomicBoolean();
-        CountDownLatch readyOrEnded = new CountDownLatch(1);
+        CountDownLatch readyOrExited = new CountDownLatch(1);
         List<String> unexpected = new ArrayList<>();
-        had.clear();
+        recovered.clear();
         Set<String> before = Set.copyOf(acknowledged);
-        Thread reader = Thread.ofPlatform().start(() -> read(process, ready, readyOrEnded, unexpected));
+        Thread reader = Thread.ofPlatform().start(() -> read(process, ready, readyOrExited, unexpected));
         if (!whileStarting) {
-            assertThat(readyOrEnded.await(120, TimeUnit.SECONDS))
+            assertThat(readyOrExited.await(120, TimeUnit.SECONDS))
                     .as("seed %d: %s is stuck", seed, round)
                     .isTrue();
             assertThat(ready)
@@ -88,12 +88,12 @@ class KillTest {
                     .isTrue();
         }
         // This wait only picks the moment of the kill; no assertion depends on it.
-        process.waitFor(instant, TimeUnit.MILLISECONDS);
+        process.waitFor(killDelayMillis, TimeUnit.MILLISECONDS);
         process.destroyForcibly();
         process.waitFor();
         reader.join();
         if (ready.get()) {
-            assertThat(had).as("seed %d: what %s found", seed, round).containsAll(before);
+            assertThat(recovered).as("seed %d: what %s found", seed, round).containsAll(before);
         }
         return ready.get();
     }
@@ -125,16 +125,16 @@ class KillTest {
         List<String> limited = new ArrayList<>(List.of("bash", "-c", "ulimit -f 14500; exec \"$@\"", "bash"));
         limited.addAll(command("full", 4_000));
         Process process = new ProcessBuilder(limited).redirectErrorStream(true).start();
-        List<String> said = new ArrayList<>();
-        read(process, new AtomicBoolean(), new CountDownLatch(1), said);
-        assertThat(process.waitFor()).as("%s", said).isEqualTo(3);
-        assertThat(said)
+        List<String> output = new ArrayList<>();
+        read(process, new AtomicBoolean(), new CountDownLatch(1), output);
+        assertThat(process.waitFor()).as("%s", output).isEqualTo(3);
+        assertThat(output)
                 .anySatisfy(line -> assertThat(line)
                         .startsWith("fatal cannot append to the Raft log in " + directory.resolve("log"))
                         .contains("File too large"));
         assertThat(acknowledged).isNotEmpty();
         try (DurableNode node = new DurableNode(directory)) {
-            var snapshot = node.leading().snapshot();
+            var snapshot = node.awaitLeader().snapshot();
             assertThat(acknowledged)
                     .allSatisfy(key -> assertThat(
                                     new GetKey(Bytes.of(key)).run(snapshot).value())
@@ -152,16 +152,16 @@ class KillTest {
         return System.getProperty("java.class.path");
     }
 
-    private void read(Process process, AtomicBoolean ready, CountDownLatch readyOrEnded, List<String> unexpected) {
+    private void read(Process process, AtomicBoolean ready, CountDownLatch readyOrExited, List<String> unexpected) {
         try (BufferedReader lines =
                 new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 String[] words = line.split(" ", -1);
                 switch (words[0]) {
-                    case "had" -> had.add(words[1]);
+                    case "had" -> recovered.add(words[1]);
                     case "ready" -> {
                         ready.set(true);
-                        readyOrEnded.countDown();
+                        readyOrExited.countDown();
                     }
                     case "acknowledged" -> {
                         // The kill may truncate the last line.
@@ -175,7 +175,7 @@ class KillTest {
         } catch (IOException killed) {
             unexpected.add(killed.toString());
         } finally {
-            readyOrEnded.countDown();
+            readyOrExited.countDown();
         }
     }
 }

@@ -30,7 +30,7 @@ final class ReadRoundsTest {
     private final List<Round> rounds = new ArrayList<>();
     private final List<ManualLoop> loops = List.of(new ManualLoop(), new ManualLoop());
     private Executor caller = loops.getFirst();
-    private final ReadRounds reads = new ReadRounds(this::call, () -> caller);
+    private final ReadRounds reads = new ReadRounds(this::startRound, () -> caller);
 
     private record Round(long began, PendingReply<Boolean> response) {}
 
@@ -51,7 +51,7 @@ final class ReadRoundsTest {
         }
     }
 
-    private Reply<Boolean> call() {
+    private Reply<Boolean> startRound() {
         Round round = new Round(++now, new PendingReply<>());
         rounds.add(round);
         return round.response();

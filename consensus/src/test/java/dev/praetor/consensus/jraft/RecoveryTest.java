@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests recovery from quorum loss with {@code raft/peers.json}. The messages match Consul 1.21.4. */
 class RecoveryTest {
 
-    private static final CommitListener NOBODY = new CommitListener() {
+    private static final CommitListener NO_OP_LISTENER = new CommitListener() {
         @Override
         public void committed(StateSnapshot snapshot, ChangeSet changes) {}
 
@@ -67,7 +67,7 @@ class RecoveryTest {
                         directory.resolve(id).resolve("consensus"),
                         1),
                 new StateMachine(),
-                NOBODY,
+                NO_OP_LISTENER,
                 InternalStateFile.INSTANCE,
                 transport,
                 other -> other + ":8300",
@@ -84,11 +84,11 @@ class RecoveryTest {
         return directory.resolve(id).resolve("raft").resolve("peers.json");
     }
 
-    private void recover(String id, String json) throws IOException {
+    private void writePeersFile(String id, String json) throws IOException {
         Files.writeString(peers(id), json);
     }
 
-    private static Consensus leader(List<JRaftConsensus> nodes) {
+    private static Consensus awaitLeader(List<JRaftConsensus> nodes) {
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> nodes.stream().anyMatch(node -> node.leadership().leading()));
         return nodes.stream()
@@ -106,10 +106,10 @@ class RecoveryTest {
         return new GetKey(Bytes.of(key)).run(consensus.snapshot()).value() != null;
     }
 
-    private void threeWithData() {
+    private void seedThreeServers() {
         List<JRaftConsensus> nodes =
                 List.of(start("a", "a", "b", "c"), start("b", "a", "b", "c"), start("c", "a", "b", "c"));
-        Consensus leader = leader(nodes);
+        Consensus leader = awaitLeader(nodes);
         for (int number = 0; number < 20; number++) {
             set(leader, "k" + number);
         }
@@ -120,37 +120,37 @@ class RecoveryTest {
 
     @Test
     void recoversASingleSurvivor() throws IOException {
-        threeWithData();
-        recover("b", "[{\"id\":\"b\",\"address\":\"b:8300\"}]");
-        JRaftConsensus alone = start("b");
-        leader(List.of(alone));
+        seedThreeServers();
+        writePeersFile("b", "[{\"id\":\"b\",\"address\":\"b:8300\"}]");
+        JRaftConsensus single = start("b");
+        awaitLeader(List.of(single));
         assertThat(peers("b")).doesNotExist();
-        assertThat(alone.members()).containsExactly(member("b"));
-        assertThat(has(alone, "k19")).isTrue();
-        set(alone, "after");
-        alone.close();
-        JRaftConsensus again = start("b");
-        leader(List.of(again));
-        assertThat(has(again, "after")).isTrue();
-        assertThat(has(again, "k0")).isTrue();
-        assertThat(again.members()).containsExactly(member("b"));
+        assertThat(single.members()).containsExactly(member("b"));
+        assertThat(has(single, "k19")).isTrue();
+        set(single, "after");
+        single.close();
+        JRaftConsensus restarted = start("b");
+        awaitLeader(List.of(restarted));
+        assertThat(has(restarted, "after")).isTrue();
+        assertThat(has(restarted, "k0")).isTrue();
+        assertThat(restarted.members()).containsExactly(member("b"));
     }
 
     @Test
     void recoversTwoSurvivorsWithDifferentLogs() throws IOException {
-        threeWithData();
+        seedThreeServers();
         // Advance one survivor's log past the other's.
         JRaftConsensus c = start("c");
         JRaftConsensus b = start("b");
-        set(leader(List.of(b, c)), "more");
+        set(awaitLeader(List.of(b, c)), "more");
         b.close();
         c.close();
         String list =
                 "[{\"ID\":\"a\",\"Address\":\"a:8300\",\"Non_Voter\":false},{\"id\":\"c\",\"address\":\"c:8300\"}]";
-        recover("a", list);
-        recover("c", list);
+        writePeersFile("a", list);
+        writePeersFile("c", list);
         List<JRaftConsensus> survivors = List.of(start("a"), start("c"));
-        Consensus leader = leader(survivors);
+        Consensus leader = awaitLeader(survivors);
         assertThat(leader.members()).extracting(Member::id).containsExactlyInAnyOrder("a", "c");
         set(leader, "after");
         for (JRaftConsensus node : survivors) {
@@ -161,38 +161,38 @@ class RecoveryTest {
 
     @Test
     void recoversAServerWhoseSnapshotHoldsAllOfItsLog() throws IOException {
-        JRaftConsensus alone = start("a", "a");
-        leader(List.of(alone));
-        set(alone, "k");
-        Commands.await(alone.takeSnapshot());
-        alone.close();
+        JRaftConsensus single = start("a", "a");
+        awaitLeader(List.of(single));
+        set(single, "k");
+        Commands.await(single.takeSnapshot());
+        single.close();
         for (int round = 0; round < 2; round++) {
-            recover(
+            writePeersFile(
                     "a",
                     "[{\"id\":\"a\",\"address\":\"a:8300\"},{\"id\":\"x\",\"address\":\"x:8300\",\"non_voter\":true}]");
-            JRaftConsensus again = start("a");
-            assertThat(again.members()).containsExactlyInAnyOrder(member("a"), new Member("x", "x:8300", false));
-            assertThat(has(again, "k")).isTrue();
-            again.close();
+            JRaftConsensus restarted = start("a");
+            assertThat(restarted.members()).containsExactlyInAnyOrder(member("a"), new Member("x", "x:8300", false));
+            assertThat(has(restarted, "k")).isTrue();
+            restarted.close();
             assertThat(peers("a")).doesNotExist();
         }
     }
 
     @Test
     void resumesRecoveryAfterACrash() throws IOException {
-        JRaftConsensus alone = start("a", "a");
-        leader(List.of(alone));
-        set(alone, "k");
-        Commands.await(alone.takeSnapshot());
-        long index = alone.stats().lastSnapshotIndex();
-        alone.close();
-        SnapshotBackup aside =
+        JRaftConsensus single = start("a", "a");
+        awaitLeader(List.of(single));
+        set(single, "k");
+        Commands.await(single.takeSnapshot());
+        long index = single.stats().lastSnapshotIndex();
+        single.close();
+        SnapshotBackup backup =
                 new SnapshotBackup(directory.resolve("a").resolve("consensus").resolve("snapshots"));
-        aside.put(index);
-        recover("a", "[{\"id\":\"a\",\"address\":\"a:8300\"}]");
-        JRaftConsensus again = start("a");
-        leader(List.of(again));
-        assertThat(has(again, "k")).isTrue();
+        backup.moveAside(index);
+        writePeersFile("a", "[{\"id\":\"a\",\"address\":\"a:8300\"}]");
+        JRaftConsensus restarted = start("a");
+        awaitLeader(List.of(restarted));
+        assertThat(has(restarted, "k")).isTrue();
     }
 
     @ParameterizedTest
@@ -205,35 +205,35 @@ class RecoveryTest {
         [{"id":"","address":"b:1"}] | failed to parse peers.json: empty ID in configuration: {[{Voter  b:1}]}
         [{"id":"x","address":""}] | failed to parse peers.json: empty address in configuration: {Voter x }
         """)
-    void rejectsAndKeepsAnInvalidPeersFile(String json, String text) throws IOException {
-        JRaftConsensus alone = start("a", "a");
-        leader(List.of(alone));
-        alone.close();
-        recover("a", json);
+    void rejectsAndKeepsAnInvalidPeersFile(String json, String message) throws IOException {
+        JRaftConsensus single = start("a", "a");
+        awaitLeader(List.of(single));
+        single.close();
+        writePeersFile("a", json);
         assertThatThrownBy(() -> start("a"))
                 .isInstanceOf(ConsensusStartException.class)
-                .hasMessage("recovery " + text);
+                .hasMessage("recovery " + message);
         assertThat(peers("a")).exists();
     }
 
     @Test
     void rejectsAListWithoutTheServersOwnIdAndChangesNothing() throws IOException {
-        JRaftConsensus alone = start("a", "a");
-        set(leader(List.of(alone)), "kept");
-        alone.close();
+        JRaftConsensus single = start("a", "a");
+        set(awaitLeader(List.of(single)), "kept");
+        single.close();
 
-        recover("a", "[{\"id\":\"node-name\",\"address\":\"a:8300\"}]");
+        writePeersFile("a", "[{\"id\":\"node-name\",\"address\":\"a:8300\"}]");
         assertThatThrownBy(() -> start("a"))
                 .isInstanceOf(ConsensusStartException.class)
                 .hasMessageContaining(peers("a") + " does not list this server's ID a (it lists [node-name])");
 
         Files.delete(peers("a"));
-        assertThat(has(leader(List.of(start("a"))), "kept")).isTrue();
+        assertThat(has(awaitLeader(List.of(start("a"))), "kept")).isTrue();
     }
 
     @Test
     void doesNotLeaveItsClusterWhenTheFileWithTheClusterIdIsMissing() throws IOException {
-        threeWithData();
+        seedThreeServers();
         Path file;
         try (Stream<Path> files = Files.walk(peers("a").getParent().getParent())) {
             file = files.filter(path -> path.endsWith("cluster")).findFirst().orElseThrow();
@@ -250,7 +250,7 @@ class RecoveryTest {
     @Test
     void refusesToRecoverAServerWithoutData() throws IOException {
         start("a").close();
-        recover("a", "[{\"id\":\"a\",\"address\":\"a:8300\"}]");
+        writePeersFile("a", "[{\"id\":\"a\",\"address\":\"a:8300\"}]");
         assertThatThrownBy(() -> start("a"))
                 .isInstanceOf(ConsensusStartException.class)
                 .hasMessage("recovery failed: refused to recover cluster with no initial state, this is probably an"
@@ -260,7 +260,7 @@ class RecoveryTest {
     @Test
     void deletesAPeersFileThatPredatesTheFirstStart() throws IOException {
         Files.createDirectories(peers("a").getParent());
-        recover("a", "[{\"id\":\"a\",\"address\":\"a:8300\"}]");
+        writePeersFile("a", "[{\"id\":\"a\",\"address\":\"a:8300\"}]");
         start("a");
         assertThat(peers("a")).doesNotExist();
         assertThat(peers("a").resolveSibling("peers.info")).exists();

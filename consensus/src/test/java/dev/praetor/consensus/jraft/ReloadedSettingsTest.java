@@ -24,7 +24,7 @@ class ReloadedSettingsTest {
     @Test
     void changingTheElectionTimeoutKeepsTheLeader() {
         try (DurableNode node = new DurableNode(directory.resolve("raft"))) {
-            Consensus consensus = node.leading();
+            Consensus consensus = node.awaitLeader();
             long term = consensus.leadership().term();
             consensus.electionTimeout(Duration.ofSeconds(1));
             write(consensus);

@@ -33,7 +33,7 @@ final class WriterProcess {
                     out.flush();
                     Runtime.getRuntime().halt(3);
                 })
-                .leading();
+                .awaitLeader();
         for (DirEntry entry :
                 new ListEntries(Bytes.EMPTY).run(consensus.snapshot()).value()) {
             out.println("had " + entry.key().utf8());

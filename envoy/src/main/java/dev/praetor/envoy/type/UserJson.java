@@ -57,7 +57,7 @@ public final class UserJson {
         try {
             return JsonTree.parse(text);
         } catch (JsonSyntaxException e) {
-            throw new EncodingException("invalid " + setting + ": " + e.located());
+            throw new EncodingException("invalid " + setting + ": " + e.messageWithPosition());
         }
     }
 }

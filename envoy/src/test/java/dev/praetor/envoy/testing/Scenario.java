@@ -100,7 +100,7 @@ public final class Scenario {
 
     private void play(Map<String, Object> step) {
         if (step.containsKey("config")) {
-            ConfigEntry entry = EntryRules.checked(EntryReader.read(plain(step.get("config"))));
+            ConfigEntry entry = EntryRules.validate(EntryReader.read(plain(step.get("config"))));
             entries.put(new Input.Entry(entry.kind(), entry.name()), entry);
             if (KINDS_WITH_VIRTUAL_IP.contains(entry.kind()) && !entry.name().equals("*")) {
                 assignVirtualIp(entry.name());

@@ -21,12 +21,12 @@ public final class Compound {
     public static List<byte[]> pack(List<byte[]> messages) {
         List<byte[]> packed = new ArrayList<>();
         for (int from = 0; from < messages.size(); from += MAX_PARTS) {
-            packed.add(one(messages.subList(from, Math.min(messages.size(), from + MAX_PARTS))));
+            packed.add(packOne(messages.subList(from, Math.min(messages.size(), from + MAX_PARTS))));
         }
         return packed;
     }
 
-    private static byte[] one(List<byte[]> messages) {
+    private static byte[] packOne(List<byte[]> messages) {
         int size = HEADER;
         for (byte[] message : messages) {
             if (message.length > MAX_PART_LENGTH) {
@@ -37,14 +37,14 @@ public final class Compound {
         byte[] packed = new byte[size];
         packed[0] = MessageType.COMPOUND;
         packed[1] = (byte) messages.size();
-        int at = HEADER;
+        int offset = HEADER;
         for (byte[] message : messages) {
-            packed[at++] = (byte) (message.length >>> 8);
-            packed[at++] = (byte) message.length;
+            packed[offset++] = (byte) (message.length >>> 8);
+            packed[offset++] = (byte) message.length;
         }
         for (byte[] message : messages) {
-            System.arraycopy(message, 0, packed, at, message.length);
-            at += message.length;
+            System.arraycopy(message, 0, packed, offset, message.length);
+            offset += message.length;
         }
         return packed;
     }

@@ -26,15 +26,15 @@ final class Encryption {
     private Encryption() {}
 
     /** Encrypts with version 1, leaving {@code headerSize} bytes at the front for a header. */
-    static byte[] seal(Bytes key, byte[] plain, byte[] additional, int room) {
+    static byte[] seal(Bytes key, byte[] plaintext, byte[] aad, int headerSize) {
         byte[] nonce = new byte[NONCE];
         RANDOM.nextBytes(nonce);
-        byte[] sealed = new byte[room + plain.length + OVERHEAD];
-        sealed[room] = 1;
-        System.arraycopy(nonce, 0, sealed, room + 1, NONCE);
+        byte[] sealed = new byte[headerSize + plaintext.length + OVERHEAD];
+        sealed[headerSize] = 1;
+        System.arraycopy(nonce, 0, sealed, headerSize + 1, NONCE);
         try {
-            cipher(Cipher.ENCRYPT_MODE, key, nonce, 0, additional)
-                    .doFinal(plain, 0, plain.length, sealed, room + 1 + NONCE);
+            cipher(Cipher.ENCRYPT_MODE, key, nonce, 0, aad)
+                    .doFinal(plaintext, 0, plaintext.length, sealed, headerSize + 1 + NONCE);
         } catch (GeneralSecurityException cause) {
             throw new IllegalStateException("AES-GCM encryption failed", cause);
         }
@@ -46,7 +46,7 @@ final class Encryption {
      *
      * @throws CodecException with memberlist's message if no key works
      */
-    static byte[] open(List<Bytes> keys, byte[] sealed, int from, byte[] additional) throws CodecException {
+    static byte[] open(List<Bytes> keys, byte[] sealed, int from, byte[] aad) throws CodecException {
         int size = sealed.length - from;
         if (size <= 0) {
             throw new CodecException("Cannot decrypt empty payload");
@@ -59,18 +59,18 @@ final class Encryption {
             throw new CodecException("Payload is too small to decrypt: " + size);
         }
         for (Bytes key : keys) {
-            byte[] plain = open(key, sealed, from, additional);
-            if (plain != null) {
-                return version == 0 ? unpadded(plain) : plain;
+            byte[] plaintext = open(key, sealed, from, aad);
+            if (plaintext != null) {
+                return version == 0 ? unpadded(plaintext) : plaintext;
             }
         }
         throw new CodecException("No installed keys could decrypt the message");
     }
 
-    private static byte @Nullable [] open(Bytes key, byte[] sealed, int from, byte[] additional) {
+    private static byte @Nullable [] open(Bytes key, byte[] sealed, int from, byte[] aad) {
         int start = from + 1 + NONCE;
         try {
-            return cipher(Cipher.DECRYPT_MODE, key, sealed, from + 1, additional)
+            return cipher(Cipher.DECRYPT_MODE, key, sealed, from + 1, aad)
                     .doFinal(sealed, start, sealed.length - start);
         } catch (AEADBadTagException otherKey) {
             return null;
@@ -79,11 +79,11 @@ final class Encryption {
         }
     }
 
-    private static Cipher cipher(int mode, Bytes key, byte[] nonce, int at, byte[] additional)
+    private static Cipher cipher(int mode, Bytes key, byte[] nonce, int at, byte[] aad)
             throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, new SecretKeySpec(key.array(), "AES"), new GCMParameterSpec(TAG_BITS, nonce, at, NONCE));
-        cipher.updateAAD(additional);
+        cipher.updateAAD(aad);
         return cipher;
     }
 
@@ -91,15 +91,15 @@ final class Encryption {
      * Removes the PKCS #7 padding of version 0. The version byte is not authenticated, so checking every padding byte
      * rejects most messages in which only the version was altered.
      */
-    private static byte[] unpadded(byte[] plain) throws CodecException {
-        int padding = plain.length == 0 ? 0 : plain[plain.length - 1] & 0xff;
-        boolean right = padding > 0 && padding <= MAX_PADDING && padding <= plain.length;
-        for (int index = plain.length - padding; right && index < plain.length; index++) {
-            right = (plain[index] & 0xff) == padding;
+    private static byte[] unpadded(byte[] plaintext) throws CodecException {
+        int padding = plaintext.length == 0 ? 0 : plaintext[plaintext.length - 1] & 0xff;
+        boolean valid = padding > 0 && padding <= MAX_PADDING && padding <= plaintext.length;
+        for (int index = plaintext.length - padding; valid && index < plaintext.length; index++) {
+            valid = (plaintext[index] & 0xff) == padding;
         }
-        if (!right) {
+        if (!valid) {
             throw new CodecException("No installed keys could decrypt the message");
         }
-        return Arrays.copyOf(plain, plain.length - padding);
+        return Arrays.copyOf(plaintext, plaintext.length - padding);
     }
 }

@@ -19,7 +19,7 @@ final class LzwReader {
     private final byte[] sequence;
     private byte[] out;
     private int length;
-    private int at;
+    private int position;
     private int bits;
     private int bitCount;
     private int width = 9;
@@ -49,7 +49,7 @@ final class LzwReader {
     }
 
     private byte[] read() throws CodecException {
-        for (int code = code(); code != LzwWriter.END; code = code()) {
+        for (int code = readCode(); code != LzwWriter.END; code = readCode()) {
             if (code == LzwWriter.CLEAR) {
                 width = 9;
                 highest = LzwWriter.END;
@@ -60,12 +60,12 @@ final class LzwReader {
             if (code > highest || code == highest && last == NONE && code > LzwWriter.END) {
                 throw new CodecException("lzw: invalid code");
             }
-            take(code);
+            expand(code);
         }
         return Arrays.copyOf(out, length);
     }
 
-    private void take(int code) throws CodecException {
+    private void expand(int code) throws CodecException {
         int from = sequence.length;
         int part = code;
         if (code == highest && last != NONE) {
@@ -102,23 +102,23 @@ final class LzwReader {
     }
 
     private void append(int from) throws CodecException {
-        int more = sequence.length - from;
-        if (more > limit - length) {
+        int count = sequence.length - from;
+        if (count > limit - length) {
             throw new CodecException("lzw: output longer than " + limit + " bytes");
         }
-        if (out.length - length < more) {
-            out = Arrays.copyOf(out, (int) Math.min(limit, Math.max(out.length * 2L, (long) length + more)));
+        if (out.length - length < count) {
+            out = Arrays.copyOf(out, (int) Math.min(limit, Math.max(out.length * 2L, (long) length + count)));
         }
-        System.arraycopy(sequence, from, out, length, more);
-        length += more;
+        System.arraycopy(sequence, from, out, length, count);
+        length += count;
     }
 
-    private int code() throws CodecException {
+    private int readCode() throws CodecException {
         while (bitCount < width) {
-            if (at == end) {
+            if (position == end) {
                 throw new CodecException("unexpected EOF");
             }
-            bits |= (input[at++] & 0xff) << bitCount;
+            bits |= (input[position++] & 0xff) << bitCount;
             bitCount += 8;
         }
         int code = bits & ((1 << width) - 1);

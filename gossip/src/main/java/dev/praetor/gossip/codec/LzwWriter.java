@@ -41,23 +41,23 @@ final class LzwWriter {
         slotBits = Integer.numberOfTrailingZeros(slots);
     }
 
-    static byte[] compress(byte[] text) {
-        return new LzwWriter(text.length).write(text);
+    static byte[] compress(byte[] input) {
+        return new LzwWriter(input.length).write(input);
     }
 
-    private byte[] write(byte[] text) {
-        code(CLEAR);
-        if (text.length > 0) {
-            int current = text[0] & 0xff;
-            for (int index = 1; index < text.length; index++) {
-                current = next(current, text[index] & 0xff);
+    private byte[] write(byte[] input) {
+        writeCode(CLEAR);
+        if (input.length > 0) {
+            int current = input[0] & 0xff;
+            for (int index = 1; index < input.length; index++) {
+                current = next(current, input[index] & 0xff);
             }
-            code(current);
+            writeCode(current);
             advance();
         }
-        code(END);
+        writeCode(END);
         if (bitCount > 0) {
-            one(bits);
+            writeByte(bits);
         }
         return Arrays.copyOf(out, length);
     }
@@ -72,7 +72,7 @@ final class LzwWriter {
             }
             slot = (slot + 1) & (keys.length - 1);
         }
-        code(current);
+        writeCode(current);
         if (advance()) {
             keys[slot] = key;
             codes[slot] = (short) highest;
@@ -94,7 +94,7 @@ final class LzwWriter {
         if (highest < LAST_CODE) {
             return true;
         }
-        code(CLEAR);
+        writeCode(CLEAR);
         width = 9;
         highest = END;
         overflow = 512;
@@ -102,17 +102,17 @@ final class LzwWriter {
         return false;
     }
 
-    private void code(int code) {
+    private void writeCode(int code) {
         bits |= code << bitCount;
         bitCount += width;
         while (bitCount >= 8) {
-            one(bits);
+            writeByte(bits);
             bits >>>= 8;
             bitCount -= 8;
         }
     }
 
-    private void one(int value) {
+    private void writeByte(int value) {
         if (length == out.length) {
             out = Arrays.copyOf(out, length * 2);
         }

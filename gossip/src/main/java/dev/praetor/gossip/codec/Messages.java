@@ -30,7 +30,7 @@ public final class Messages {
             case Alive alive -> encode(MessageType.ALIVE, alive, AliveCodec.INSTANCE);
             case Dead dead -> encode(MessageType.DEAD, dead, DeadCodec.INSTANCE);
             case ErrorMessage error -> encode(MessageType.ERROR, error, ErrorMessageCodec.INSTANCE);
-            case UserMessage user -> user(user.content());
+            case UserMessage user -> encodeUser(user.content());
             case PushPull state ->
                 throw new IllegalArgumentException("push/pull cannot be sent in a packet: join=" + state.join());
         };
@@ -43,7 +43,7 @@ public final class Messages {
         return out.toByteArray();
     }
 
-    private static byte[] user(Bytes content) {
+    private static byte[] encodeUser(Bytes content) {
         byte[] message = new byte[content.length() + 1];
         message[0] = MessageType.USER;
         System.arraycopy(content.array(), 0, message, 1, content.length());
@@ -77,7 +77,7 @@ public final class Messages {
         T check(T message) throws CodecException;
     }
 
-    private static <T> T read(String what, Codec<T> codec, Check<T> check, byte[] bytes, int from, int to)
+    private static <T> T read(String description, Codec<T> codec, Check<T> check, byte[] bytes, int from, int to)
             throws CodecException {
         String reason = "EOF";
         try {
@@ -87,55 +87,55 @@ public final class Messages {
         } catch (MsgpackException | CodecException cause) {
             reason = String.valueOf(cause.getMessage());
         }
-        throw new CodecException("Failed to decode " + what + ": " + reason);
+        throw new CodecException("Failed to decode " + description + ": " + reason);
     }
 
     static Ping check(Ping ping) throws CodecException {
-        number(ping.seqNo(), MAX_UINT32);
-        number(ping.sourcePort(), MAX_UINT16);
+        checkRange(ping.seqNo(), MAX_UINT32);
+        checkRange(ping.sourcePort(), MAX_UINT16);
         return ping;
     }
 
     private static IndirectPing check(IndirectPing ping) throws CodecException {
-        number(ping.seqNo(), MAX_UINT32);
-        number(ping.port(), MAX_UINT16);
-        number(ping.sourcePort(), MAX_UINT16);
+        checkRange(ping.seqNo(), MAX_UINT32);
+        checkRange(ping.port(), MAX_UINT16);
+        checkRange(ping.sourcePort(), MAX_UINT16);
         return ping;
     }
 
     static Ack check(Ack ack) throws CodecException {
-        number(ack.seqNo(), MAX_UINT32);
+        checkRange(ack.seqNo(), MAX_UINT32);
         return ack;
     }
 
     private static Nack check(Nack nack) throws CodecException {
-        number(nack.seqNo(), MAX_UINT32);
+        checkRange(nack.seqNo(), MAX_UINT32);
         return nack;
     }
 
     private static Suspect check(Suspect suspect) throws CodecException {
-        number(suspect.incarnation(), MAX_UINT32);
+        checkRange(suspect.incarnation(), MAX_UINT32);
         return suspect;
     }
 
     private static Alive check(Alive alive) throws CodecException {
-        number(alive.incarnation(), MAX_UINT32);
-        number(alive.port(), MAX_UINT16);
+        checkRange(alive.incarnation(), MAX_UINT32);
+        checkRange(alive.port(), MAX_UINT16);
         return alive;
     }
 
     private static Dead check(Dead dead) throws CodecException {
-        number(dead.incarnation(), MAX_UINT32);
+        checkRange(dead.incarnation(), MAX_UINT32);
         return dead;
     }
 
     static NodeState check(NodeState node) throws CodecException {
-        number(node.incarnation(), MAX_UINT32);
-        number(node.port(), MAX_UINT16);
+        checkRange(node.incarnation(), MAX_UINT32);
+        checkRange(node.port(), MAX_UINT16);
         return node;
     }
 
-    private static void number(long value, long max) throws CodecException {
+    private static void checkRange(long value, long max) throws CodecException {
         if (value < 0 || value > max) {
             throw new CodecException("codec.decoder: Overflow uint value: " + Long.toUnsignedString(value));
         }

@@ -16,21 +16,21 @@ public final class PacketReader {
     /** The maximum nesting depth of layers and compound messages. */
     static final int MAX_NESTED = 16;
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] NO_AAD = {};
     private static final int CRC_HEADER = 5;
 
     private final @Nullable Keyring keyring;
-    private final boolean verified;
+    private final boolean verifyIncoming;
 
     /**
      * Creates a reader.
      *
      * @param keyring {@code null} if encryption is disabled
-     * @param verified whether to reject unencrypted packets when there is a keyring
+     * @param verifyIncoming whether to reject unencrypted packets when there is a keyring
      */
-    public PacketReader(@Nullable Keyring keyring, boolean verified) {
+    public PacketReader(@Nullable Keyring keyring, boolean verifyIncoming) {
         this.keyring = keyring;
-        this.verified = verified;
+        this.verifyIncoming = verifyIncoming;
     }
 
     /** Receives the contents of a packet in order. */
@@ -39,10 +39,10 @@ public final class PacketReader {
         void message(Message message);
 
         /** Reports rejected input, with memberlist's error message. */
-        void rejected(String text);
+        void rejected(String message);
 
         /** Reports suspicious input, with memberlist's warning. */
-        void odd(String text);
+        void warning(String message);
     }
 
     /**
@@ -57,15 +57,15 @@ public final class PacketReader {
             return;
         }
         if ((packet[0] & 0xff) == MessageType.LABEL) {
-            sink.rejected(labelled(packet) + " " + from);
+            sink.rejected(labelError(packet) + " " + from);
             return;
         }
         byte[] plain = packet;
         if (keyring != null) {
             try {
-                plain = Encryption.open(keyring.keys(), packet, 0, NOTHING);
+                plain = Encryption.open(keyring.keys(), packet, 0, NO_AAD);
             } catch (CodecException cause) {
-                if (verified) {
+                if (verifyIncoming) {
                     sink.rejected("Decrypt packet failed: " + cause.getMessage() + " " + from);
                     return;
                 }
@@ -74,18 +74,18 @@ public final class PacketReader {
         int start = 0;
         if (plain.length >= CRC_HEADER && plain[0] == MessageType.CRC) {
             long computed = PacketWriter.checksum(plain, CRC_HEADER, plain.length);
-            long received = Integer.toUnsignedLong(big(plain, 1, 4));
+            long received = Integer.toUnsignedLong(readBigEndian(plain, 1, 4));
             if (computed != received) {
-                sink.odd("Got invalid checksum for UDP packet: " + Long.toHexString(computed) + ", "
+                sink.warning("Got invalid checksum for UDP packet: " + Long.toHexString(computed) + ", "
                         + Long.toHexString(received));
                 return;
             }
             start = CRC_HEADER;
         }
-        new Walk(from, sink).command(plain, start, plain.length, 0);
+        new Walk(from, sink).readMessage(plain, start, plain.length, 0);
     }
 
-    private static String labelled(byte[] packet) {
+    private static String labelError(byte[] packet) {
         int size = packet.length < 2 ? -1 : packet[1] & 0xff;
         if (size == 0) {
             return "label header cannot be empty when present";
@@ -97,7 +97,7 @@ public final class PacketReader {
                 + ":";
     }
 
-    private static int big(byte[] bytes, int at, int size) {
+    private static int readBigEndian(byte[] bytes, int at, int size) {
         int value = 0;
         for (int index = at; index < at + size; index++) {
             value = value << 8 | bytes[index] & 0xff;
@@ -110,14 +110,14 @@ public final class PacketReader {
 
         private final String from;
         private final Sink sink;
-        private int expandable = MAX_EXPANDED;
+        private int decompressionBudget = MAX_EXPANDED;
 
         Walk(String from, Sink sink) {
             this.from = from;
             this.sink = sink;
         }
 
-        void command(byte[] bytes, int start, int end, int depth) {
+        void readMessage(byte[] bytes, int start, int end, int depth) {
             if (start >= end) {
                 sink.rejected("missing message type byte " + from);
                 return;
@@ -128,11 +128,11 @@ public final class PacketReader {
             }
             int type = bytes[start] & 0xff;
             if (type == MessageType.COMPOUND) {
-                compound(bytes, start + 1, end, depth);
+                readCompound(bytes, start + 1, end, depth);
                 return;
             }
             if (type == MessageType.COMPRESS) {
-                compressed(bytes, start + 1, end, depth);
+                readCompressed(bytes, start + 1, end, depth);
                 return;
             }
             try {
@@ -147,19 +147,19 @@ public final class PacketReader {
             }
         }
 
-        private void compressed(byte[] bytes, int start, int end, int depth) {
+        private void readCompressed(byte[] bytes, int start, int end, int depth) {
             byte[] content;
             try {
-                content = Compression.unwrap(bytes, start, end, expandable);
+                content = Compression.unwrap(bytes, start, end, decompressionBudget);
             } catch (CodecException cause) {
                 sink.rejected("Failed to decompress payload: " + cause.getMessage() + " " + from);
                 return;
             }
-            expandable -= content.length;
-            command(content, 0, content.length, depth + 1);
+            decompressionBudget -= content.length;
+            readMessage(content, 0, content.length, depth + 1);
         }
 
-        private void compound(byte[] bytes, int start, int end, int depth) {
+        private void readCompound(byte[] bytes, int start, int end, int depth) {
             if (start >= end) {
                 sink.rejected("Failed to decode compound request: missing compound length byte " + from);
                 return;
@@ -172,12 +172,12 @@ public final class PacketReader {
                 return;
             }
             for (int part = 0; part < count; part++) {
-                int size = big(bytes, lengths + 2 * part, 2);
+                int size = readBigEndian(bytes, lengths + 2 * part, 2);
                 if (size > end - at) {
-                    sink.odd("Compound request had " + (count - part) + " truncated messages " + from);
+                    sink.warning("Compound request had " + (count - part) + " truncated messages " + from);
                     return;
                 }
-                command(bytes, at, at + size, depth + 1);
+                readMessage(bytes, at, at + size, depth + 1);
                 at += size;
             }
         }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PacketWriter {
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] NO_AAD = {};
     private static final int CRC_HEADER = 5;
 
     private final @Nullable Keyring keyring;
@@ -44,7 +44,7 @@ public final class PacketWriter {
         if (checksum) {
             content = withChecksum(content);
         }
-        return keyring == null ? content : Encryption.seal(keyring.primary(), content, NOTHING, 0);
+        return keyring == null ? content : Encryption.seal(keyring.primary(), content, NO_AAD, 0);
     }
 
     private static byte[] withChecksum(byte[] content) {

@@ -22,20 +22,20 @@ final class StreamBody {
     Message read() throws CodecException {
         int type = content[0] & 0xff;
         return switch (type) {
-            case MessageType.PING -> named("Failed to decode ping: ", type);
-            case MessageType.USER -> named("Failed to receive user message: ", type);
-            case MessageType.PUSH_PULL -> named("Failed to read remote state: ", type);
+            case MessageType.PING -> readOrReject("Failed to decode ping: ", type);
+            case MessageType.USER -> readOrReject("Failed to receive user message: ", type);
+            case MessageType.PUSH_PULL -> readOrReject("Failed to read remote state: ", type);
             // These two types are invalid as the first message of a stream, even when well-formed.
-            case MessageType.ACK, MessageType.ERROR -> named(invalid(type), type);
-            default -> throw new CodecException(invalid(type), invalid(type));
+            case MessageType.ACK, MessageType.ERROR -> readOrReject(invalidTypeMessage(type), type);
+            default -> throw new CodecException(invalidTypeMessage(type), invalidTypeMessage(type));
         };
     }
 
-    private static String invalid(int type) {
+    private static String invalidTypeMessage(int type) {
         return "Received invalid msgType (" + type + ")";
     }
 
-    private Message named(String rejection, int type) throws CodecException {
+    private Message readOrReject(String rejection, int type) throws CodecException {
         try {
             return body(type);
         } catch (MsgpackException | CodecException cause) {
@@ -50,8 +50,8 @@ final class StreamBody {
             case MessageType.ACK -> Messages.check(value(AckCodec.INSTANCE));
             case MessageType.ERROR -> value(ErrorMessageCodec.INSTANCE);
             case MessageType.USER ->
-                new UserMessage(rest(value(UserHeaderCodec.INSTANCE).userMsgLen()));
-            default -> state();
+                new UserMessage(readRemaining(value(UserHeaderCodec.INSTANCE).userMsgLen()));
+            default -> readPushPull();
         };
     }
 
@@ -62,16 +62,16 @@ final class StreamBody {
         return in.value(codec, codec.zero());
     }
 
-    private PushPull state() throws CodecException {
+    private PushPull readPushPull() throws CodecException {
         PushPullHeader header = value(PushPullHeaderCodec.INSTANCE);
         List<NodeState> nodes = new ArrayList<>(Math.clamp(header.nodes(), 0, 1024));
         for (int index = 0; index < header.nodes(); index++) {
             nodes.add(Messages.check(value(NodeStateCodec.INSTANCE)));
         }
-        return new PushPull(header.join(), List.copyOf(nodes), rest(header.userStateLen()));
+        return new PushPull(header.join(), List.copyOf(nodes), readRemaining(header.userStateLen()));
     }
 
-    private Bytes rest(int size) throws CodecException {
+    private Bytes readRemaining(int size) throws CodecException {
         int from = in.position();
         if (size > 0 && from == content.length) {
             throw new CodecException("EOF");

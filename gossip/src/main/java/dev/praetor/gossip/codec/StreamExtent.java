@@ -24,7 +24,7 @@ public final class StreamExtent {
 
     private Part part = Part.TYPE;
     private int type;
-    private long at;
+    private long offset;
     private long values;
     private long size;
 
@@ -34,9 +34,9 @@ public final class StreamExtent {
      * @return whether the message is complete
      * @throws CodecException if the message is invalid or would exceed the size limit
      */
-    public boolean isWhole(byte[] bytes, int length) throws CodecException {
+    public boolean isComplete(byte[] bytes, int length) throws CodecException {
         while (part != Part.END) {
-            if (!pass(bytes, length)) {
+            if (!skipPart(bytes, length)) {
                 return false;
             }
         }
@@ -45,18 +45,18 @@ public final class StreamExtent {
 
     /** Returns the length of the message. Valid only once it is complete. */
     public int length() {
-        return (int) at;
+        return (int) offset;
     }
 
     /** Skips one part. Returns false if the part has not fully arrived. */
-    private boolean pass(byte[] bytes, int length) throws CodecException {
+    private boolean skipPart(byte[] bytes, int length) throws CodecException {
         return switch (part) {
             case TYPE -> type(bytes, length);
             case FRAME -> frame(bytes, length);
             case VALUE -> values(bytes, length, Part.END);
             case HEADER -> header(bytes, length);
             case NODES -> values(bytes, length, Part.BYTES);
-            case BYTES -> reach(size, length);
+            case BYTES -> skipBytes(size, length);
             case END -> true;
         };
     }
@@ -69,7 +69,7 @@ public final class StreamExtent {
         if (type == MessageType.LABEL) {
             return label(bytes, length);
         }
-        at = 1;
+        offset = 1;
         values = 1;
         part = switch (type) {
             case MessageType.ENCRYPT -> Part.FRAME;
@@ -87,7 +87,7 @@ public final class StreamExtent {
         }
         int size = bytes[1] & 0xff;
         if (size == 0) {
-            throw unlabelled("label header cannot be empty when present");
+            throw labelError("label header cannot be empty when present");
         }
         if (length < 2 + size) {
             return false;
@@ -97,7 +97,7 @@ public final class StreamExtent {
         throw new CodecException(rejection, rejection);
     }
 
-    static CodecException unlabelled(String reason) {
+    static CodecException labelError(String reason) {
         return new CodecException(reason, "failed to receive and remove the stream label header: " + reason);
     }
 
@@ -105,10 +105,10 @@ public final class StreamExtent {
         if (length < StreamWriter.FRAME_HEADER) {
             return false;
         }
-        long announced = big(bytes, 1, 4);
-        limit(announced);
-        at = StreamWriter.FRAME_HEADER;
-        size = announced;
+        long declaredSize = readBigEndian(bytes, 1, 4);
+        checkLimit(declaredSize);
+        offset = StreamWriter.FRAME_HEADER;
+        size = declaredSize;
         part = Part.BYTES;
         return true;
     }
@@ -118,7 +118,7 @@ public final class StreamExtent {
             return false;
         }
         try {
-            MsgpackReader in = new MsgpackReader(bytes, 1, (int) at);
+            MsgpackReader in = new MsgpackReader(bytes, 1, (int) offset);
             if (type == MessageType.USER) {
                 size = in.value(UserHeaderCodec.INSTANCE, new UserHeader(0)).userMsgLen();
                 values = 0;
@@ -134,17 +134,17 @@ public final class StreamExtent {
             part = Part.END;
             return true;
         }
-        limit(at + size + values);
+        checkLimit(offset + size + values);
         part = values > 0 ? Part.NODES : Part.BYTES;
         return true;
     }
 
-    private boolean reach(long count, int length) throws CodecException {
-        limit(at + count);
-        if (length - at < count) {
+    private boolean skipBytes(long count, int length) throws CodecException {
+        checkLimit(offset + count);
+        if (length - offset < count) {
             return false;
         }
-        at += count;
+        offset += count;
         part = Part.END;
         return true;
     }
@@ -152,22 +152,22 @@ public final class StreamExtent {
     /** Skips the remaining msgpack values, one header at a time. */
     private boolean values(byte[] bytes, int length, Part next) throws CodecException {
         while (values > 0) {
-            if (at >= length) {
+            if (offset >= length) {
                 return false;
             }
-            int start = (int) at;
+            int start = (int) offset;
             int first = bytes[start] & 0xff;
             int sizeBytes = sizeBytes(first);
             if (length - start < 1 + sizeBytes) {
                 return false;
             }
-            long count = sizeBytes == 0 ? fixed(first) : big(bytes, start + 1, sizeBytes);
-            long whole = 1L + sizeBytes + (isContainer(first) ? 0 : payload(first, count));
-            limit(at + whole);
-            if (length - start < whole) {
+            long count = sizeBytes == 0 ? embeddedCount(first) : readBigEndian(bytes, start + 1, sizeBytes);
+            long valueSize = 1L + sizeBytes + (isContainer(first) ? 0 : payload(first, count));
+            checkLimit(offset + valueSize);
+            if (length - start < valueSize) {
                 return false;
             }
-            at += whole;
+            offset += valueSize;
             values += children(first, count) - 1;
         }
         part = next;
@@ -185,7 +185,7 @@ public final class StreamExtent {
     }
 
     /** Returns the count embedded in the first byte. */
-    private static int fixed(int first) {
+    private static int embeddedCount(int first) {
         return (first & 0xe0) == 0xa0 ? first & 31 : first & 15;
     }
 
@@ -224,7 +224,7 @@ public final class StreamExtent {
         };
     }
 
-    private static long big(byte[] bytes, int from, int count) {
+    private static long readBigEndian(byte[] bytes, int from, int count) {
         long value = 0;
         for (int index = from; index < from + count; index++) {
             value = value << 8 | bytes[index] & 0xff;
@@ -232,9 +232,9 @@ public final class StreamExtent {
         return value;
     }
 
-    private static void limit(long announced) throws CodecException {
-        if (announced > StreamReader.MAX_BYTES) {
-            throw new CodecException("Remote node state is larger than limit (" + announced + ")");
+    private static void checkLimit(long declaredSize) throws CodecException {
+        if (declaredSize > StreamReader.MAX_BYTES) {
+            throw new CodecException("Remote node state is larger than limit (" + declaredSize + ")");
         }
     }
 }

@@ -12,17 +12,17 @@ public final class StreamReader {
     private static final String EOF = "EOF";
 
     private final @Nullable Keyring keyring;
-    private final boolean verified;
+    private final boolean verifyIncoming;
 
     /**
      * Creates a reader.
      *
      * @param keyring {@code null} if encryption is disabled
-     * @param verified whether to reject unencrypted streams when there is a keyring
+     * @param verifyIncoming whether to reject unencrypted streams when there is a keyring
      */
-    public StreamReader(@Nullable Keyring keyring, boolean verified) {
+    public StreamReader(@Nullable Keyring keyring, boolean verifyIncoming) {
         this.keyring = keyring;
-        this.verified = verified;
+        this.verifyIncoming = verifyIncoming;
     }
 
     /**
@@ -33,19 +33,19 @@ public final class StreamReader {
      */
     public Message read(byte[] stream) throws CodecException {
         if (stream.length > 0 && (stream[0] & 0xff) == MessageType.LABEL) {
-            throw StreamExtent.unlabelled("cannot decode label; stream has been truncated");
+            throw StreamExtent.labelError("cannot decode label; stream has been truncated");
         }
-        byte[] content = uncompressed(decrypted(stream));
+        byte[] content = decompress(decrypt(stream));
         if (content.length == 0) {
             throw new CodecException(EOF);
         }
         return new StreamBody(content).read();
     }
 
-    private byte[] decrypted(byte[] stream) throws CodecException {
+    private byte[] decrypt(byte[] stream) throws CodecException {
         boolean encrypted = stream.length > 0 && stream[0] == MessageType.ENCRYPT;
         if (!encrypted) {
-            if (keyring != null && verified) {
+            if (keyring != null && verifyIncoming) {
                 throw new CodecException("Encryption is configured but remote state is not encrypted");
             }
             return stream;
@@ -60,7 +60,7 @@ public final class StreamReader {
         return Encryption.open(keyring.keys(), stream, StreamWriter.FRAME_HEADER, header);
     }
 
-    private static byte[] uncompressed(byte[] content) throws CodecException {
+    private static byte[] decompress(byte[] content) throws CodecException {
         if (content.length == 0 || content[0] != MessageType.COMPRESS) {
             return content;
         }

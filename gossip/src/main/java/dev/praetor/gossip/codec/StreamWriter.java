@@ -29,10 +29,10 @@ public final class StreamWriter {
     public byte[] write(Message message) {
         byte[] plain = encode(message);
         byte[] content = compression ? Compression.wrap(plain) : plain;
-        return keyring == null ? content : framed(keyring.primary(), content);
+        return keyring == null ? content : encryptAndFrame(keyring.primary(), content);
     }
 
-    private static byte[] framed(Bytes key, byte[] content) {
+    private static byte[] encryptAndFrame(Bytes key, byte[] content) {
         int size = content.length + Encryption.OVERHEAD;
         byte[] header = {
             MessageType.ENCRYPT, (byte) (size >>> 24), (byte) (size >>> 16), (byte) (size >>> 8), (byte) size
@@ -44,7 +44,7 @@ public final class StreamWriter {
 
     static byte[] encode(Message message) {
         return switch (message) {
-            case PushPull state -> state(state);
+            case PushPull state -> encodePushPull(state);
             case UserMessage user -> {
                 MsgpackWriter out = new MsgpackWriter(user.content().length() + 32);
                 out.rawByte(MessageType.USER);
@@ -57,7 +57,7 @@ public final class StreamWriter {
         };
     }
 
-    private static byte[] state(PushPull state) {
+    private static byte[] encodePushPull(PushPull state) {
         MsgpackWriter out = new MsgpackWriter(
                 64 + 512 * state.nodes().size() + state.userState().length());
         out.rawByte(MessageType.PUSH_PULL);

@@ -22,7 +22,7 @@ public final class CoordinateCache {
     private final Vivaldi vivaldi;
     private final String self;
     private final Logger log;
-    private volatile Coord own;
+    private volatile Coord local;
     private volatile int resets;
 
     /** @param random owned by the pool's thread */
@@ -30,17 +30,17 @@ public final class CoordinateCache {
         this.vivaldi = new Vivaldi(random);
         this.self = self;
         this.log = log;
-        this.own = vivaldi.coordinate();
+        this.local = vivaldi.coordinate();
     }
 
     /** Returns this member's coordinate. Thread-safe. */
-    public Coord own() {
-        return own;
+    public Coord local() {
+        return local;
     }
 
     /** Returns a member's coordinate, or {@code null} if it is unknown. Thread-safe. */
     public @Nullable Coord of(String name) {
-        return name.equals(self) ? own : others.get(name);
+        return name.equals(self) ? local : others.get(name);
     }
 
     /** Returns how many times this member's coordinate was reset. Thread-safe. */
@@ -49,8 +49,8 @@ public final class CoordinateCache {
     }
 
     /** Returns the payload for a ping ack. */
-    public byte[] acknowledgement() {
-        return CoordinateEncoding.encode(own);
+    public byte[] ackPayload() {
+        return CoordinateEncoding.encode(local);
     }
 
     /**
@@ -58,27 +58,27 @@ public final class CoordinateCache {
      *
      * @return how far this member's coordinate moved, in milliseconds, or -1 if the sample was rejected
      */
-    public double probed(String name, Duration roundTrip, byte[] acknowledgement) {
-        if (acknowledgement.length == 0) {
+    public double probed(String name, Duration roundTrip, byte[] payload) {
+        if (payload.length == 0) {
             return -1;
         }
-        Coord present;
+        Coord remote;
         try {
-            present = CoordinateEncoding.decode(acknowledgement);
+            remote = CoordinateEncoding.decode(payload);
         } catch (MsgpackException damaged) {
             log.error("serf: Failed to decode coordinate from ping: {}", damaged.getMessage());
             return -1;
         }
-        String refused = vivaldi.update(name, present, roundTrip);
-        if (!refused.isEmpty()) {
-            log.trace("serf: Rejected coordinate from {}: {}", name, refused);
+        String rejection = vivaldi.update(name, remote, roundTrip);
+        if (!rejection.isEmpty()) {
+            log.trace("serf: Rejected coordinate from {}: {}", name, rejection);
             return -1;
         }
-        Coord before = own;
-        own = vivaldi.coordinate();
+        Coord before = local;
+        local = vivaldi.coordinate();
         resets = vivaldi.resets();
-        others.put(name, present);
-        return Coordinates.distance(own, before) * MILLIS;
+        others.put(name, remote);
+        return Coordinates.distance(local, before) * MILLIS;
     }
 
     public void forget(String name) {

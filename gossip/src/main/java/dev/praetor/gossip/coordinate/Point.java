@@ -16,7 +16,7 @@ record Point(double[] vector, double error, double adjustment, double height) {
     static final double MIN_HEIGHT = 10e-6;
 
     /** The threshold below which a value counts as zero. */
-    static final double TINY = 1e-6;
+    static final double ZERO_THRESHOLD = 1e-6;
 
     private static final double NANOS = 1e9;
 
@@ -64,10 +64,10 @@ record Point(double[] vector, double error, double adjustment, double height) {
     }
 
     /** Returns the result of applying a force that pushes this point away from {@code other}. */
-    Point pushed(double force, Point other, RandomGenerator random) {
+    Point applyForce(double force, Point other, RandomGenerator random) {
         double[] unit = difference(other);
         double distance = length(unit);
-        if (distance > TINY) {
+        if (distance > ZERO_THRESHOLD) {
             scale(unit, 1 / distance);
         } else {
             unit = randomUnit(random);
@@ -76,9 +76,10 @@ record Point(double[] vector, double error, double adjustment, double height) {
         for (int dimension = 0; dimension < DIMENSIONS; dimension++) {
             moved[dimension] = vector[dimension] + unit[dimension] * force;
         }
-        double raised =
-                distance > TINY ? Math.max((height + other.height) * force / distance + height, MIN_HEIGHT) : height;
-        return new Point(moved, error, adjustment, raised);
+        double newHeight = distance > ZERO_THRESHOLD
+                ? Math.max((height + other.height) * force / distance + height, MIN_HEIGHT)
+                : height;
+        return new Point(moved, error, adjustment, newHeight);
     }
 
     Point withError(double changed) {
@@ -117,7 +118,7 @@ record Point(double[] vector, double error, double adjustment, double height) {
             unit[dimension] = random.nextDouble() - 0.5;
         }
         double length = length(unit);
-        if (length > TINY) {
+        if (length > ZERO_THRESHOLD) {
             scale(unit, 1 / length);
             return unit;
         }

@@ -27,7 +27,7 @@ public final class Vivaldi {
     private final Map<String, double[]> latencies = new HashMap<>();
     private final double[] adjustments = new double[ADJUSTMENT_SAMPLES];
     private int nextAdjustment;
-    private Point place = Point.ORIGIN;
+    private Point position = Point.ORIGIN;
     private int resets;
 
     /** Starts at the origin. */
@@ -36,7 +36,7 @@ public final class Vivaldi {
     }
 
     public Coord coordinate() {
-        return place.coord();
+        return position.coord();
     }
 
     /** Returns how many times the coordinate became invalid and was reset. */
@@ -45,8 +45,8 @@ public final class Vivaldi {
     }
 
     /** Sets the coordinate. For tests. */
-    void place(Coord coord) {
-        place = Point.of(coord);
+    void position(Coord coord) {
+        position = Point.of(coord);
     }
 
     /** Discards the latency samples of a member. */
@@ -63,8 +63,8 @@ public final class Vivaldi {
         if (!Coordinates.isCompatible(other)) {
             return "dimensions aren't compatible";
         }
-        Point present = Point.of(other);
-        if (!present.isFinite()) {
+        Point remote = Point.of(other);
+        if (!remote.isFinite()) {
             return "coordinate isn't valid";
         }
         if (roundTrip.isNegative() || roundTrip.compareTo(MAX_ROUND_TRIP) > 0) {
@@ -72,13 +72,13 @@ public final class Vivaldi {
                     + " is not a positive value less than 10s";
         }
         double seconds = median(node, roundTrip.toNanos() / NANOS);
-        attract(present, seconds);
-        adjust(present, seconds);
-        double fromOrigin = Point.ORIGIN.distance(place) / GRAVITY;
-        place = place.pushed(-1.0 * (fromOrigin * fromOrigin), Point.ORIGIN, random);
-        if (!place.isFinite()) {
+        attract(remote, seconds);
+        adjust(remote, seconds);
+        double fromOrigin = Point.ORIGIN.distance(position) / GRAVITY;
+        position = position.applyForce(-1.0 * (fromOrigin * fromOrigin), Point.ORIGIN, random);
+        if (!position.isFinite()) {
             resets++;
-            place = Point.ORIGIN;
+            position = Point.ORIGIN;
         }
         return "";
     }
@@ -86,32 +86,32 @@ public final class Vivaldi {
     /** Records a sample and returns the median of the node's recent samples. */
     private double median(String node, double seconds) {
         double[] before = latencies.getOrDefault(node, new double[0]);
-        int kept = Math.min(before.length, LATENCY_SAMPLES - 1);
-        double[] samples = Arrays.copyOfRange(before, before.length - kept, before.length + 1);
-        samples[kept] = seconds;
+        int retained = Math.min(before.length, LATENCY_SAMPLES - 1);
+        double[] samples = Arrays.copyOfRange(before, before.length - retained, before.length + 1);
+        samples[retained] = seconds;
         latencies.put(node, samples);
         double[] sorted = samples.clone();
         Arrays.sort(sorted);
         return sorted[sorted.length / 2];
     }
 
-    private void attract(Point present, double measured) {
-        double seconds = Math.max(measured, Point.TINY);
-        double distance = place.distance(present);
+    private void attract(Point remote, double measured) {
+        double seconds = Math.max(measured, Point.ZERO_THRESHOLD);
+        double distance = position.distance(remote);
         double wrongness = Math.abs(distance - seconds) / seconds;
-        double weight = place.error() / Math.max(place.error() + present.error(), Point.TINY);
-        double error = ERROR_GAIN * weight * wrongness + place.error() * (1 - ERROR_GAIN * weight);
+        double weight = position.error() / Math.max(position.error() + remote.error(), Point.ZERO_THRESHOLD);
+        double error = ERROR_GAIN * weight * wrongness + position.error() * (1 - ERROR_GAIN * weight);
         double force = FORCE_GAIN * weight * (seconds - distance);
-        place = place.withError(Math.min(error, Point.MAX_ERROR)).pushed(force, present, random);
+        position = position.withError(Math.min(error, Point.MAX_ERROR)).applyForce(force, remote, random);
     }
 
-    private void adjust(Point present, double seconds) {
-        adjustments[nextAdjustment] = seconds - place.rawDistance(present);
+    private void adjust(Point remote, double seconds) {
+        adjustments[nextAdjustment] = seconds - position.rawDistance(remote);
         nextAdjustment = (nextAdjustment + 1) % ADJUSTMENT_SAMPLES;
         double sum = 0;
         for (double sample : adjustments) {
             sum += sample;
         }
-        place = place.withAdjustment(sum / (2.0 * ADJUSTMENT_SAMPLES));
+        position = position.withAdjustment(sum / (2.0 * ADJUSTMENT_SAMPLES));
     }
 }

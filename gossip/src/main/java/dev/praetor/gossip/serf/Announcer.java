@@ -32,10 +32,10 @@ final class Announcer {
     }
 
     /**
-     * @param how {@code " (forced)"} for a force-leave, otherwise {@code ""}
+     * @param suffix {@code " (forced)"} for a force-leave, otherwise {@code ""}
      */
-    void left(KnownMember known, String how) {
-        log.info("serf: EventMemberLeave{}: {} {}", how, known.name(), known.ip());
+    void left(KnownMember known, String suffix) {
+        log.info("serf: EventMemberLeave{}: {} {}", suffix, known.name(), known.ip());
         rejoinLog.gone(known.name());
         emit(MemberEvent.Kind.LEFT, known.member);
     }

@@ -38,7 +38,7 @@ final class EventRing {
     private int bytes;
 
     /** Records an event. Returns false if it is a duplicate, is too large or exceeds a limit. */
-    boolean note(@Unsigned long time, String name, @Nullable Bytes payload) {
+    boolean add(@Unsigned long time, String name, @Nullable Bytes payload) {
         int position = (int) Long.remainderUnsigned(time, SLOTS);
         Slot slot = slots[position];
         if (slot == null || slot.time() != time) {

@@ -22,12 +22,12 @@ final class Intents {
 
     private final SerfContext core;
     private final RecentIntents recent;
-    private final Reaper forgetting;
+    private final Reaper reaper;
 
-    Intents(SerfContext core, RecentIntents recent, Reaper forgetting) {
+    Intents(SerfContext core, RecentIntents recent, Reaper reaper) {
         this.core = core;
         this.recent = recent;
-        this.forgetting = forgetting;
+        this.reaper = reaper;
     }
 
     /** Broadcasts a join intent for this member at the given Lamport time. */
@@ -43,7 +43,7 @@ final class Intents {
         core.clock.witness(intent.lTime());
         KnownMember known = core.members.get(intent.node());
         if (known == null) {
-            return recent.note(intent.node(), false, intent.lTime(), core.thread.nanoTime());
+            return recent.add(intent.node(), false, intent.lTime(), core.thread.nanoTime());
         }
         if (!LamportClock.isBefore(known.statusTime, intent.lTime())) {
             return false;
@@ -60,7 +60,7 @@ final class Intents {
         core.clock.witness(intent.lTime());
         KnownMember known = core.members.get(intent.node());
         if (known == null) {
-            return recent.note(intent.node(), true, intent.lTime(), core.thread.nanoTime());
+            return recent.add(intent.node(), true, intent.lTime(), core.thread.nanoTime());
         }
         if (!LamportClock.isBefore(known.statusTime, intent.lTime())) {
             return false;
@@ -88,14 +88,14 @@ final class Intents {
     /** Reaps a member, first giving a leaving member time to finish. */
     private void prune(KnownMember known) {
         if (known.status() != MemberStatus.LEAVING) {
-            forgetting.forget(known, true);
+            reaper.remove(known, true);
             return;
         }
         SerfTimings timings = core.settings.timings();
         Duration delay = timings.broadcastTimeout().plus(timings.leavePropagateDelay());
         core.thread.schedule(delay, () -> {
             if (core.members.get(known.name()) == known && known.status() != MemberStatus.ALIVE) {
-                forgetting.forget(known, true);
+                reaper.remove(known, true);
             }
         });
     }

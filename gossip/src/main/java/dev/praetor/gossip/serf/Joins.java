@@ -47,7 +47,7 @@ final class Joins {
                 exchange.endIgnoringEvents();
             }
             if (result.reached() == 0) {
-                reply.fail(new PoolException(errors(result.failures())));
+                reply.fail(new PoolException(formatErrors(result.failures())));
                 return;
             }
             if (core.phase() == Phase.ALIVE) {
@@ -59,7 +59,7 @@ final class Joins {
     }
 
     /** Formats errors like Go's multierror. */
-    private static String errors(List<String> failures) {
+    private static String formatErrors(List<String> failures) {
         String count = failures.size() == 1 ? "1 error occurred" : failures.size() + " errors occurred";
         return failures.stream().collect(Collectors.joining("\n\t* ", count + ":\n\t* ", "\n\n"));
     }
@@ -74,8 +74,8 @@ final class Joins {
         }
     }
 
-    private void rejoinNext(Deque<Map.Entry<String, String>> left) {
-        Map.Entry<String, String> next = left.poll();
+    private void rejoinNext(Deque<Map.Entry<String, String>> remaining) {
+        Map.Entry<String, String> next = remaining.poll();
         if (core.phase() != Phase.ALIVE) {
             return;
         }
@@ -88,7 +88,7 @@ final class Joins {
             if (result.reached() > 0) {
                 core.log.info("serf: Re-joined to previously known node: {}: {}", next.getKey(), next.getValue());
             } else {
-                rejoinNext(left);
+                rejoinNext(remaining);
             }
         });
     }
@@ -99,8 +99,8 @@ final class Joins {
         if (failed == 0 || core.phase() != Phase.ALIVE) {
             return;
         }
-        int present = core.members.size() - failed - core.members.left().size();
-        if (core.random.nextDouble() > failed / (double) Math.max(1, present)) {
+        int alive = core.members.size() - failed - core.members.left().size();
+        if (core.random.nextDouble() > failed / (double) Math.max(1, alive)) {
             core.log.debug("serf: forgoing reconnect for random throttling");
             return;
         }

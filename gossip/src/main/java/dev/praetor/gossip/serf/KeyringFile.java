@@ -55,7 +55,7 @@ public final class KeyringFile {
                 keys.add(key(text));
             }
         } catch (JsonSyntaxException malformed) {
-            throw new KeyringException(malformed.located() + ": " + path);
+            throw new KeyringException(malformed.messageWithPosition() + ": " + path);
         }
         if (keys.isEmpty()) {
             throw new KeyringException("no keys present in keyring: " + path);

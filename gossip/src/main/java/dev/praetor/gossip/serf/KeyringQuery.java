@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Sends a keyring query to all members and aggregates the responses. Confined to the pool's thread. */
-final class KeyringQuery implements SerfQuery.Answers {
+final class KeyringQuery implements SerfQuery.ResponseCollector {
 
     private final int members;
     private final PendingReply<KeyringResult> reply = new PendingReply<>();
@@ -46,9 +46,9 @@ final class KeyringQuery implements SerfQuery.Answers {
                 return Reply.of(rejected(String.valueOf(malformed.getMessage())));
             }
         }
-        KeyringQuery poll = new KeyringQuery(core.membership().aliveNodes());
-        String error = queries.call(new SerfQuery(operation.query(), payload, relays), poll);
-        return error == null ? poll.reply : Reply.of(rejected(error));
+        KeyringQuery query = new KeyringQuery(core.membership().aliveNodes());
+        String error = queries.send(new SerfQuery(operation.query(), payload, relays), query);
+        return error == null ? query.reply : Reply.of(rejected(error));
     }
 
     /** Returns the result of a query that was never sent. */
@@ -57,7 +57,7 @@ final class KeyringQuery implements SerfQuery.Answers {
     }
 
     @Override
-    public void accept(SerfQuery.Answer answer) {
+    public void accept(SerfQuery.Response answer) {
         responses++;
         KeyResponse response = decode(answer);
         if (response == null) {
@@ -80,7 +80,7 @@ final class KeyringQuery implements SerfQuery.Answers {
         }
     }
 
-    private @Nullable KeyResponse decode(SerfQuery.Answer response) {
+    private @Nullable KeyResponse decode(SerfQuery.Response response) {
         byte[] payload = response.payload().array();
         if (MessageType.of(payload) != MessageType.KEY_RESPONSE) {
             errors++;

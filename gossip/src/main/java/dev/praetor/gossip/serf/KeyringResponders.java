@@ -85,13 +85,13 @@ final class KeyringResponders {
     }
 
     private void persist(Keyring keys, Consumer<byte[]> response) {
-        KeyringFile kept = file;
-        if (kept == null) {
+        KeyringFile keyringFile = file;
+        if (keyringFile == null) {
             response.accept(encode(new KeyResponse(true, "", null, "")));
             return;
         }
         disk.execute(() -> {
-            String error = write(kept, keys);
+            String error = write(keyringFile, keys);
             core.thread.execute(() -> {
                 if (error.isEmpty()) {
                     response.accept(encode(new KeyResponse(true, "", null, "")));
@@ -125,14 +125,14 @@ final class KeyringResponders {
             return;
         }
         List<String> all = keys.keys().stream().map(KeyringFile::base64).toList();
-        byte[] whole = encode(new KeyResponse(true, "", all, all.getFirst()));
-        int shown = all.size();
-        while (shown > 0 && !queries.fits(Bytes.wrap(whole))) {
-            shown--;
-            String message = "truncated key list response, showing first " + shown + " of " + all.size() + " keys";
-            whole = encode(new KeyResponse(true, message, all.subList(0, shown), all.getFirst()));
+        byte[] encoded = encode(new KeyResponse(true, "", all, all.getFirst()));
+        int keyCount = all.size();
+        while (keyCount > 0 && !queries.fits(Bytes.wrap(encoded))) {
+            keyCount--;
+            String message = "truncated key list response, showing first " + keyCount + " of " + all.size() + " keys";
+            encoded = encode(new KeyResponse(true, message, all.subList(0, keyCount), all.getFirst()));
         }
-        response.accept(whole);
+        response.accept(encoded);
     }
 
     private static byte[] encode(KeyResponse response) {

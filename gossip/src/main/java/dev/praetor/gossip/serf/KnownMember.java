@@ -16,7 +16,7 @@ final class KnownMember {
     long statusTime;
 
     /** When the member failed or left, in nanoseconds on the pool's clock. Meaningless while it is alive. */
-    long goneNanos;
+    long departedNanos;
 
     KnownMember(Member member, @Unsigned long statusTime) {
         this.member = member;

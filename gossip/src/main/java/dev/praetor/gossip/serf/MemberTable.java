@@ -52,21 +52,21 @@ final class MemberTable {
 
     void add(KnownMember member) {
         all.put(member.name(), member);
-        change(member, member.member);
+        update(member, member.member);
     }
 
     /** Replaces a member's state and updates the failed and left lists. */
-    void change(KnownMember known, Member now) {
+    void update(KnownMember known, Member now) {
         known.member = now;
         MemberStatus status = now.status();
-        keepIn(failed, known, status == MemberStatus.FAILED);
-        keepIn(left, known, status == MemberStatus.LEFT);
+        setMembership(failed, known, status == MemberStatus.FAILED);
+        setMembership(left, known, status == MemberStatus.LEFT);
         published.put(now.name(), now);
         version.incrementAndGet();
     }
 
-    private static void keepIn(Map<String, KnownMember> list, KnownMember known, boolean expected) {
-        if (expected) {
+    private static void setMembership(Map<String, KnownMember> list, KnownMember known, boolean included) {
+        if (included) {
             list.putIfAbsent(known.name(), known);
         } else {
             list.remove(known.name());
@@ -75,7 +75,7 @@ final class MemberTable {
 
     /** Changes only the status of a member. */
     void status(KnownMember known, MemberStatus status) {
-        change(known, known.member.with(status));
+        update(known, known.member.with(status));
     }
 
     void remove(KnownMember known) {

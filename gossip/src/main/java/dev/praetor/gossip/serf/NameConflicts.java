@@ -74,7 +74,7 @@ final class NameConflicts {
     }
 
     private void vote() {
-        String error = queries.call(new SerfQuery(QUERY, Bytes.of(core.self()), 0), new VoteCounter());
+        String error = queries.send(new SerfQuery(QUERY, Bytes.of(core.self()), 0), new VoteCounter());
         if (error != null) {
             core.log.error("serf: Failed to start name resolution query: {}", error);
             return;
@@ -83,12 +83,12 @@ final class NameConflicts {
     }
 
     /** Counts the votes for this member. */
-    private final class VoteCounter implements SerfQuery.Answers {
+    private final class VoteCounter implements SerfQuery.ResponseCollector {
         private int responses;
         private int matching;
 
         @Override
-        public void accept(SerfQuery.Answer response) {
+        public void accept(SerfQuery.Response response) {
             byte[] payload = response.payload().array();
             if (MessageType.of(payload) != MessageType.CONFLICT_RESPONSE) {
                 core.log.error("serf: Invalid conflict query response type from {}", response.from());

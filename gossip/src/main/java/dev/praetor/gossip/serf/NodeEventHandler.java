@@ -32,11 +32,11 @@ final class NodeEventHandler {
             known = newMember(node);
         } else {
             boolean flapping = known.status() == MemberStatus.FAILED
-                    && core.thread.nanoTime() - known.goneNanos < FLAP_TIMEOUT.toNanos();
+                    && core.thread.nanoTime() - known.departedNanos < FLAP_TIMEOUT.toNanos();
             if (flapping) {
                 core.metrics.flapped();
             }
-            core.members.change(known, member(node, MemberStatus.ALIVE));
+            core.members.update(known, member(node, MemberStatus.ALIVE));
         }
         core.metrics.joined();
         core.announcer.joined(known);
@@ -58,12 +58,12 @@ final class NodeEventHandler {
         }
         switch (known.status()) {
             case LEAVING -> {
-                gone(known, MemberStatus.LEFT);
+                markDeparted(known, MemberStatus.LEFT);
                 core.metrics.left();
                 core.announcer.left(known, "");
             }
             case ALIVE -> {
-                gone(known, MemberStatus.FAILED);
+                markDeparted(known, MemberStatus.FAILED);
                 core.metrics.failed();
                 core.announcer.failed(known);
             }
@@ -71,8 +71,8 @@ final class NodeEventHandler {
         }
     }
 
-    private void gone(KnownMember known, MemberStatus status) {
-        known.goneNanos = core.thread.nanoTime();
+    private void markDeparted(KnownMember known, MemberStatus status) {
+        known.departedNanos = core.thread.nanoTime();
         core.members.status(known, status);
     }
 
@@ -81,7 +81,7 @@ final class NodeEventHandler {
         if (known == null) {
             return;
         }
-        core.members.change(known, member(node, known.status()));
+        core.members.update(known, member(node, known.status()));
         core.announcer.updated(known);
     }
 

@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
  * @param random confined to that thread
  * @param disk runs disk I/O in order, one task at a time
  * @param background runs tasks that may block for a long time
- * @param atEnd shuts down the executors; runs on the thread that closes the pool and may block
+ * @param onClose shuts down the executors; runs on the thread that closes the pool and may block
  */
 public record PoolRuntime(
         PoolThread thread,
@@ -19,4 +19,4 @@ public record PoolRuntime(
         SerfMetrics metrics,
         Executor disk,
         Executor background,
-        Runnable atEnd) {}
+        Runnable onClose) {}

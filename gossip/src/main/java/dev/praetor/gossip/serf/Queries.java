@@ -64,7 +64,7 @@ final class Queries {
     }
 
     /** Returns the default query timeout. */
-    Duration usualTimeout() {
+    Duration defaultTimeout() {
         int digits = (int) Math.ceil(Math.log10(core.membership().aliveNodes() + 1.0));
         return core.settings.tuning().gossipInterval().multipliedBy((long) TIMEOUT_MULTIPLIER * digits);
     }
@@ -75,10 +75,10 @@ final class Queries {
      * @return the reason it was not sent, or {@code null} on success
      */
     @Nullable
-    String call(SerfQuery request, SerfQuery.Answers responses) {
+    String send(SerfQuery request, SerfQuery.ResponseCollector responses) {
         InetSocketAddress self = core.membership().self().address();
         Duration requested = request.timeout();
-        Duration timeout = requested == null ? usualTimeout() : requested;
+        Duration timeout = requested == null ? defaultTimeout() : requested;
         QueryMessage query = new QueryMessage(
                 clock.time(),
                 core.random.nextInt(Integer.MAX_VALUE),
@@ -97,14 +97,14 @@ final class Queries {
         }
         RunningQuery run = new RunningQuery(query.lTime(), query.id(), responses);
         running.put(run.time, run);
-        run.deadline(core.thread.schedule(timeout, () -> end(run)));
+        run.deadline(core.thread.schedule(timeout, () -> finish(run)));
         clock.getAndIncrement();
         receive(query);
         core.broadcasts.query(message);
         return null;
     }
 
-    private void end(RunningQuery run) {
+    private void finish(RunningQuery run) {
         running.remove(run.time, run);
         run.finish();
     }
@@ -112,7 +112,7 @@ final class Queries {
     /** Ends all queries that this member started. */
     void close() {
         for (RunningQuery run : new ArrayList<>(running.values())) {
-            end(run);
+            finish(run);
         }
     }
 
@@ -132,7 +132,7 @@ final class Queries {
                     Long.toUnsignedString(now));
             return false;
         }
-        if (!ring.note(query.lTime(), query.id())) {
+        if (!ring.add(query.lTime(), query.id())) {
             return false;
         }
         handle(query);
@@ -220,8 +220,8 @@ final class Queries {
                     Long.toUnsignedString(response.id()));
             return;
         }
-        if (run.take(response)) {
-            end(run);
+        if (run.onResponse(response)) {
+            finish(run);
         }
     }
 }

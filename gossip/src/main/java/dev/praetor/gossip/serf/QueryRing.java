@@ -21,12 +21,12 @@ final class QueryRing {
     private final @Nullable Slot[] slots = new Slot[SLOTS];
 
     /** Records a query. Returns false if it is a duplicate or exceeds the limit. */
-    boolean note(@Unsigned long time, @Unsigned long id) {
-        int place = (int) Long.remainderUnsigned(time, SLOTS);
-        Slot slot = slots[place];
+    boolean add(@Unsigned long time, @Unsigned long id) {
+        int index = (int) Long.remainderUnsigned(time, SLOTS);
+        Slot slot = slots[index];
         if (slot == null || slot.time() != time) {
             slot = new Slot(time, new HashSet<>());
-            slots[place] = slot;
+            slots[index] = slot;
         }
         return slot.ids().size() < MAX_QUERIES_PER_TIME && slot.ids().add(id);
     }

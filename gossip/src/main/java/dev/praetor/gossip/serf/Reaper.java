@@ -29,16 +29,16 @@ final class Reaper {
     void reap() {
         SerfTimings timings = core.settings.timings();
         for (KnownMember known : overdue(core.members.failed(), timings.reconnectTimeout())) {
-            forget(known, false);
+            remove(known, false);
         }
         for (KnownMember known : overdue(core.members.left(), timings.tombstoneTimeout())) {
-            forget(known, false);
+            remove(known, false);
         }
     }
 
     /** Returns the time until a failed member is reaped. */
     Duration timeLeft(KnownMember failed) {
-        Duration gone = Duration.ofNanos(core.thread.nanoTime() - failed.goneNanos);
+        Duration gone = Duration.ofNanos(core.thread.nanoTime() - failed.departedNanos);
         Duration left =
                 timeout(failed, core.settings.timings().reconnectTimeout()).minus(gone);
         return left.isNegative() ? Duration.ZERO : left;
@@ -48,30 +48,30 @@ final class Reaper {
         long now = core.thread.nanoTime();
         List<KnownMember> overdue = new ArrayList<>();
         for (KnownMember known : gone) {
-            if (now - known.goneNanos > timeout(known, timeout).toNanos()) {
+            if (now - known.departedNanos > timeout(known, timeout).toNanos()) {
                 overdue.add(known);
             }
         }
         return overdue;
     }
 
-    private Duration timeout(KnownMember known, Duration usual) {
-        String own = known.member.tag(RECONNECT_TIMEOUT);
-        if (own.isEmpty()) {
-            return usual;
+    private Duration timeout(KnownMember known, Duration defaultTimeout) {
+        String override = known.member.tag(RECONNECT_TIMEOUT);
+        if (override.isEmpty()) {
+            return defaultTimeout;
         }
         try {
-            return GoDuration.parse(own);
+            return GoDuration.parse(override);
         } catch (GoParseException malformed) {
             core.log.warn("serf: member {} has an invalid reconnect timeout: {}", known.name(), malformed.getMessage());
-            return usual;
+            return defaultTimeout;
         }
     }
 
     /**
      * @param forced whether the member is being pruned on request
      */
-    void forget(KnownMember known, boolean forced) {
+    void remove(KnownMember known, boolean forced) {
         core.members.remove(known);
         coordinates.forget(known.name());
         core.announcer.reaped(known, forced);

@@ -22,7 +22,7 @@ final class RecentIntents {
     private final Map<String, Intent> intents = new HashMap<>();
 
     /** Records an intent and returns whether it is the first or newest for its member. */
-    boolean note(String name, boolean leaves, @Unsigned long time, long nowNanos) {
+    boolean add(String name, boolean leaves, @Unsigned long time, long nowNanos) {
         Intent known = intents.get(name);
         if (known != null && !LamportClock.isBefore(known.time(), time)) {
             return false;
@@ -40,7 +40,7 @@ final class RecentIntents {
     }
 
     /** Discards the intents that arrived before the given time. */
-    void forget(long beforeNanos) {
+    void expire(long beforeNanos) {
         intents.values().removeIf(intent -> intent.arrivedNanos() - beforeNanos < 0);
     }
 }

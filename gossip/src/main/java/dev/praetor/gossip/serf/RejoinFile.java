@@ -39,12 +39,12 @@ final class RejoinFile {
     /**
      * Appends lines.
      *
-     * @param durably whether to sync them to disk before returning
+     * @param sync whether to sync them to disk before returning
      */
-    void append(String lines, boolean durably) throws IOException {
+    void append(String lines, boolean sync) throws IOException {
         try (FileChannel channel = open(path, StandardOpenOption.APPEND)) {
             write(channel, lines);
-            if (durably) {
+            if (sync) {
                 channel.force(true);
             }
         }
@@ -61,10 +61,10 @@ final class RejoinFile {
         Files.move(compact, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    private static FileChannel open(Path file, StandardOpenOption how) throws IOException {
+    private static FileChannel open(Path file, StandardOpenOption mode) throws IOException {
         return FileChannel.open(
                 file,
-                Set.of(StandardOpenOption.CREATE, how),
+                Set.of(StandardOpenOption.CREATE, mode),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
 

@@ -21,33 +21,33 @@ final class RejoinLog {
     private static final long MIN_COMPACTION_SIZE = 128 << 10;
     private static final long BYTES_PER_NODE = 128;
 
-    private final RejoinState remembered;
+    private final RejoinState state;
     private final LamportClock clock;
     private final boolean rejoin;
     private final @Nullable RejoinWriter writer;
     private final Timers timers;
-    private final StringBuilder waiting = new StringBuilder();
+    private final StringBuilder pending = new StringBuilder();
     private long size;
     private boolean leaving;
     private boolean closed;
-    private boolean lost;
+    private boolean linesDropped;
     private int flushesUntilRetry;
 
     /**
      * Creates a log.
      *
-     * @param remembered the state replayed from the file
+     * @param state the state replayed from the file
      * @param size the file size in bytes
      * @param writer {@code null} if nothing is persisted
      */
     RejoinLog(
-            RejoinState remembered,
+            RejoinState state,
             long size,
             LamportClock clock,
             boolean rejoin,
             @Nullable RejoinWriter writer,
             Timers timers) {
-        this.remembered = remembered;
+        this.state = state;
         this.size = size;
         this.clock = clock;
         this.rejoin = rejoin;
@@ -71,7 +71,7 @@ final class RejoinLog {
             return;
         }
         Tasks.run("gossip_snapshot", () -> {
-            noteClock();
+            recordClock();
             flush(false);
         });
         timers.schedule(FLUSH_INTERVAL, this::tick);
@@ -81,16 +81,16 @@ final class RejoinLog {
         if (leaving || containsNewline(member.name())) {
             return;
         }
-        waiting.append(remembered.alive(member.name(), GoAddress.text(member.address())));
-        noteClock();
+        pending.append(state.alive(member.name(), GoAddress.text(member.address())));
+        recordClock();
     }
 
     void gone(String name) {
         if (leaving || containsNewline(name)) {
             return;
         }
-        waiting.append(remembered.gone(name));
-        noteClock();
+        pending.append(state.gone(name));
+        recordClock();
     }
 
     /** A name that contains a newline could inject lines into the file. */
@@ -99,22 +99,22 @@ final class RejoinLog {
     }
 
     void event(@Unsigned long time) {
-        waiting.append(remembered.eventClock(time));
+        pending.append(state.eventClock(time));
     }
 
     void query(@Unsigned long time) {
-        waiting.append(remembered.queryClock(time));
+        pending.append(state.queryClock(time));
     }
 
-    private void noteClock() {
-        waiting.append(remembered.clock(clock.time() - 1));
+    private void recordClock() {
+        pending.append(state.clock(clock.time() - 1));
     }
 
     /** Records a leave, which clears the recorded state unless rejoin after leave is enabled. */
     void leave() {
         if (!leaving) {
             leaving = true;
-            waiting.append(remembered.leave(rejoin));
+            pending.append(state.leave(rejoin));
             flush(true);
         }
     }
@@ -126,33 +126,33 @@ final class RejoinLog {
 
     /** Flushes the pending lines and stops. */
     void close() {
-        noteClock();
+        recordClock();
         flush(true);
         closed = true;
     }
 
-    private void flush(boolean durably) {
+    private void flush(boolean sync) {
         if (writer == null || closed) {
-            waiting.setLength(0);
+            pending.setLength(0);
             return;
         }
-        String lines = waiting.toString();
-        waiting.setLength(0);
-        if (writer.hasFailed() && !durably) {
-            lost |= !lines.isEmpty();
+        String lines = pending.toString();
+        pending.setLength(0);
+        if (writer.hasFailed() && !sync) {
+            linesDropped |= !lines.isEmpty();
             retry();
             return;
         }
-        if (lost && !durably) {
+        if (linesDropped && !sync) {
             compact();
             return;
         }
-        if (lines.isEmpty() && !durably) {
+        if (lines.isEmpty() && !sync) {
             return;
         }
         size += lines.getBytes(StandardCharsets.UTF_8).length;
-        writer.append(lines, durably);
-        if (size > Math.max(MIN_COMPACTION_SIZE, remembered.alive().size() * BYTES_PER_NODE * 2)) {
+        writer.append(lines, sync);
+        if (size > Math.max(MIN_COMPACTION_SIZE, state.alive().size() * BYTES_PER_NODE * 2)) {
             compact();
         }
     }
@@ -171,8 +171,8 @@ final class RejoinLog {
 
     private void compact() {
         if (writer != null) {
-            lost = false;
-            String text = remembered.text();
+            linesDropped = false;
+            String text = state.text();
             size = text.length();
             writer.replace(text);
         }

@@ -21,16 +21,16 @@ final class RejoinState {
      * @param rejoin whether to keep the state recorded before a leave
      */
     static RejoinState replay(String text, boolean rejoin) {
-        RejoinState remembered = new RejoinState();
+        RejoinState state = new RejoinState();
         int from = 0;
         for (int end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', from)) {
-            remembered.line(text.substring(from, end), rejoin);
+            state.replayLine(text.substring(from, end), rejoin);
             from = end + 1;
         }
-        return remembered;
+        return state;
     }
 
-    private void line(String line, boolean rejoin) {
+    private void replayLine(String line, boolean rejoin) {
         if (line.startsWith("alive: ")) {
             int space = line.lastIndexOf(' ');
             int begin = "alive: ".length();
@@ -40,21 +40,21 @@ final class RejoinState {
         } else if (line.startsWith("not-alive: ")) {
             alive.remove(line.substring("not-alive: ".length()));
         } else if (line.startsWith("clock: ")) {
-            clock = time(line, clock);
+            clock = parseTime(line, clock);
         } else if (line.startsWith("event-clock: ")) {
-            eventClock = time(line, eventClock);
+            eventClock = parseTime(line, eventClock);
         } else if (line.startsWith("query-clock: ")) {
-            queryClock = time(line, queryClock);
+            queryClock = parseTime(line, queryClock);
         } else if (line.equals("leave") && !rejoin) {
             clear();
         }
     }
 
-    private static @Unsigned long time(String line, @Unsigned long known) {
+    private static @Unsigned long parseTime(String line, @Unsigned long fallback) {
         try {
             return Long.parseUnsignedLong(line.substring(line.indexOf(' ') + 1));
         } catch (NumberFormatException damaged) {
-            return known;
+            return fallback;
         }
     }
 

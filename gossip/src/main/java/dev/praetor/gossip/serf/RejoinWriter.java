@@ -30,15 +30,15 @@ final class RejoinWriter {
         return failed;
     }
 
-    void append(String lines, boolean durably) {
-        run(() -> file.append(lines, durably), metrics::appended);
+    void append(String lines, boolean sync) {
+        run(() -> file.append(lines, sync), metrics::appended);
     }
 
     void replace(String text) {
         run(() -> file.replace(text), metrics::compacted);
     }
 
-    private void run(Action action, Measure measure) {
+    private void run(Action action, DurationRecorder measure) {
         executor.execute(() -> {
             long begin = System.nanoTime();
             try {
@@ -58,7 +58,7 @@ final class RejoinWriter {
     }
 
     /** Records a duration in milliseconds. */
-    private interface Measure {
+    private interface DurationRecorder {
         void took(double milliseconds);
     }
 }

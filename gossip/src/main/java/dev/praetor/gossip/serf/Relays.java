@@ -35,8 +35,8 @@ final class Relays {
 
     /** Sends a response through as many members as the query's relay factor. */
     void send(QueryMessage query, InetSocketAddress source, byte[] response) {
-        int expected = query.relayFactor();
-        if (expected <= 0 || core.members.size() < expected + 1) {
+        int count = query.relayFactor();
+        if (count <= 0 || core.members.size() < count + 1) {
             return;
         }
         RelayAddress address = new RelayAddress(Bytes.wrap(source.getAddress().getAddress()), source.getPort(), "");
@@ -45,22 +45,22 @@ final class Relays {
             core.log.error("serf: Failed to relay response: relayed response exceeds limit of {} bytes", LIMIT);
             return;
         }
-        for (KnownMember each : others(expected)) {
+        for (KnownMember each : pickRelays(count)) {
             core.membership().send(each.member.address(), message);
         }
     }
 
-    private List<KnownMember> others(int expected) {
-        List<KnownMember> able = new ArrayList<>();
+    private List<KnownMember> pickRelays(int count) {
+        List<KnownMember> eligible = new ArrayList<>();
         for (KnownMember each : core.members.all()) {
             if (each.status() == MemberStatus.ALIVE
                     && each.member.versions().protocolMax() >= MIN_VERSION
                     && !each.name().equals(core.self())) {
-                able.add(each);
+                eligible.add(each);
             }
         }
-        Collections.shuffle(able, Random.from(core.random));
-        return able.subList(0, Math.min(expected, able.size()));
+        Collections.shuffle(eligible, Random.from(core.random));
+        return eligible.subList(0, Math.min(count, eligible.size()));
     }
 
     /**

@@ -13,12 +13,12 @@ final class RunningQuery {
 
     final @Unsigned long time;
     final @Unsigned long id;
-    private final SerfQuery.Answers responses;
+    private final SerfQuery.ResponseCollector responses;
     private final Set<String> responded = new HashSet<>();
     private Timers.@Nullable Timeout deadline;
     private boolean done;
 
-    RunningQuery(@Unsigned long time, @Unsigned long id, SerfQuery.Answers responses) {
+    RunningQuery(@Unsigned long time, @Unsigned long id, SerfQuery.ResponseCollector responses) {
         this.time = time;
         this.id = id;
         this.responses = responses;
@@ -29,12 +29,12 @@ final class RunningQuery {
     }
 
     /** Handles a response and returns whether the query is now complete. */
-    boolean take(QueryResponse response) {
+    boolean onResponse(QueryResponse response) {
         if (done || response.isAcknowledgement() || !responded.add(response.from())) {
             return false;
         }
         Bytes payload = response.payload();
-        responses.accept(new SerfQuery.Answer(response.from(), payload == null ? Bytes.EMPTY : payload));
+        responses.accept(new SerfQuery.Response(response.from(), payload == null ? Bytes.EMPTY : payload));
         return responses.isComplete();
     }
 

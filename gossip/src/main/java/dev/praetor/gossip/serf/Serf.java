@@ -38,13 +38,13 @@ final class Serf {
     private final UserEvents events;
     private final Queries queries;
     private final Joins joins;
-    private final SerfLeave leaving;
-    private final Reaper forgetting;
+    private final SerfLeave leaver;
+    private final Reaper reaper;
     private final RecentIntents recent;
     private final RejoinLog rejoinLog;
     private final CoordinateCache coordinates;
     private final SerfDelegate delegate;
-    private final Map<String, String> known;
+    private final Map<String, String> previousMembers;
     private final @Nullable Keyring keyring;
     private volatile Map<String, String> queueStats = Map.of();
 
@@ -70,14 +70,14 @@ final class Serf {
         LamportClock queryClock = new LamportClock();
         Path path = settings.snapshot();
         RejoinFile file = path == null ? null : new RejoinFile(path);
-        RejoinState remembered =
+        RejoinState rejoinState =
                 RejoinState.replay(file == null || path == null ? "" : read(file, path), settings.rejoinAfterLeave());
-        known = new LinkedHashMap<>(remembered.alive());
-        clock.witness(remembered.clock());
-        eventClock.witness(remembered.eventClock());
-        queryClock.witness(remembered.queryClock());
+        previousMembers = new LinkedHashMap<>(rejoinState.alive());
+        clock.witness(rejoinState.clock());
+        eventClock.witness(rejoinState.eventClock());
+        queryClock.witness(rejoinState.queryClock());
         rejoinLog = new RejoinLog(
-                remembered,
+                rejoinState,
                 file == null ? 0 : file.size(),
                 clock,
                 settings.rejoinAfterLeave(),
@@ -87,14 +87,14 @@ final class Serf {
         core = new SerfContext(settings, thread, runtime.random(), metrics, log, clock, announcer);
         coordinates = new CoordinateCache(settings.name(), runtime.random(), log);
         recent = new RecentIntents();
-        forgetting = new Reaper(core, coordinates);
-        intents = new Intents(core, recent, forgetting);
-        events = new UserEvents(core, eventClock, remembered.eventClock() + 1);
+        reaper = new Reaper(core, coordinates);
+        intents = new Intents(core, recent, reaper);
+        events = new UserEvents(core, eventClock, rejoinState.eventClock() + 1);
         Relays relays = new Relays(core);
-        queries = new Queries(core, queryClock, relays, rejoinLog, remembered.queryClock() + 1);
+        queries = new Queries(core, queryClock, relays, rejoinLog, rejoinState.queryClock() + 1);
         StateExchange exchange = new StateExchange(core, intents, events, queries);
         joins = new Joins(core, intents, exchange);
-        leaving = new SerfLeave(core, intents, rejoinLog);
+        leaver = new SerfLeave(core, intents, rejoinLog);
         NameConflicts conflicts = new NameConflicts(core, queries, quit);
         conflicts.register();
         Path keys = settings.keyringFile();
@@ -142,7 +142,7 @@ final class Serf {
         every(timings.reconnectInterval(), joins::reconnect);
         every(timings.queueCheckInterval(), core.broadcasts::check);
         every(Duration.ofMillis(500), this::publishQueues);
-        joins.rejoin(known);
+        joins.rejoin(previousMembers);
     }
 
     private void every(Duration interval, Runnable task) {
@@ -155,8 +155,8 @@ final class Serf {
     }
 
     private void reap() {
-        forgetting.reap();
-        recent.forget(
+        reaper.reap();
+        recent.expire(
                 core.thread.nanoTime() - core.settings.timings().intentTimeout().toNanos());
     }
 
@@ -174,12 +174,12 @@ final class Serf {
     }
 
     Reply<Void> leave() {
-        return leaving.leave();
+        return leaver.leave();
     }
 
-    /** See {@link dev.praetor.gossip.Pool#present}. */
-    void present(boolean present) {
-        leaving.present(present);
+    /** See {@link dev.praetor.gossip.Pool#setVisible}. */
+    void setVisible(boolean visible) {
+        leaver.visible(visible);
     }
 
     /** See {@link dev.praetor.gossip.Pool#forceLeave}. */
@@ -195,10 +195,10 @@ final class Serf {
         return reply;
     }
 
-    /** See {@link dev.praetor.gossip.Pool#untilForgotten}. */
-    Duration untilForgotten(String name) {
+    /** See {@link dev.praetor.gossip.Pool#timeUntilReaped}. */
+    Duration timeUntilReaped(String name) {
         KnownMember known = core.members.get(name);
-        return known == null || known.status() != MemberStatus.FAILED ? Duration.ZERO : forgetting.timeLeft(known);
+        return known == null || known.status() != MemberStatus.FAILED ? Duration.ZERO : reaper.timeLeft(known);
     }
 
     Reply<Void> event(String name, byte[] payload, boolean coalesce) {

@@ -45,8 +45,8 @@ final class SerfContext {
     }
 
     /** Attaches the memberlist layer. Call once, before any message arrives. */
-    void attach(Membership carrier) {
-        membership = carrier;
+    void attach(Membership memberlist) {
+        membership = memberlist;
     }
 
     Membership membership() {

@@ -36,7 +36,7 @@ final class SerfDelegate implements Delegate {
     private final Queries queries;
     private final Relays relays;
     private final StateExchange exchange;
-    private final NodeEventHandler news;
+    private final NodeEventHandler nodeEvents;
     private final NameConflicts conflicts;
     private final CoordinateCache coordinates;
     private byte[] meta;
@@ -48,7 +48,7 @@ final class SerfDelegate implements Delegate {
             Queries queries,
             Relays relays,
             StateExchange exchange,
-            NodeEventHandler news,
+            NodeEventHandler nodeEvents,
             NameConflicts conflicts,
             CoordinateCache coordinates) {
         this.core = core;
@@ -57,7 +57,7 @@ final class SerfDelegate implements Delegate {
         this.queries = queries;
         this.relays = relays;
         this.exchange = exchange;
-        this.news = news;
+        this.nodeEvents = nodeEvents;
         this.conflicts = conflicts;
         this.coordinates = coordinates;
         this.meta = Tags.encode(core.settings.tags());
@@ -161,21 +161,21 @@ final class SerfDelegate implements Delegate {
     @Override
     public void joined(Node node) {
         if (!core.isClosed()) {
-            news.joined(node);
+            nodeEvents.joined(node);
         }
     }
 
     @Override
     public void left(Node node) {
         if (!core.isClosed()) {
-            news.left(node);
+            nodeEvents.left(node);
         }
     }
 
     @Override
     public void updated(Node node) {
         if (!core.isClosed()) {
-            news.updated(node);
+            nodeEvents.updated(node);
         }
     }
 
@@ -200,7 +200,7 @@ final class SerfDelegate implements Delegate {
                 return Tags.TOO_LONG;
             }
         }
-        return core.settings.rule().reject(nodes.stream().map(this::described).toList());
+        return core.settings.rule().reject(nodes.stream().map(this::toMember).toList());
     }
 
     @Override
@@ -208,14 +208,14 @@ final class SerfDelegate implements Delegate {
         return rejectMerge(List.of(node));
     }
 
-    private Member described(Node node) {
+    private Member toMember(Node node) {
         MemberStatus status = node.state() == Node.State.LEFT ? MemberStatus.LEFT : MemberStatus.NONE;
         return new Member(node.name(), node.address(), Tags.decode(node.meta(), core.log), status, node.versions());
     }
 
     @Override
-    public byte[] acknowledgement() {
-        return coordinates.acknowledgement();
+    public byte[] ackPayload() {
+        return coordinates.ackPayload();
     }
 
     @Override

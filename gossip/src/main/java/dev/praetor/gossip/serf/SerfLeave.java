@@ -18,7 +18,7 @@ final class SerfLeave {
     private final SerfContext core;
     private final Intents intents;
     private final RejoinLog rejoinLog;
-    private boolean present = true;
+    private boolean visible = true;
     private boolean temporary;
 
     SerfLeave(SerfContext core, Intents intents, RejoinLog rejoinLog) {
@@ -27,10 +27,10 @@ final class SerfLeave {
         this.rejoinLog = rejoinLog;
     }
 
-    /** See {@link dev.praetor.gossip.Pool#present}. */
-    void present(boolean expected) {
-        present = expected;
-        if (!expected && core.phase() == Phase.ALIVE) {
+    /** See {@link dev.praetor.gossip.Pool#setVisible}. */
+    void visible(boolean shouldBeVisible) {
+        visible = shouldBeVisible;
+        if (!shouldBeVisible && core.phase() == Phase.ALIVE) {
             temporary = true;
             begin().whenDone(outcome -> rejoinIfRequested());
             return;
@@ -39,7 +39,7 @@ final class SerfLeave {
     }
 
     private void rejoinIfRequested() {
-        if (!temporary || !present || core.phase() != Phase.LEFT) {
+        if (!temporary || !visible || core.phase() != Phase.LEFT) {
             return;
         }
         temporary = false;

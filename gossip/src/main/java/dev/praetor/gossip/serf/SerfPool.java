@@ -29,7 +29,7 @@ public final class SerfPool implements Pool {
     private final Serf serf;
     private final PoolRuntime runtime;
     private final PoolThread thread;
-    private final ManagedMembership carrier;
+    private final ManagedMembership memberlist;
     private final Member initialSelf;
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -38,7 +38,7 @@ public final class SerfPool implements Pool {
      *
      * @param keyring {@code null} if encryption is disabled
      * @param listener receives member and user events on the pool's thread
-     * @param carriers creates an unstarted memberlist for the given delegate
+     * @param memberlistFactory creates an unstarted memberlist for the given delegate
      * @param self the local member as reported until memberlist starts
      * @throws IOException if the snapshot cannot be read or written
      */
@@ -48,21 +48,21 @@ public final class SerfPool implements Pool {
             @Nullable Keyring keyring,
             PoolRuntime runtime,
             PoolListener listener,
-            Function<Delegate, ManagedMembership> carriers,
+            Function<Delegate, ManagedMembership> memberlistFactory,
             Member self)
             throws IOException {
         this.runtime = runtime;
         this.thread = runtime.thread();
         this.initialSelf = self;
         this.serf = new Serf(settings, keyring, runtime, listener, this::quit);
-        this.carrier = carriers.apply(serf.delegate());
-        serf.attach(carrier);
+        this.memberlist = memberlistFactory.apply(serf.delegate());
+        serf.attach(memberlist);
     }
 
     /** Starts gossiping. Call once. */
     public void start() {
         thread.execute(() -> {
-            carrier.start();
+            memberlist.start();
             serf.start();
         });
     }
@@ -106,8 +106,8 @@ public final class SerfPool implements Pool {
     }
 
     @Override
-    public void present(boolean present) {
-        thread.execute(() -> serf.present(present));
+    public void setVisible(boolean visible) {
+        thread.execute(() -> serf.setVisible(visible));
     }
 
     @Override
@@ -116,8 +116,8 @@ public final class SerfPool implements Pool {
     }
 
     @Override
-    public Reply<Duration> untilForgotten(String name) {
-        return onThread(() -> Reply.of(serf.untilForgotten(name)));
+    public Reply<Duration> timeUntilReaped(String name) {
+        return onThread(() -> Reply.of(serf.timeUntilReaped(name)));
     }
 
     @Override
@@ -132,7 +132,7 @@ public final class SerfPool implements Pool {
 
     @Override
     public Coord coordinate() {
-        return serf.coordinates().own();
+        return serf.coordinates().local();
     }
 
     @Override
@@ -186,8 +186,8 @@ public final class SerfPool implements Pool {
         if (!closed.compareAndSet(false, true)) {
             return;
         }
-        carrier.close();
+        memberlist.close();
         thread.execute(serf::close);
-        runtime.atEnd().run();
+        runtime.onClose().run();
     }
 }

@@ -42,11 +42,11 @@ public final class SerfPools {
             NettyTransport transport = NettyTransport.listen(
                     name + "-sockets",
                     settings.bind(),
-                    settings.memberlist().pace().streamTimeout(),
+                    settings.memberlist().timings().streamTimeout(),
                     thread);
             return open(settings, listener, metrics, thread, disk, transport);
         } catch (IOException | RuntimeException cause) {
-            end(thread, disk);
+            shutDown(thread, disk);
             throw cause;
         }
     }
@@ -59,7 +59,7 @@ public final class SerfPools {
             ExecutorService disk,
             NettyTransport transport)
             throws IOException {
-        MemberlistSettings memberlist = advertised(settings.memberlist(), transport.address());
+        MemberlistSettings memberlist = withAdvertisedPort(settings.memberlist(), transport.address());
         SplittableRandom random = new SplittableRandom();
         PoolRuntime runtime = new PoolRuntime(
                 thread,
@@ -67,7 +67,7 @@ public final class SerfPools {
                 new SerfMetrics(metrics, settings.network()),
                 disk,
                 task -> Thread.ofVirtual().start(task),
-                () -> end(thread, disk));
+                () -> shutDown(thread, disk));
         SerfSettings serf = settings.serf();
         try {
             SerfPool pool = new SerfPool(
@@ -93,16 +93,16 @@ public final class SerfPools {
         }
     }
 
-    private static MemberlistSettings advertised(MemberlistSettings settings, InetSocketAddress listening) {
-        InetSocketAddress expected = settings.advertised();
-        if (expected.getPort() != 0) {
+    private static MemberlistSettings withAdvertisedPort(MemberlistSettings settings, InetSocketAddress listening) {
+        InetSocketAddress configured = settings.advertised();
+        if (configured.getPort() != 0) {
             return settings;
         }
         return new MemberlistSettings(
                 settings.name(),
-                new InetSocketAddress(expected.getAddress(), listening.getPort()),
+                new InetSocketAddress(configured.getAddress(), listening.getPort()),
                 settings.tuning(),
-                settings.pace(),
+                settings.timings(),
                 settings.security(),
                 settings.compression(),
                 settings.logger());
@@ -122,7 +122,7 @@ public final class SerfPools {
     }
 
     /** Stops the thread and waits for pending disk writes. */
-    private static void end(SingleThread thread, ExecutorService disk) {
+    private static void shutDown(SingleThread thread, ExecutorService disk) {
         thread.close();
         disk.shutdown();
         try {

@@ -26,7 +26,7 @@ record SerfQuery(
     }
 
     /** Collects the responses to a query. Called on the pool's thread. */
-    interface Answers extends Consumer<Answer> {
+    interface ResponseCollector extends Consumer<Response> {
 
         /** Returns whether enough responses have arrived. */
         boolean isComplete();
@@ -36,5 +36,5 @@ record SerfQuery(
     }
 
     /** One member's response. */
-    record Answer(String from, Bytes payload) {}
+    record Response(String from, Bytes payload) {}
 }

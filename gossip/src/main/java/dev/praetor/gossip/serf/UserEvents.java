@@ -69,7 +69,7 @@ final class UserEvents {
                     Long.toUnsignedString(now));
             return false;
         }
-        if (!ring.note(time, event.name(), event.payload())) {
+        if (!ring.add(time, event.name(), event.payload())) {
             return false;
         }
         core.metrics.event(event.name());
@@ -98,11 +98,11 @@ final class UserEvents {
     /** Delivers the new events in another member's buffer. */
     void merge(List<@Nullable TimedEvents> events) {
         for (TimedEvents each : events) {
-            List<NamedPayload> ofTime = each == null ? null : each.events();
-            if (each == null || ofTime == null) {
+            List<NamedPayload> slotEvents = each == null ? null : each.events();
+            if (each == null || slotEvents == null) {
                 continue;
             }
-            for (NamedPayload event : ofTime) {
+            for (NamedPayload event : slotEvents) {
                 receive(new EventMessage(each.lTime(), event.name(), event.payload(), false));
             }
         }

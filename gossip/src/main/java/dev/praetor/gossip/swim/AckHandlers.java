@@ -16,7 +16,7 @@ final class AckHandlers {
         void acknowledged(Ack ack, long arrivedNanos);
 
         /** Called for a nack, which means that an indirect ping got no response. */
-        default void rejected() {}
+        default void nacked() {}
     }
 
     /** The limit on concurrent indirect pings for other nodes. Further requests are dropped. */
@@ -37,17 +37,17 @@ final class AckHandlers {
         waiters.remove(sequence);
     }
 
-    void take(Ack ack, long arrivedNanos) {
+    void dispatch(Ack ack, long arrivedNanos) {
         Waiter waiter = waiters.remove(ack.seqNo());
         if (waiter != null) {
             waiter.acknowledged(ack, arrivedNanos);
         }
     }
 
-    void take(Nack nack) {
+    void dispatch(Nack nack) {
         @Nullable Waiter waiter = waiters.get(nack.seqNo());
         if (waiter != null) {
-            waiter.rejected();
+            waiter.nacked();
         }
     }
 }

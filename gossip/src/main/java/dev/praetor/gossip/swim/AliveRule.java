@@ -51,7 +51,7 @@ final class AliveRule {
         apply(alive, true, null, onSent);
     }
 
-    private void apply(Alive alive, boolean own, @Nullable InetSocketAddress dialed, @Nullable Runnable onSent) {
+    private void apply(Alive alive, boolean local, @Nullable InetSocketAddress dialed, @Nullable Runnable onSent) {
         if (context.isLeaving() && context.isSelf(alive.node())) {
             return;
         }
@@ -78,7 +78,7 @@ final class AliveRule {
             ignore(alive, rejection);
             return;
         }
-        merge(alive, offered, meta, versions, own, offered.address().equals(dialed), onSent);
+        merge(alive, offered, meta, versions, local, offered.address().equals(dialed), onSent);
     }
 
     private void ignore(Alive alive, String reason) {
@@ -92,21 +92,21 @@ final class AliveRule {
             int min = versions.at(0) & 0xff;
             int max = versions.at(1) & 0xff;
             if (min == 0 || max == 0 || min > max) {
-                context.log.warn("Ignoring an alive message for '" + alive.node() + "' (" + where(alive)
+                context.log.warn("Ignoring an alive message for '" + alive.node() + "' (" + formatAddress(alive)
                         + ") because protocol version(s) are wrong: " + min + " <= " + (versions.at(2) & 0xff)
                         + " <= " + max + " should be >0");
                 return null;
             }
         }
         if (versions == null || size < VERSION_BYTES) {
-            context.log.warn("ignoring alive message for '" + alive.node() + "' (" + where(alive)
+            context.log.warn("ignoring alive message for '" + alive.node() + "' (" + formatAddress(alive)
                     + ") because Vsn is not present");
             return null;
         }
         return versions;
     }
 
-    private static String where(Alive alive) {
+    private static String formatAddress(Alive alive) {
         InetAddress host = Addresses.address(alive.addr());
         return (host == null ? "?" : GoAddress.text(host)) + ":" + alive.port();
     }
@@ -116,7 +116,7 @@ final class AliveRule {
             Node offered,
             Bytes meta,
             Bytes versions,
-            boolean own,
+            boolean local,
             boolean dialed,
             @Nullable Runnable onSent) {
         boolean self = context.isSelf(alive.node());
@@ -147,7 +147,7 @@ final class AliveRule {
             boolean newer = sameAgent && alive.incarnation() > known.incarnation();
             if (!isReclaimable(known) && !((newer || dialed) && known.state() == Node.State.DEAD)) {
                 if (newer) {
-                    known.elsewhere(alive, context.thread.nanoTime());
+                    known.deferredMove(alive, context.thread.nanoTime());
                 }
                 context.log.error("Conflicting address for " + known.name + ". Mine: "
                         + GoAddress.text(known.address()) + " Theirs: " + GoAddress.text(offered.address())
@@ -162,7 +162,7 @@ final class AliveRule {
         if (self ? alive.incarnation() < known.incarnation() : alive.incarnation() <= known.incarnation() && !moved) {
             return;
         }
-        if (self && !own) {
+        if (self && !local) {
             refuteIfDifferent(alive, known, meta, versions);
             return;
         }
@@ -171,12 +171,12 @@ final class AliveRule {
     }
 
     private boolean allowed(Node offered, String rejection) {
-        boolean inside =
+        boolean isAllowed =
                 context.settings.security().allowed().allows(offered.address().getAddress());
-        if (!inside) {
+        if (!isAllowed) {
             context.log.warn(rejection + ": " + GoAddress.text(offered.address().getAddress()) + " is not allowed");
         }
-        return inside;
+        return isAllowed;
     }
 
     /** Refutes an alive message that has this agent's address from before a restart. */
@@ -184,7 +184,7 @@ final class AliveRule {
         if (old.incarnation() < self.incarnation()) {
             return;
         }
-        context.log.info("Peers have this node's old address " + where(old) + ", announcing the new one");
+        context.log.info("Peers have this node's old address " + formatAddress(old) + ", announcing the new one");
         refutation.refute(old.incarnation());
     }
 
@@ -192,10 +192,10 @@ final class AliveRule {
      * Called when a node is dead or has left. Applies any recent alive message from the same agent at a new address,
      * which was rejected while the node could still have been alive at the old one.
      */
-    void probeOtherAddress(NodeRecord gone) {
-        Alive elsewhere = gone.takeElsewhere(DEAD_NODE_RECLAIM, context.thread.nanoTime());
-        if (elsewhere != null) {
-            apply(elsewhere);
+    void applyDeferredMove(NodeRecord gone) {
+        Alive deferred = gone.takeDeferredMove(DEAD_NODE_RECLAIM, context.thread.nanoTime());
+        if (deferred != null) {
+            apply(deferred);
         }
     }
 
@@ -214,14 +214,15 @@ final class AliveRule {
         if (alive.incarnation() == self.incarnation() && meta.equals(self.meta()) && versions.equals(self.versions())) {
             return;
         }
-        String said = "meta:(" + numbers(meta) + " VS " + numbers(self.meta()) + "), vsn:(" + numbers(versions) + " VS "
-                + numbers(self.versions()) + ")";
+        String details = "meta:(" + formatBytes(meta) + " VS " + formatBytes(self.meta()) + "), vsn:("
+                + formatBytes(versions) + " VS " + formatBytes(self.versions()) + ")";
         refutation.refute(alive.incarnation());
-        context.log.warn("Refuting an alive message for '" + alive.node() + "' (" + where(alive) + ") " + said);
+        context.log.warn(
+                "Refuting an alive message for '" + alive.node() + "' (" + formatAddress(alive) + ") " + details);
     }
 
     /** Formats bytes as Go does. */
-    private static String numbers(Bytes bytes) {
+    private static String formatBytes(Bytes bytes) {
         StringBuilder text = new StringBuilder("[");
         for (int index = 0; index < bytes.length(); index++) {
             text.append(index == 0 ? "" : " ").append(bytes.at(index) & 0xff);
@@ -232,16 +233,16 @@ final class AliveRule {
     private void accept(
             Alive alive, NodeRecord known, Node offered, Bytes meta, Bytes versions, @Nullable Runnable onSent) {
         Node.State before = known.state();
-        boolean described = !meta.equals(known.meta());
+        boolean metaChanged = !meta.equals(known.meta());
         context.broadcasts.add(known.name, Messages.encode(alive), onSent);
-        known.describe(offered.address(), meta, versions, alive.incarnation());
+        known.update(offered.address(), meta, versions, alive.incarnation());
         if (before != Node.State.ALIVE) {
             known.state(Node.State.ALIVE, context.thread.nanoTime());
         }
         context.observer.count(MemberlistObserver.Counter.ALIVE_MESSAGES, 1);
         if (before == Node.State.DEAD || before == Node.State.LEFT) {
             context.delegate.joined(known.view());
-        } else if (described) {
+        } else if (metaChanged) {
             context.delegate.updated(known.view());
         }
     }

@@ -21,9 +21,9 @@ final class Awareness {
         return score;
     }
 
-    void change(int by) {
+    void applyDelta(int delta) {
         int before = score;
-        score = Math.clamp(score + by, 0, MAX_MULTIPLIER - 1);
+        score = Math.clamp(score + delta, 0, MAX_MULTIPLIER - 1);
         if (score != before) {
             observer.healthScore(score);
         }

@@ -54,6 +54,6 @@ final class DeadRule {
         boolean voluntary = dead.node().equals(dead.from());
         node.state(voluntary ? Node.State.LEFT : Node.State.DEAD, context.thread.nanoTime());
         context.delegate.left(node.view());
-        alive.probeOtherAddress(node);
+        alive.applyDeferredMove(node);
     }
 }

@@ -57,7 +57,7 @@ public interface Delegate {
     String rejectAlive(Node node);
 
     /** Returns the payload for a ping ack. */
-    byte[] acknowledgement();
+    byte[] ackPayload();
 
     /** Called when a node acknowledges a direct probe in time. */
     void probed(Node node, Duration roundTrip, byte[] acknowledgement);

@@ -28,12 +28,11 @@ public final class Formulas {
      * Returns the time left for a suspicion with {@code confirmed} of {@code expected} confirmations. Negative if it has
      * expired.
      */
-    static Duration suspicionRemaining(
-            int confirmed, int expected, Duration elapsed, Duration shortest, Duration longest) {
+    static Duration suspicionRemaining(int confirmed, int expected, Duration elapsed, Duration min, Duration max) {
         double share = Math.log(confirmed + 1.0) / Math.log(expected + 1.0);
-        double seconds = seconds(longest) - share * (seconds(longest) - seconds(shortest));
+        double seconds = seconds(max) - share * (seconds(max) - seconds(min));
         Duration timeout = Duration.ofMillis((long) Math.floor(1000 * seconds));
-        return (timeout.compareTo(shortest) < 0 ? shortest : timeout).minus(elapsed);
+        return (timeout.compareTo(min) < 0 ? min : timeout).minus(elapsed);
     }
 
     private static double seconds(Duration duration) {

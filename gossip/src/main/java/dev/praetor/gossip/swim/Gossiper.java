@@ -16,7 +16,8 @@ final class Gossiper {
 
     void tick() {
         long started = context.thread.nanoTime();
-        for (NodeRecord node : context.nodes.some(context.settings.tuning().gossipNodes(), this::isTarget)) {
+        for (NodeRecord node :
+                context.nodes.pickRandom(context.settings.tuning().gossipNodes(), this::isTarget)) {
             if (!sender.sendBroadcasts(node)) {
                 break;
             }
@@ -32,7 +33,7 @@ final class Gossiper {
             case ALIVE, SUSPECT -> true;
             case DEAD ->
                 context.thread.nanoTime() - node.changedNanos()
-                        <= context.settings.pace().gossipToTheDead().toNanos();
+                        <= context.settings.timings().gossipToTheDead().toNanos();
             case LEFT -> false;
         };
     }

@@ -26,31 +26,31 @@ final class Inbox {
     private static final int BATCH_SIZE = 128;
 
     /** A message with its sender and its arrival time on the pool's clock. */
-    record Arrived(Message message, InetSocketAddress from, long nanos) {}
+    record Received(Message message, InetSocketAddress from, long nanos) {}
 
     private final Executor thread;
-    private final Consumer<Arrived> handler;
-    private final Deque<Arrived> direct = new ArrayDeque<>();
-    private final Deque<Arrived> alive = new ArrayDeque<>();
-    private final Deque<Arrived> others = new ArrayDeque<>();
+    private final Consumer<Received> handler;
+    private final Deque<Received> direct = new ArrayDeque<>();
+    private final Deque<Received> alive = new ArrayDeque<>();
+    private final Deque<Received> others = new ArrayDeque<>();
     private boolean scheduled;
 
     /**
      * @param thread the pool's thread, which runs the handler
      */
-    Inbox(Executor thread, Consumer<Arrived> handler) {
+    Inbox(Executor thread, Consumer<Received> handler) {
         this.thread = thread;
         this.handler = handler;
     }
 
     /** Adds a message. Returns false if it was dropped because its queue is full. */
-    boolean add(Arrived arrived) {
+    boolean add(Received received) {
         synchronized (this) {
-            Deque<Arrived> queue = queue(arrived.message());
+            Deque<Received> queue = queue(received.message());
             if (queue.size() >= MAX_WAITING) {
                 return false;
             }
-            queue.addLast(arrived);
+            queue.addLast(received);
             if (scheduled) {
                 return true;
             }
@@ -60,7 +60,7 @@ final class Inbox {
         return true;
     }
 
-    private Deque<Arrived> queue(Message message) {
+    private Deque<Received> queue(Message message) {
         return switch (message) {
             case Alive ignored -> alive;
             case Suspect ignored -> others;
@@ -73,7 +73,7 @@ final class Inbox {
     private void drain() {
         try {
             for (int count = 0; count < BATCH_SIZE; count++) {
-                Arrived next = next();
+                Received next = next();
                 if (next == null) {
                     return;
                 }
@@ -94,8 +94,8 @@ final class Inbox {
         thread.execute(this::drain);
     }
 
-    private synchronized @Nullable Arrived next() {
-        Arrived found = direct.pollFirst();
+    private synchronized @Nullable Received next() {
+        Received found = direct.pollFirst();
         if (found == null) {
             found = alive.pollLast();
         }

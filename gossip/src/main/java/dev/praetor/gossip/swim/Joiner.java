@@ -50,7 +50,7 @@ final class Joiner {
         try {
             address = JoinAddress.parse(name, context.settings.advertised().getPort());
         } catch (IllegalArgumentException cause) {
-            unresolved(name, String.valueOf(cause.getMessage()));
+            onResolveFailed(name, String.valueOf(cause.getMessage()));
             return;
         }
         transport.resolve(
@@ -60,7 +60,7 @@ final class Joiner {
                         return;
                     }
                     if (found.addresses().isEmpty()) {
-                        unresolved(name, found.reason());
+                        onResolveFailed(name, found.reason());
                         return;
                     }
                     Deque<InetSocketAddress> targets = new ArrayDeque<>();
@@ -71,7 +71,7 @@ final class Joiner {
                 }));
     }
 
-    private void unresolved(String name, String reason) {
+    private void onResolveFailed(String name, String reason) {
         String failure = "Failed to resolve " + name + ": " + reason;
         context.log.warn(failure);
         failures.add(failure);
@@ -89,9 +89,9 @@ final class Joiner {
             if (failure == null) {
                 reached++;
             } else {
-                String text = "Failed to join " + GoAddress.text(target) + ": " + failure;
-                context.log.debug(text);
-                failures.add(text);
+                String message = "Failed to join " + GoAddress.text(target) + ": " + failure;
+                context.log.debug(message);
+                failures.add(message);
             }
             nextTarget(targets);
         });

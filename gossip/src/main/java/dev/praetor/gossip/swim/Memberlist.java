@@ -64,32 +64,32 @@ public final class Memberlist implements ManagedMembership {
             MemberlistObserver observer) {
         this.context = new PoolContext(settings, delegate, thread, random, observer);
         this.transport = transport;
-        boolean verified = settings.security().verifyIncoming();
-        Keyring sealing = settings.security().verifyOutgoing() ? keyring : null;
-        AckHandlers awaited = new AckHandlers();
+        boolean verifyIncoming = settings.security().verifyIncoming();
+        Keyring outboundKeyring = settings.security().verifyOutgoing() ? keyring : null;
+        AckHandlers ackHandlers = new AckHandlers();
         Refutation refutation = new Refutation(context);
         alive = new AliveRule(context, refutation);
         dead = new DeadRule(context, refutation, alive);
         SuspectRule suspect = new SuspectRule(context, refutation, dead);
-        sender = new PacketSender(context, transport, new PacketWriter(sealing, settings.compression()));
+        sender = new PacketSender(context, transport, new PacketWriter(outboundKeyring, settings.compression()));
         Streams streams = new Streams(
                 context,
                 transport,
-                new StreamWriter(sealing, settings.compression()),
-                new StreamReader(keyring, verified));
+                new StreamWriter(outboundKeyring, settings.compression()),
+                new StreamReader(keyring, verifyIncoming));
         exchanges = new StateExchange(
                 context,
                 streams,
                 new StateMerge(context, new StateMerge.Rules(alive, suspect, dead)),
                 peer -> sender.send(peer, refutation.current()));
-        PingRule ping = new PingRule(context, sender, awaited);
-        receiver = new Receiving(
+        PingRule ping = new PingRule(context, sender, ackHandlers);
+        receiver = new TransportReceiver(
                 new PacketReceiver(
                         context,
-                        new PacketReader(keyring, verified),
-                        new PacketReceiver.Rules(ping, awaited, alive, suspect, dead)),
+                        new PacketReader(keyring, verifyIncoming),
+                        new PacketReceiver.Rules(ping, ackHandlers, alive, suspect, dead)),
                 new StreamReceiver(context, streams, exchanges));
-        Probe.Tools tools = new Probe.Tools(sender, awaited, new StreamPing(context, streams));
+        Probe.Dependencies tools = new Probe.Dependencies(sender, ackHandlers, new StreamPing(context, streams));
         Prober prober = new Prober(context, tools, suspect);
         Gossiper gossiper = new Gossiper(context, sender);
         GossipTuning tuning = settings.tuning();
@@ -100,7 +100,7 @@ public final class Memberlist implements ManagedMembership {
     }
 
     /** Dispatches packets and streams from the transport. */
-    private record Receiving(PacketReceiver packets, StreamReceiver streams) implements Transport.Receiver {
+    private record TransportReceiver(PacketReceiver packets, StreamReceiver streams) implements Transport.Receiver {
 
         @Override
         public void packet(InetSocketAddress from, byte[] packet, long arrivedNanos) {
@@ -113,7 +113,7 @@ public final class Memberlist implements ManagedMembership {
         }
 
         @Override
-        public void damaged(Transport.IncomingStream stream, CodecException cause) {
+        public void malformed(Transport.IncomingStream stream, CodecException cause) {
             streams.reject(stream, cause);
         }
     }
@@ -126,22 +126,22 @@ public final class Memberlist implements ManagedMembership {
         tickers.forEach(Ticker::start);
     }
 
-    private void announce(@Nullable Runnable notified) {
+    private void announce(@Nullable Runnable onSent) {
         byte[] meta = context.delegate.meta(PoolContext.MAX_META);
         if (meta.length > PoolContext.MAX_META) {
             throw new IllegalStateException(
                     "the delegate's meta of " + meta.length + " bytes is longer than " + PoolContext.MAX_META);
         }
-        InetSocketAddress where = context.settings.advertised();
+        InetSocketAddress advertised = context.settings.advertised();
         alive.announce(
                 new Alive(
                         context.nextIncarnation(0),
                         context.settings.name(),
-                        Addresses.bytes(where),
-                        where.getPort(),
+                        Addresses.bytes(advertised),
+                        advertised.getPort(),
                         Bytes.wrap(meta.clone()),
                         PoolContext.VERSIONS),
-                notified);
+                onSent);
     }
 
     private void checkQueue() {
@@ -172,12 +172,12 @@ public final class Memberlist implements ManagedMembership {
     @Override
     public void join(List<String> addresses, Consumer<JoinResult> done) {
         Joiner joiner = new Joiner(context, transport, exchanges, addresses, done);
-        later(joiner::start);
+        runLater(joiner::start);
     }
 
     @Override
     public Reply<Void> leave() {
-        return withCallback("timeout waiting for leave broadcast", finished -> {
+        return broadcastAndWait("timeout waiting for leave broadcast", finished -> {
             if (context.isLeaving()) {
                 finished.run();
                 return;
@@ -189,7 +189,7 @@ public final class Memberlist implements ManagedMembership {
 
     @Override
     public void rejoin() {
-        later(() -> {
+        runLater(() -> {
             context.rejoin();
             announce(null);
         });
@@ -197,28 +197,28 @@ public final class Memberlist implements ManagedMembership {
 
     @Override
     public Reply<Void> updateMeta() {
-        return withCallback("timeout waiting for update broadcast", this::announce);
+        return broadcastAndWait("timeout waiting for update broadcast", this::announce);
     }
 
     /** Broadcasts a message about the local node. Completes immediately if there are no other live nodes. */
-    private Reply<Void> withCallback(String timeoutMessage, Consumer<Runnable> broadcast) {
+    private Reply<Void> broadcastAndWait(String timeoutMessage, Consumer<Runnable> broadcast) {
         PendingReply<Void> reply = new PendingReply<>();
-        later(() -> {
+        runLater(() -> {
             Timers.Timeout timeout = context.thread.schedule(
                     BROADCAST_TIMEOUT, () -> reply.fail(new IllegalStateException(timeoutMessage)));
             Runnable finished = () -> {
                 timeout.cancel();
-                later(() -> reply.complete(Outcome.done()));
+                runLater(() -> reply.complete(Outcome.done()));
             };
             broadcast.accept(finished);
-            if (!anyOther()) {
+            if (!hasOtherLiveNode()) {
                 finished.run();
             }
         });
         return reply;
     }
 
-    private boolean anyOther() {
+    private boolean hasOtherLiveNode() {
         for (NodeRecord node : context.nodes.all()) {
             if (!node.isDeadOrLeft() && !context.isSelf(node.name)) {
                 return true;
@@ -229,7 +229,7 @@ public final class Memberlist implements ManagedMembership {
 
     @Override
     public void send(InetSocketAddress address, byte[] message) {
-        later(() -> sender.send(address, new UserMessage(Bytes.wrap(message))));
+        runLater(() -> sender.send(address, new UserMessage(Bytes.wrap(message))));
     }
 
     @Override
@@ -242,7 +242,7 @@ public final class Memberlist implements ManagedMembership {
         return context;
     }
 
-    private void later(Runnable task) {
+    private void runLater(Runnable task) {
         context.thread.execute(() -> {
             if (!context.isClosed()) {
                 task.run();

@@ -32,8 +32,8 @@ public final class MemberlistMetrics implements MemberlistObserver {
             distributions.put(distribution, metrics.sample("memberlist." + distribution.metric(), label));
         }
         for (Node.State state : Node.State.values()) {
-            Label which = new Label("node_state", state.name().toLowerCase(Locale.ROOT));
-            instances.put(state, metrics.gauge("memberlist.node.instances", which, label));
+            Label stateLabel = new Label("node_state", state.name().toLowerCase(Locale.ROOT));
+            instances.put(state, metrics.gauge("memberlist.node.instances", stateLabel, label));
         }
         health = metrics.gauge("memberlist.health.score", label);
         localSize = metrics.gauge("memberlist.size.local", label);

@@ -15,7 +15,7 @@ public record MemberlistSettings(
         String name,
         InetSocketAddress advertised,
         GossipTuning tuning,
-        PoolTimings pace,
+        PoolTimings timings,
         Security security,
         boolean compression,
         String logger) {
@@ -39,14 +39,14 @@ public record MemberlistSettings(
     }
 
     public MemberlistSettings withTuning(GossipTuning changed) {
-        return new MemberlistSettings(name, advertised, changed, pace, security, compression, logger);
+        return new MemberlistSettings(name, advertised, changed, timings, security, compression, logger);
     }
 
     public MemberlistSettings withSecurity(Security changed) {
-        return new MemberlistSettings(name, advertised, tuning, pace, changed, compression, logger);
+        return new MemberlistSettings(name, advertised, tuning, timings, changed, compression, logger);
     }
 
     public MemberlistSettings withCompression(boolean changed) {
-        return new MemberlistSettings(name, advertised, tuning, pace, security, changed, logger);
+        return new MemberlistSettings(name, advertised, tuning, timings, security, changed, logger);
     }
 }

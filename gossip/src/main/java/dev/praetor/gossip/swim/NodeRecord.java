@@ -20,8 +20,8 @@ final class NodeRecord {
     private long changedNanos;
     private @Nullable Suspicion suspicion;
     private @Nullable Node view;
-    private @Nullable Alive elsewhere;
-    private long elsewhereNanos;
+    private @Nullable Alive deferredMove;
+    private long deferredMoveNanos;
 
     /** Creates the record of a new node, which is dead at incarnation 0 until its alive message is applied. */
     NodeRecord(String name, InetSocketAddress address, Bytes versions, long nowNanos) {
@@ -67,33 +67,33 @@ final class NodeRecord {
     }
 
     /** Updates the record from an alive message. */
-    void describe(InetSocketAddress where, Bytes what, Bytes protocols, long number) {
-        address = where;
-        meta = what;
-        versions = protocols;
-        incarnation = number;
+    void update(InetSocketAddress newAddress, Bytes newMeta, Bytes newVersions, long newIncarnation) {
+        address = newAddress;
+        meta = newMeta;
+        versions = newVersions;
+        incarnation = newIncarnation;
         view = null;
     }
 
     /** Saves an alive message from the same agent at another address. It cannot be applied while this node is alive. */
-    void elsewhere(Alive message, long nowNanos) {
-        elsewhere = message;
-        elsewhereNanos = nowNanos;
+    void deferredMove(Alive message, long nowNanos) {
+        deferredMove = message;
+        deferredMoveNanos = nowNanos;
     }
 
     /**
-     * Clears and returns the message saved by {@link #elsewhere(Alive, long)}, or {@code null} if there is none or it
+     * Clears and returns the message saved by {@link #deferredMove(Alive, long)}, or {@code null} if there is none or it
      * is older than {@code maxAge}.
      */
     @Nullable
-    Alive takeElsewhere(Duration within, long nowNanos) {
-        Alive message = elsewhere;
-        elsewhere = null;
-        return message != null && nowNanos - elsewhereNanos <= within.toNanos() ? message : null;
+    Alive takeDeferredMove(Duration maxAge, long nowNanos) {
+        Alive message = deferredMove;
+        deferredMove = null;
+        return message != null && nowNanos - deferredMoveNanos <= maxAge.toNanos() ? message : null;
     }
 
-    void incarnation(long number) {
-        incarnation = number;
+    void incarnation(long newIncarnation) {
+        incarnation = newIncarnation;
     }
 
     void state(Node.State changed, long nowNanos) {
@@ -126,19 +126,19 @@ final class NodeRecord {
     }
 
     /** Returns the state for a push/pull. */
-    NodeState onTheWire() {
+    NodeState toNodeState() {
         return new NodeState(
                 name, Addresses.bytes(address), address.getPort(), meta, incarnation, state.number(), versions);
     }
 
     /** Decodes protocol versions from at least six bytes. */
-    static Member.Versions versions(Bytes six) {
+    static Member.Versions versions(Bytes bytes) {
         return new Member.Versions(
-                six.at(0) & 0xff,
-                six.at(1) & 0xff,
-                six.at(2) & 0xff,
-                six.at(3) & 0xff,
-                six.at(4) & 0xff,
-                six.at(5) & 0xff);
+                bytes.at(0) & 0xff,
+                bytes.at(1) & 0xff,
+                bytes.at(2) & 0xff,
+                bytes.at(3) & 0xff,
+                bytes.at(4) & 0xff,
+                bytes.at(5) & 0xff);
     }
 }

@@ -45,9 +45,9 @@ final class NodeTable {
     }
 
     /** Removes the matching nodes and shuffles the rest. */
-    void renew(Predicate<NodeRecord> forgotten) {
+    void reapAndShuffle(Predicate<NodeRecord> expired) {
         list.removeIf(node -> {
-            if (!forgotten.test(node)) {
+            if (!expired.test(node)) {
                 return false;
             }
             node.suspicion(null);
@@ -74,12 +74,12 @@ final class NodeTable {
      * Picks up to {@code count} distinct random nodes, with at most three draws per node in the table (wire-gossip.md
      * 6.10).
      */
-    List<NodeRecord> some(int count, Predicate<NodeRecord> fit) {
+    List<NodeRecord> pickRandom(int count, Predicate<NodeRecord> filter) {
         List<NodeRecord> chosen = new ArrayList<>(count);
         int size = list.size();
         for (int draw = 0; draw < 3 * size && chosen.size() < count; draw++) {
             NodeRecord node = list.get(random.nextInt(size));
-            if (fit.test(node) && !chosen.contains(node)) {
+            if (filter.test(node) && !chosen.contains(node)) {
                 chosen.add(node);
             }
         }

@@ -40,7 +40,7 @@ final class PacketReceiver {
         reader.read(packet, PoolLog.from(from), new PacketReader.Sink() {
             @Override
             public void message(Message message) {
-                accept(new Inbox.Arrived(message, from, arrivedNanos));
+                accept(new Inbox.Received(message, from, arrivedNanos));
             }
 
             @Override
@@ -49,13 +49,13 @@ final class PacketReceiver {
             }
 
             @Override
-            public void odd(String text) {
+            public void warning(String text) {
                 context.log.warn(text);
             }
         });
     }
 
-    private void accept(Inbox.Arrived arrived) {
+    private void accept(Inbox.Received arrived) {
         if (arrived.message() instanceof Alive alive && isBlocked(alive, arrived.from())) {
             return;
         }
@@ -85,15 +85,15 @@ final class PacketReceiver {
         return false;
     }
 
-    private void handle(Inbox.Arrived arrived) {
+    private void handle(Inbox.Received arrived) {
         if (context.isClosed()) {
             return;
         }
         switch (arrived.message()) {
             case Ping ping -> rules.ping().apply(ping, arrived.from());
             case IndirectPing ping -> rules.ping().apply(ping, arrived.from());
-            case Ack ack -> rules.responses().take(ack, arrived.nanos());
-            case Nack nack -> rules.responses().take(nack);
+            case Ack ack -> rules.responses().dispatch(ack, arrived.nanos());
+            case Nack nack -> rules.responses().dispatch(nack);
             case Alive alive -> rules.alive().apply(alive);
             case Suspect suspect -> rules.suspect().apply(suspect);
             case Dead dead -> rules.dead().apply(dead);

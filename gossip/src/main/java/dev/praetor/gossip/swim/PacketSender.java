@@ -16,7 +16,7 @@ import java.util.List;
 final class PacketSender {
 
     /** The target maximum packet size, in bytes. */
-    private static final int BUDGET = 1400;
+    private static final int MAX_PACKET_SIZE = 1400;
 
     /** The size of the type byte of a delegate message. */
     private static final int USER_OVERHEAD = 1;
@@ -39,13 +39,13 @@ final class PacketSender {
         byte[] encoded = Messages.encode(message);
         List<byte[]> parts = new ArrayList<>();
         parts.add(encoded);
-        parts.addAll(broadcasts(BUDGET - encoded.length - Compound.HEADER - writer.overhead()));
+        parts.addAll(broadcasts(MAX_PACKET_SIZE - encoded.length - Compound.HEADER - writer.overhead()));
         if (parts.size() == 1) {
-            raw(address, encoded, false);
+            sendPacket(address, encoded, false);
             return;
         }
         for (byte[] packet : Compound.pack(parts)) {
-            raw(address, packet, false);
+            sendPacket(address, packet, false);
         }
     }
 
@@ -56,7 +56,7 @@ final class PacketSender {
 
     /** Sends only broadcasts to a node. Returns false if none are pending. */
     boolean sendBroadcasts(NodeRecord node) {
-        List<byte[]> parts = broadcasts(BUDGET - Compound.HEADER - writer.overhead());
+        List<byte[]> parts = broadcasts(MAX_PACKET_SIZE - Compound.HEADER - writer.overhead());
         if (parts.isEmpty()) {
             return false;
         }
@@ -67,26 +67,26 @@ final class PacketSender {
     private void deliver(NodeRecord node, List<byte[]> parts) {
         boolean checksum = node.protocolMax() >= CHECKSUM_PROTOCOL;
         if (parts.size() == 1) {
-            raw(node.address(), parts.getFirst(), checksum);
+            sendPacket(node.address(), parts.getFirst(), checksum);
             return;
         }
         for (byte[] packet : Compound.pack(parts)) {
-            raw(node.address(), packet, checksum);
+            sendPacket(node.address(), packet, checksum);
         }
     }
 
     /** Collects pending broadcasts, first from memberlist and then from the delegate. */
-    private List<byte[]> broadcasts(int room) {
-        List<byte[]> parts = context.broadcasts.take(Compound.PER_PART, room);
-        int left = room;
+    private List<byte[]> broadcasts(int capacity) {
+        List<byte[]> parts = context.broadcasts.take(Compound.PER_PART, capacity);
+        int remaining = capacity;
         for (byte[] part : parts) {
-            left -= part.length + Compound.PER_PART;
+            remaining -= part.length + Compound.PER_PART;
         }
         int overhead = Compound.PER_PART + USER_OVERHEAD;
-        if (left <= overhead) {
+        if (remaining <= overhead) {
             return parts;
         }
-        for (byte[] message : context.delegate.broadcasts(overhead, left)) {
+        for (byte[] message : context.delegate.broadcasts(overhead, remaining)) {
             byte[] part = new byte[message.length + USER_OVERHEAD];
             part[0] = MessageType.USER;
             System.arraycopy(message, 0, part, USER_OVERHEAD, message.length);
@@ -95,7 +95,7 @@ final class PacketSender {
         return parts;
     }
 
-    private void raw(InetSocketAddress address, byte[] content, boolean checksum) {
+    private void sendPacket(InetSocketAddress address, byte[] content, boolean checksum) {
         byte[] packet = writer.write(content, checksum);
         context.observer.count(MemberlistObserver.Counter.PACKET_BYTES_SENT, packet.length);
         transport.send(address, packet);

@@ -19,12 +19,12 @@ final class PingRule {
 
     private final PoolContext context;
     private final PacketSender sender;
-    private final AckHandlers awaited;
+    private final AckHandlers ackHandlers;
 
-    PingRule(PoolContext context, PacketSender sender, AckHandlers awaited) {
+    PingRule(PoolContext context, PacketSender sender, AckHandlers ackHandlers) {
         this.context = context;
         this.sender = sender;
-        this.awaited = awaited;
+        this.ackHandlers = ackHandlers;
     }
 
     void apply(Ping ping, InetSocketAddress from) {
@@ -34,10 +34,11 @@ final class PingRule {
         }
         InetSocketAddress replyTo = source(ping.sourceAddr(), ping.sourcePort(), from);
         if (replyTo == null) {
-            context.log.error("Failed to send ack: " + unknown(ping.sourceAddr()) + " " + PoolLog.from(from));
+            context.log.error(
+                    "Failed to send ack: " + invalidAddressError(ping.sourceAddr()) + " " + PoolLog.from(from));
             return;
         }
-        sender.send(replyTo, new Ack(ping.seqNo(), Bytes.wrap(context.delegate.acknowledgement())));
+        sender.send(replyTo, new Ack(ping.seqNo(), Bytes.wrap(context.delegate.ackPayload())));
     }
 
     /** Returns the reply address, which may differ from the packet's source, or {@code null} if it is malformed. */
@@ -50,13 +51,13 @@ final class PingRule {
     }
 
     /** Returns Go's error message for bytes that are not an IP address. */
-    private static String unknown(@Nullable Bytes address) {
+    private static String invalidAddressError(@Nullable Bytes address) {
         return "lookup ?" + HexFormat.of().formatHex(address == null ? new byte[0] : address.array())
                 + ": no such host";
     }
 
     void apply(IndirectPing request, InetSocketAddress from) {
-        if (awaited.isFull()) {
+        if (ackHandlers.isFull()) {
             context.log.warn("too many concurrent indirect pings " + PoolLog.from(from));
             return;
         }
@@ -64,25 +65,26 @@ final class PingRule {
         int port = request.port() == 0 ? advertised.getPort() : request.port();
         InetSocketAddress replyTo = source(request.sourceAddr(), request.sourcePort(), from);
         if (replyTo == null) {
-            context.log.error(
-                    "Failed to send indirect ping: " + unknown(request.sourceAddr()) + " " + PoolLog.from(from));
+            context.log.error("Failed to send indirect ping: " + invalidAddressError(request.sourceAddr()) + " "
+                    + PoolLog.from(from));
             return;
         }
         long sequence = context.nextSequence();
         Timers.Timeout timeout =
                 context.thread.schedule(context.settings.tuning().probeTimeout(), () -> {
-                    awaited.remove(sequence);
+                    ackHandlers.remove(sequence);
                     if (request.nack() && !context.isClosed()) {
                         sender.send(replyTo, new Nack(request.seqNo()));
                     }
                 });
-        awaited.add(sequence, (ack, arrivedNanos) -> {
+        ackHandlers.add(sequence, (ack, arrivedNanos) -> {
             timeout.cancel();
             sender.send(replyTo, new Ack(request.seqNo(), null));
         });
         InetAddress host = Addresses.address(request.target());
         if (host == null) {
-            context.log.error("Failed to send indirect ping: " + unknown(request.target()) + " " + PoolLog.from(from));
+            context.log.error("Failed to send indirect ping: " + invalidAddressError(request.target()) + " "
+                    + PoolLog.from(from));
             return;
         }
         sender.send(

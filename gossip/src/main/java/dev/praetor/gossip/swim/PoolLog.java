@@ -16,20 +16,20 @@ final class PoolLog {
         logger = LoggerFactory.getLogger(name);
     }
 
-    void error(String text) {
-        logger.error("{}{}", PREFIX, text);
+    void error(String message) {
+        logger.error("{}{}", PREFIX, message);
     }
 
-    void warn(String text) {
-        logger.warn("{}{}", PREFIX, text);
+    void warn(String message) {
+        logger.warn("{}{}", PREFIX, message);
     }
 
-    void info(String text) {
-        logger.info("{}{}", PREFIX, text);
+    void info(String message) {
+        logger.info("{}{}", PREFIX, message);
     }
 
-    void debug(String text) {
-        logger.debug("{}{}", PREFIX, text);
+    void debug(String message) {
+        logger.debug("{}{}", PREFIX, message);
     }
 
     boolean isDebug() {

@@ -24,10 +24,10 @@ final class Probe implements AckHandlers.Waiter {
     private static final int NACK_PROTOCOL = 4;
 
     /** The dependencies of a probe. */
-    record Tools(PacketSender sender, AckHandlers awaited, StreamPing streams) {}
+    record Dependencies(PacketSender sender, AckHandlers ackHandlers, StreamPing streams) {}
 
     private final PoolContext context;
-    private final Tools tools;
+    private final Dependencies dependencies;
     private final NodeRecord node;
     private final Consumer<Boolean> done;
     private final long sequence;
@@ -35,7 +35,7 @@ final class Probe implements AckHandlers.Waiter {
     private final List<Timers.Timeout> timeouts = new ArrayList<>();
     private long sentNanos;
     private boolean finished;
-    private boolean streamWorked;
+    private boolean tcpPingSucceeded;
     private boolean indirect;
     private int expectedNacks;
     private int nacks;
@@ -43,9 +43,9 @@ final class Probe implements AckHandlers.Waiter {
     /**
      * @param done called once, with true if the probe failed
      */
-    Probe(PoolContext context, Tools tools, NodeRecord node, Consumer<Boolean> done) {
+    Probe(PoolContext context, Dependencies dependencies, NodeRecord node, Consumer<Boolean> done) {
         this.context = context;
-        this.tools = tools;
+        this.dependencies = dependencies;
         this.node = node;
         this.done = done;
         this.sequence = context.nextSequence();
@@ -57,20 +57,23 @@ final class Probe implements AckHandlers.Waiter {
             context.observer.count(MemberlistObserver.Counter.DEGRADED_PROBES, 1);
         }
         sentNanos = context.thread.nanoTime();
-        tools.awaited().add(sequence, this);
+        dependencies.ackHandlers().add(sequence, this);
         timeouts.add(context.thread.schedule(context.settings.tuning().probeTimeout(), this::probeIndirectly));
         timeouts.add(context.thread.schedule(interval, this::onDeadline));
         Ping ping = ping();
         if (node.state() == Node.State.ALIVE) {
-            tools.sender().send(node.address(), ping);
+            dependencies.sender().send(node.address(), ping);
             return;
         }
-        tools.sender().send(node, List.of(ping, new Suspect(node.incarnation(), node.name, context.settings.name())));
+        dependencies
+                .sender()
+                .send(node, List.of(ping, new Suspect(node.incarnation(), node.name, context.settings.name())));
     }
 
     private Ping ping() {
-        InetSocketAddress own = context.settings.advertised();
-        return new Ping(sequence, node.name, Addresses.bytes(own), own.getPort(), context.settings.name());
+        InetSocketAddress advertised = context.settings.advertised();
+        return new Ping(
+                sequence, node.name, Addresses.bytes(advertised), advertised.getPort(), context.settings.name());
     }
 
     @Override
@@ -85,7 +88,7 @@ final class Probe implements AckHandlers.Waiter {
     }
 
     @Override
-    public void rejected() {
+    public void nacked() {
         nacks++;
     }
 
@@ -96,13 +99,14 @@ final class Probe implements AckHandlers.Waiter {
         }
         indirect = true;
         context.log.debug("Failed UDP ping: " + node.name + " (timeout reached)");
-        InetSocketAddress own = context.settings.advertised();
-        for (NodeRecord helper : context.nodes.some(INDIRECT_CHECKS, this::canHelp)) {
+        InetSocketAddress advertised = context.settings.advertised();
+        for (NodeRecord helper : context.nodes.pickRandom(INDIRECT_CHECKS, this::isRelayCandidate)) {
             boolean nack = helper.protocolMax() >= NACK_PROTOCOL;
             if (nack) {
                 expectedNacks++;
             }
-            tools.sender()
+            dependencies
+                    .sender()
                     .send(
                             helper.address(),
                             new IndirectPing(
@@ -111,17 +115,17 @@ final class Probe implements AckHandlers.Waiter {
                                     node.address().getPort(),
                                     node.name,
                                     nack,
-                                    Addresses.bytes(own),
-                                    own.getPort(),
+                                    Addresses.bytes(advertised),
+                                    advertised.getPort(),
                                     context.settings.name()));
         }
-        Duration left = interval.minusNanos(context.thread.nanoTime() - sentNanos);
-        if (node.protocolMax() >= STREAM_PROTOCOL && left.isPositive()) {
-            tools.streams().ping(node, ping(), interval, left, worked -> streamWorked |= worked);
+        Duration remaining = interval.minusNanos(context.thread.nanoTime() - sentNanos);
+        if (node.protocolMax() >= STREAM_PROTOCOL && remaining.isPositive()) {
+            dependencies.streams().ping(node, ping(), interval, remaining, succeeded -> tcpPingSucceeded |= succeeded);
         }
     }
 
-    private boolean canHelp(NodeRecord other) {
+    private boolean isRelayCandidate(NodeRecord other) {
         return other.state() == Node.State.ALIVE && !other.name.equals(node.name) && !context.isSelf(other.name);
     }
 
@@ -134,7 +138,7 @@ final class Probe implements AckHandlers.Waiter {
             // set the expected nack count.
             probeIndirectly();
         }
-        if (streamWorked) {
+        if (tcpPingSucceeded) {
             context.log.warn("Was able to connect to " + node.name
                     + " over TCP but UDP probes failed, network may be misconfigured");
             finish(-1, false);
@@ -148,9 +152,9 @@ final class Probe implements AckHandlers.Waiter {
             return;
         }
         finished = true;
-        tools.awaited().remove(sequence);
+        dependencies.ackHandlers().remove(sequence);
         timeouts.forEach(Timers.Timeout::cancel);
-        context.awareness.change(scoreDelta);
+        context.awareness.applyDelta(scoreDelta);
         done.accept(failed);
     }
 }

@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 final class Prober {
 
     private final PoolContext context;
-    private final Probe.Tools tools;
+    private final Probe.Dependencies dependencies;
     private final SuspectRule suspicions;
     private int position;
     private @Nullable Probe running;
 
-    Prober(PoolContext context, Probe.Tools tools, SuspectRule suspicions) {
+    Prober(PoolContext context, Probe.Dependencies dependencies, SuspectRule suspicions) {
         this.context = context;
-        this.tools = tools;
+        this.dependencies = dependencies;
         this.suspicions = suspicions;
     }
 
@@ -28,7 +28,7 @@ final class Prober {
             return;
         }
         long started = context.thread.nanoTime();
-        Probe probe = new Probe(context, tools, node, failed -> {
+        Probe probe = new Probe(context, dependencies, node, failed -> {
             running = null;
             context.observer.sample(MemberlistObserver.Distribution.PROBE, (context.thread.nanoTime() - started) / 1e6);
             if (failed) {
@@ -60,8 +60,8 @@ final class Prober {
 
     private void reap() {
         long now = context.thread.nanoTime();
-        long kept = context.settings.pace().gossipToTheDead().toNanos();
-        context.nodes.renew(
-                node -> node.isDeadOrLeft() && !context.isSelf(node.name) && now - node.changedNanos() > kept);
+        long retentionNanos = context.settings.timings().gossipToTheDead().toNanos();
+        context.nodes.reapAndShuffle(node ->
+                node.isDeadOrLeft() && !context.isSelf(node.name) && now - node.changedNanos() > retentionNanos);
     }
 }

@@ -19,7 +19,7 @@ final class Refutation {
     void refute(long accused) {
         NodeRecord self = context.self();
         self.incarnation(context.nextIncarnation(accused));
-        context.awareness.change(1);
+        context.awareness.applyDelta(1);
         context.broadcasts.add(GoAddress.text(self.address().getAddress()), Messages.encode(current()), null);
     }
 

@@ -32,13 +32,13 @@ final class StateExchange {
 
     /** Returns the time until the next periodic push/pull. */
     Duration interval() {
-        return Formulas.pushPullInterval(context.settings.pace().pushPullInterval(), context.nodes.size());
+        return Formulas.pushPullInterval(context.settings.timings().pushPullInterval(), context.nodes.size());
     }
 
     /** Performs a push/pull with a random alive node. */
     void tick() {
         List<NodeRecord> chosen =
-                context.nodes.some(1, node -> node.state() == Node.State.ALIVE && !context.isSelf(node.name));
+                context.nodes.pickRandom(1, node -> node.state() == Node.State.ALIVE && !context.isSelf(node.name));
         if (chosen.isEmpty()) {
             return;
         }
@@ -61,7 +61,7 @@ final class StateExchange {
      */
     void exchange(InetSocketAddress address, boolean join, Consumer<@Nullable String> done) {
         PushPull local = merge.local(join);
-        streams.call(address, local, context.settings.pace().streamTimeout(), response -> {
+        streams.call(address, local, context.settings.timings().streamTimeout(), response -> {
             if (response.message() instanceof PushPull remote) {
                 done.accept(mergeResponse(remote, address, join));
                 return;

@@ -40,7 +40,7 @@ final class StateMerge {
         List<NodeState> states = new ArrayList<>(context.nodes.size());
         Map<Node.State, Integer> counts = new EnumMap<>(Node.State.class);
         for (NodeRecord node : context.nodes.all()) {
-            states.add(node.onTheWire());
+            states.add(node.toNodeState());
             counts.merge(node.state(), 1, Integer::sum);
         }
         context.observer.instances(counts);

@@ -27,15 +27,16 @@ final class StreamPing {
     void ping(NodeRecord node, Ping ping, Duration interval, Duration timeout, Consumer<Boolean> done) {
         String name = node.name;
         streams.call(node.address(), ping, timeout, response -> {
-            boolean right = response.message() instanceof Ack ack && ack.seqNo() == ping.seqNo();
-            if (!right && response.connected()) {
+            boolean acked = response.message() instanceof Ack ack && ack.seqNo() == ping.seqNo();
+            if (!acked && response.connected()) {
                 String reason = response.reason();
-                String waited = reason.endsWith("i/o timeout") ? "timeout " + GoDuration.format(interval) + ": " : "";
-                context.log.error("Failed fallback TCP ping: " + waited + reason);
-            } else if (!right && context.log.isDebug()) {
+                String timeoutPrefix =
+                        reason.endsWith("i/o timeout") ? "timeout " + GoDuration.format(interval) + ": " : "";
+                context.log.error("Failed fallback TCP ping: " + timeoutPrefix + reason);
+            } else if (!acked && context.log.isDebug()) {
                 context.log.debug("Failed fallback TCP ping: " + response.reason() + " to " + name);
             }
-            done.accept(right);
+            done.accept(acked);
         });
     }
 }

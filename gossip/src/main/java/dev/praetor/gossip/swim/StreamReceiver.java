@@ -67,12 +67,12 @@ final class StreamReceiver {
             stream.close();
             return;
         }
-        stream.respond(() -> streams.write(new Ack(ping.seqNo(), null)), StreamReceiver::nothing);
+        stream.respond(() -> streams.write(new Ack(ping.seqNo(), null)), StreamReceiver::doNothing);
     }
 
     /** Rejects a message, sending the reason to the peer unless the error is only to be logged. */
     void reject(Transport.IncomingStream stream, CodecException cause) {
-        String logged = cause.logged();
+        String logged = cause.logMessage();
         if (logged != null) {
             if (!logged.isEmpty()) {
                 context.log.error(logged + " " + PoolLog.from(stream.from()));
@@ -82,8 +82,8 @@ final class StreamReceiver {
         }
         String reason = String.valueOf(cause.getMessage());
         context.log.error("failed to receive: " + reason + " " + PoolLog.from(stream.from()));
-        stream.respond(() -> streams.write(new ErrorMessage(reason)), StreamReceiver::nothing);
+        stream.respond(() -> streams.write(new ErrorMessage(reason)), StreamReceiver::doNothing);
     }
 
-    private static void nothing() {}
+    private static void doNothing() {}
 }

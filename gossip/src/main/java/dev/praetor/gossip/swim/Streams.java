@@ -23,7 +23,7 @@ final class Streams {
      * @param connected whether the connection was established
      * @param reason the error if there was no response, otherwise empty
      */
-    record Answer(@Nullable Message message, boolean connected, String reason) {}
+    record Response(@Nullable Message message, boolean connected, String reason) {}
 
     private final PoolContext context;
     private final Transport transport;
@@ -54,10 +54,10 @@ final class Streams {
     }
 
     /** Sends a message and passes the response to {@code done}. */
-    void call(InetSocketAddress address, Message message, Duration timeout, Consumer<Answer> done) {
+    void call(InetSocketAddress address, Message message, Duration timeout, Consumer<Response> done) {
         context.observer.count(MemberlistObserver.Counter.STREAMS_OPENED, 1);
         transport.exchange(address, () -> write(message), true, timeout, result -> {
-            Answer response = response(result);
+            Response response = response(result);
             context.thread.execute(() -> {
                 if (!context.isClosed()) {
                     done.accept(response);
@@ -66,18 +66,18 @@ final class Streams {
         });
     }
 
-    private Answer response(Transport.ExchangeResult result) {
+    private Response response(Transport.ExchangeResult result) {
         return switch (result) {
             case Transport.ExchangeResult.Failed(boolean connected, String reason) ->
-                new Answer(null, connected, reason);
+                new Response(null, connected, reason);
             case Transport.ExchangeResult.Answered(byte[] bytes) -> {
                 try {
                     Message message = read(bytes);
                     yield message instanceof ErrorMessage(String error)
-                            ? new Answer(null, true, "remote error: " + error)
-                            : new Answer(message, true, "");
+                            ? new Response(null, true, "remote error: " + error)
+                            : new Response(message, true, "");
                 } catch (CodecException cause) {
-                    yield new Answer(null, true, String.valueOf(cause.getMessage()));
+                    yield new Response(null, true, String.valueOf(cause.getMessage()));
                 }
             }
         };

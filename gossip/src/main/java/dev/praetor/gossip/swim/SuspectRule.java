@@ -15,12 +15,12 @@ final class SuspectRule {
 
     private final PoolContext context;
     private final Refutation refutation;
-    private final DeadRule deaths;
+    private final DeadRule deadRule;
 
-    SuspectRule(PoolContext context, Refutation refutation, DeadRule deaths) {
+    SuspectRule(PoolContext context, Refutation refutation, DeadRule deadRule) {
         this.context = context;
         this.refutation = refutation;
-        this.deaths = deaths;
+        this.deadRule = deadRule;
     }
 
     void apply(Suspect suspect) {
@@ -59,8 +59,8 @@ final class SuspectRule {
         if (nodes - 2 < expected) {
             expected = 0;
         }
-        Duration shortest = Formulas.suspicionTimeout(tuning.suspicionMultiplier(), nodes, tuning.probeInterval());
-        return new Suspicion.Limits(Math.max(0, expected), shortest, shortest.multipliedBy(MAX_TIMEOUT_MULTIPLIER));
+        Duration minTimeout = Formulas.suspicionTimeout(tuning.suspicionMultiplier(), nodes, tuning.probeInterval());
+        return new Suspicion.Limits(Math.max(0, expected), minTimeout, minTimeout.multipliedBy(MAX_TIMEOUT_MULTIPLIER));
     }
 
     private void expired(NodeRecord node, Suspicion.Limits limits, int confirmations) {
@@ -69,9 +69,9 @@ final class SuspectRule {
         }
         context.log.info("Marking " + node.name + " as failed, suspect timeout reached (" + confirmations
                 + " peer confirmations)");
-        if (limits.wanted() > 0 && confirmations < limits.wanted()) {
+        if (limits.expectedConfirmations() > 0 && confirmations < limits.expectedConfirmations()) {
             context.observer.count(MemberlistObserver.Counter.DEGRADED_TIMEOUTS, 1);
         }
-        deaths.apply(new Dead(node.incarnation(), node.name, context.settings.name()));
+        deadRule.apply(new Dead(node.incarnation(), node.name, context.settings.name()));
     }
 }

@@ -15,10 +15,10 @@ final class Suspicion {
     /**
      * The bounds of the timeout.
      *
-     * @param wanted the number of confirmations that reduce the timeout to the minimum; 0 if none can be expected, in
+     * @param expectedConfirmations the number of confirmations that reduce the timeout to the minimum; 0 if none can be expected, in
      *     which case it starts at the minimum
      */
-    record Limits(int wanted, Duration shortest, Duration longest) {}
+    record Limits(int expectedConfirmations, Duration min, Duration max) {}
 
     private final PoolThread thread;
     private final Limits limits;
@@ -39,7 +39,7 @@ final class Suspicion {
         this.expired = expired;
         this.startNanos = thread.nanoTime();
         accusers.add(accuser);
-        timeout = thread.schedule(limits.wanted() == 0 ? limits.shortest() : limits.longest(), this::expire);
+        timeout = thread.schedule(limits.expectedConfirmations() == 0 ? limits.min() : limits.max(), this::expire);
     }
 
     private void expire() {
@@ -48,14 +48,14 @@ final class Suspicion {
 
     /** Records a confirmation from another node and returns whether it counted as new. */
     boolean confirm(String accuser) {
-        if (confirmations >= limits.wanted() || !accusers.add(accuser)) {
+        if (confirmations >= limits.expectedConfirmations() || !accusers.add(accuser)) {
             return false;
         }
         confirmations++;
         timeout.cancel();
         Duration elapsed = Duration.ofNanos(thread.nanoTime() - startNanos);
         Duration remaining = Formulas.suspicionRemaining(
-                confirmations, limits.wanted(), elapsed, limits.shortest(), limits.longest());
+                confirmations, limits.expectedConfirmations(), elapsed, limits.min(), limits.max());
         timeout = thread.schedule(remaining.isNegative() ? Duration.ZERO : remaining, this::expire);
         return true;
     }

@@ -38,13 +38,13 @@ public final class TransmitQueue {
             .thenComparing(Comparator.comparingInt(Entry::length).reversed())
             .thenComparing(Comparator.comparingLong(Entry::number).reversed());
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     private final IntSupplier nodes;
     private final int multiplier;
     private final TreeSet<Entry> entries = new TreeSet<>(ORDER);
     private final Map<String, Entry> byKey = new HashMap<>();
-    private long numbers;
+    private long nextNumber;
 
     /**
      * @param nodes supplies the pool size, which determines the retransmit limit
@@ -61,7 +61,7 @@ public final class TransmitQueue {
      * @param finished runs once, when the message reaches its retransmit limit or is replaced or pruned
      */
     public void add(@Nullable String key, byte[] message, @Nullable Runnable finished) {
-        Entry entry = new Entry(0, message.length, numbers++, message, key, finished);
+        Entry entry = new Entry(0, message.length, nextNumber++, message, key, finished);
         Entry replaced = key == null ? null : byKey.put(key, entry);
         if (replaced != null) {
             entries.remove(replaced);
@@ -84,7 +84,7 @@ public final class TransmitQueue {
             return taken;
         }
         int transmitLimit = Formulas.retransmitLimit(multiplier, nodes.getAsInt());
-        List<Entry> again = new ArrayList<>();
+        List<Entry> requeued = new ArrayList<>();
         List<Entry> finished = new ArrayList<>();
         int used = 0;
         int transmits = entries.getFirst().transmits();
@@ -106,21 +106,21 @@ public final class TransmitQueue {
                 forget(found);
                 finished.add(found);
             } else {
-                again.add(found.sentOnce());
+                requeued.add(found.sentOnce());
             }
         }
-        again.forEach(this::putBack);
+        requeued.forEach(this::requeue);
         finished.forEach(Entry::finish);
         return taken;
     }
 
     /** Returns the longest message with the given transmit count that fits in {@code maxLength} bytes. */
     private @Nullable Entry longest(int transmits, int maxLength) {
-        Entry found = entries.ceiling(new Entry(transmits, maxLength, Long.MAX_VALUE, NOTHING, null, null));
+        Entry found = entries.ceiling(new Entry(transmits, maxLength, Long.MAX_VALUE, EMPTY, null, null));
         return found == null || found.transmits() != transmits ? null : found;
     }
 
-    private void putBack(Entry entry) {
+    private void requeue(Entry entry) {
         entries.add(entry);
         if (entry.key() != null) {
             byKey.put(entry.key(), entry);

@@ -33,7 +33,7 @@ public interface Transport extends AutoCloseable {
     void exchange(
             InetSocketAddress address,
             Supplier<byte[]> message,
-            boolean answered,
+            boolean expectResponse,
             Duration timeout,
             Consumer<ExchangeResult> done);
 
@@ -76,7 +76,7 @@ public interface Transport extends AutoCloseable {
         void stream(IncomingStream stream, byte[] message);
 
         /** Handles a stream whose content is not a valid message. */
-        void damaged(IncomingStream stream, CodecException cause);
+        void malformed(IncomingStream stream, CodecException cause);
     }
 
     /** An inbound stream. Close it by calling exactly one of {@link #respond} and {@link #close}. Thread-safe. */

@@ -49,8 +49,8 @@ final class VersionRule {
             return null;
         }
 
-        private static int current(@Nullable Bytes versions, int place) {
-            return versions == null || versions.length() < BYTES ? 0 : versions.at(place) & 0xff;
+        private static int current(@Nullable Bytes versions, int index) {
+            return versions == null || versions.length() < BYTES ? 0 : versions.at(index) & 0xff;
         }
     }
 

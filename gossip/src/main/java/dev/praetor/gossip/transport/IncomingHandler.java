@@ -33,14 +33,14 @@ final class IncomingHandler extends ChannelInboundHandlerAdapter implements Inco
     private @Nullable ChannelHandlerContext context;
     private @Nullable InetSocketAddress remote;
     private @Nullable Future<?> deadline;
-    private boolean taken;
+    private boolean messageComplete;
 
     IncomingHandler(Receiver receiver, ExecutorService workers, StreamBudget.Share share, Duration timeout) {
         this.receiver = receiver;
         this.workers = workers;
         this.share = share;
         this.timeout = timeout;
-        this.collector = new StreamCollector(share::take);
+        this.collector = new StreamCollector(share::reserve);
     }
 
     @Override
@@ -52,41 +52,41 @@ final class IncomingHandler extends ChannelInboundHandlerAdapter implements Inco
         resetDeadline(added);
     }
 
-    private void resetDeadline(ChannelHandlerContext watched) {
+    private void resetDeadline(ChannelHandlerContext ctx) {
         if (deadline != null) {
             deadline.cancel(false);
         }
-        deadline = watched.executor().schedule(() -> watched.close(), timeout.toMillis(), TimeUnit.MILLISECONDS);
+        deadline = ctx.executor().schedule(() -> ctx.close(), timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     @Override
-    public void channelRead(ChannelHandlerContext read, Object message) {
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf bytes = (ByteBuf) message;
         try {
-            if (!taken) {
-                take(read, bytes);
+            if (!messageComplete) {
+                collect(ctx, bytes);
             }
         } finally {
             bytes.release();
         }
     }
 
-    private void take(ChannelHandlerContext read, ByteBuf bytes) {
+    private void collect(ChannelHandlerContext ctx, ByteBuf bytes) {
         try {
-            byte[] whole = collector.add(bytes);
-            if (whole != null) {
-                taken(read);
-                dispatch(() -> receiver.stream(this, whole));
+            byte[] complete = collector.add(bytes);
+            if (complete != null) {
+                messageComplete(ctx);
+                dispatch(() -> receiver.stream(this, complete));
             }
         } catch (CodecException cause) {
-            taken(read);
-            dispatch(() -> receiver.damaged(this, cause));
+            messageComplete(ctx);
+            dispatch(() -> receiver.malformed(this, cause));
         }
     }
 
-    private void taken(ChannelHandlerContext read) {
-        taken = true;
-        read.channel().config().setAutoRead(false);
+    private void messageComplete(ChannelHandlerContext ctx) {
+        messageComplete = true;
+        ctx.channel().config().setAutoRead(false);
     }
 
     private void dispatch(Runnable task) {
@@ -99,33 +99,33 @@ final class IncomingHandler extends ChannelInboundHandlerAdapter implements Inco
 
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
-        if (event instanceof ChannelInputShutdownEvent && !taken) {
-            ended(ctx);
+        if (event instanceof ChannelInputShutdownEvent && !messageComplete) {
+            onInputShutdown(ctx);
         }
     }
 
     /** Handles end of input. A partial message is passed on, and the decoder rejects it. */
-    private void ended(ChannelHandlerContext ctx) {
+    private void onInputShutdown(ChannelHandlerContext ctx) {
         if (collector.isEmpty()) {
             ctx.close();
             return;
         }
-        taken = true;
+        messageComplete = true;
         byte[] part = collector.collectedBytes();
         dispatch(() -> receiver.stream(this, part));
     }
 
     @Override
-    public void channelInactive(ChannelHandlerContext ended) {
+    public void channelInactive(ChannelHandlerContext ctx) {
         if (deadline != null) {
             deadline.cancel(false);
         }
-        share.end();
+        share.release();
     }
 
     @Override
-    public void exceptionCaught(ChannelHandlerContext failed, Throwable cause) {
-        failed.close();
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        ctx.close();
     }
 
     @Override

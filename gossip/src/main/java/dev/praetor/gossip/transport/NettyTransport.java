@@ -81,7 +81,7 @@ public final class NettyTransport implements Transport {
     private final InetSocketAddress address;
     private volatile @Nullable Receiver receiver;
 
-    private NettyTransport(String name, InetSocketAddress expected, Duration streamTimeout, Clock clock)
+    private NettyTransport(String name, InetSocketAddress bindAddress, Duration streamTimeout, Clock clock)
             throws IOException {
         this.streamTimeout = streamTimeout;
         this.clock = clock;
@@ -96,7 +96,7 @@ public final class NettyTransport implements Transport {
         IoHandlerFactory handlers = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         group = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory(name, true), handlers);
         try {
-            packets = listen(expected);
+            packets = listen(bindAddress);
             address = (InetSocketAddress) packets.localAddress();
         } catch (IOException cause) {
             close();
@@ -118,9 +118,9 @@ public final class NettyTransport implements Transport {
         return new NettyTransport(name, address, streamTimeout, clock);
     }
 
-    private Channel listen(InetSocketAddress expected) throws IOException {
+    private Channel listen(InetSocketAddress bindAddress) throws IOException {
         for (int tries = 1; ; tries++) {
-            Channel streams = bindStreams(expected);
+            Channel streams = bindStreams(bindAddress);
             try {
                 Channel bound = bindPackets((InetSocketAddress) streams.localAddress());
                 channels.add(streams);
@@ -128,14 +128,14 @@ public final class NettyTransport implements Transport {
                 return bound;
             } catch (IOException cause) {
                 streams.close().awaitUninterruptibly();
-                if (expected.getPort() != 0 || tries == PORT_TRIES) {
+                if (bindAddress.getPort() != 0 || tries == PORT_TRIES) {
                     throw cause;
                 }
             }
         }
     }
 
-    private Channel bindStreams(InetSocketAddress expected) throws IOException {
+    private Channel bindStreams(InetSocketAddress bindAddress) throws IOException {
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(group)
                 .channel(epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
@@ -150,10 +150,10 @@ public final class NettyTransport implements Transport {
                         accept(channel);
                     }
                 });
-        return await(() -> bootstrap.bind(expected).sync().channel(), "TCP", expected);
+        return await(() -> bootstrap.bind(bindAddress).sync().channel(), "TCP", bindAddress);
     }
 
-    private Channel bindPackets(InetSocketAddress expected) throws IOException {
+    private Channel bindPackets(InetSocketAddress bindAddress) throws IOException {
         Bootstrap bootstrap = new Bootstrap()
                 .group(group)
                 .channel(epoll ? EpollDatagramChannel.class : NioDatagramChannel.class)
@@ -165,7 +165,7 @@ public final class NettyTransport implements Transport {
                         ChannelOption.WRITE_BUFFER_WATER_MARK,
                         new WriteBufferWaterMark(MAX_UNSENT_BYTES / 2, MAX_UNSENT_BYTES))
                 .handler(new PacketHandler(clock, this::deliver));
-        return await(() -> bootstrap.bind(expected).sync().channel(), "UDP", expected);
+        return await(() -> bootstrap.bind(bindAddress).sync().channel(), "UDP", bindAddress);
     }
 
     /** A blocking bind. */
@@ -173,14 +173,14 @@ public final class NettyTransport implements Transport {
         Channel bind() throws InterruptedException;
     }
 
-    private static Channel await(Binding binding, String network, InetSocketAddress expected) throws IOException {
+    private static Channel await(Binding binding, String network, InetSocketAddress bindAddress) throws IOException {
         try {
             return binding.bind();
         } catch (InterruptedException cause) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while binding " + expected, cause);
+            throw new IOException("interrupted while binding " + bindAddress, cause);
         } catch (Exception cause) {
-            throw (BindException) new BindException(NetworkErrors.listen(network, expected, cause)).initCause(cause);
+            throw (BindException) new BindException(NetworkErrors.listen(network, bindAddress, cause)).initCause(cause);
         }
     }
 
@@ -190,27 +190,27 @@ public final class NettyTransport implements Transport {
     }
 
     @Override
-    public void start(Receiver receives) {
-        receiver = receives;
+    public void start(Receiver target) {
+        receiver = target;
         channels.forEach(channel -> channel.config().setAutoRead(true));
     }
 
     private void deliver(InetSocketAddress from, byte[] packet, long arrivedNanos) {
-        Receiver receives = receiver;
-        if (receives != null) {
-            receives.packet(from, packet, arrivedNanos);
+        Receiver target = receiver;
+        if (target != null) {
+            target.packet(from, packet, arrivedNanos);
         }
     }
 
     private void accept(Channel channel) {
-        Receiver receives = receiver;
-        StreamBudget.Share share = receives == null ? null : budget.open();
-        if (receives == null || share == null) {
+        Receiver target = receiver;
+        StreamBudget.Share share = target == null ? null : budget.open();
+        if (target == null || share == null) {
             channel.close().addListener(ignored -> {});
             return;
         }
         channels.add(channel);
-        channel.pipeline().addLast(new IncomingHandler(receives, workers, share, streamTimeout));
+        channel.pipeline().addLast(new IncomingHandler(target, workers, share, streamTimeout));
     }
 
     @Override
@@ -225,10 +225,10 @@ public final class NettyTransport implements Transport {
     public void exchange(
             InetSocketAddress to,
             Supplier<byte[]> message,
-            boolean answered,
+            boolean expectResponse,
             Duration timeout,
             Consumer<ExchangeResult> done) {
-        OutgoingExchange exchange = new OutgoingExchange(to, answered, timeout, done);
+        OutgoingExchange exchange = new OutgoingExchange(to, expectResponse, timeout, done);
         execute(workers, () -> {
             byte[] bytes;
             try {

@@ -13,10 +13,11 @@ final class NetworkErrors {
     private NetworkErrors() {}
 
     /** Returns memberlist's message for a failed bind. */
-    static String listen(String network, InetSocketAddress expected, Throwable cause) {
-        String host = expected.getAddress().getHostAddress();
-        return "Failed to start " + network + " listener on \"" + host + "\" port " + expected.getPort() + ": listen "
-                + network.toLowerCase(Locale.ROOT) + " " + GoAddress.text(expected) + ": bind: "
+    static String listen(String network, InetSocketAddress bindAddress, Throwable cause) {
+        String host = bindAddress.getAddress().getHostAddress();
+        return "Failed to start " + network + " listener on \"" + host + "\" port " + bindAddress.getPort()
+                + ": listen "
+                + network.toLowerCase(Locale.ROOT) + " " + GoAddress.text(bindAddress) + ": bind: "
                 + SocketErrors.reason(cause);
     }
 

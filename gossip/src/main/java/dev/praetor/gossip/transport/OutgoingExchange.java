@@ -29,16 +29,16 @@ import org.jspecify.annotations.Nullable;
 final class OutgoingExchange extends ChannelInboundHandlerAdapter {
 
     private final InetSocketAddress to;
-    private final boolean responded;
+    private final boolean expectResponse;
     private final Duration timeout;
     private final Consumer<ExchangeResult> done;
     private final AtomicBoolean finished = new AtomicBoolean();
     private final StreamCollector collector = new StreamCollector(more -> more <= StreamReader.MAX_BYTES);
     private @Nullable Future<?> deadline;
 
-    OutgoingExchange(InetSocketAddress to, boolean responded, Duration timeout, Consumer<ExchangeResult> done) {
+    OutgoingExchange(InetSocketAddress to, boolean expectResponse, Duration timeout, Consumer<ExchangeResult> done) {
         this.to = to;
-        this.responded = responded;
+        this.expectResponse = expectResponse;
         this.timeout = timeout;
         this.done = done;
     }
@@ -67,20 +67,20 @@ final class OutgoingExchange extends ChannelInboundHandlerAdapter {
         channels.add(channel);
         deadline = channel.eventLoop()
                 .schedule(
-                        () -> end(channel, NetworkErrors.read(channel, to, "i/o timeout")),
+                        () -> failAndClose(channel, NetworkErrors.read(channel, to, "i/o timeout")),
                         timeout.toMillis(),
                         TimeUnit.MILLISECONDS);
         channel.writeAndFlush(Unpooled.wrappedBuffer(message)).addListener(written -> {
             if (written.cause() != null) {
-                end(channel, NetworkErrors.read(channel, to, SocketErrors.reason(written.cause())));
-            } else if (!responded) {
+                failAndClose(channel, NetworkErrors.read(channel, to, SocketErrors.reason(written.cause())));
+            } else if (!expectResponse) {
                 finish(new ExchangeResult.Answered(new byte[0]));
                 channel.close();
             }
         });
     }
 
-    private void end(Channel channel, String reason) {
+    private void failAndClose(Channel channel, String reason) {
         fail(true, reason);
         channel.close();
     }
@@ -89,13 +89,13 @@ final class OutgoingExchange extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf bytes = (ByteBuf) message;
         try {
-            byte[] whole = collector.add(bytes);
-            if (whole != null) {
-                finish(new ExchangeResult.Answered(whole));
+            byte[] response = collector.add(bytes);
+            if (response != null) {
+                finish(new ExchangeResult.Answered(response));
                 context.close();
             }
         } catch (CodecException cause) {
-            end(context.channel(), String.valueOf(cause.getMessage()));
+            failAndClose(context.channel(), String.valueOf(cause.getMessage()));
         } finally {
             bytes.release();
         }
@@ -111,7 +111,8 @@ final class OutgoingExchange extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        end(context.channel(), NetworkErrors.read(context.channel(), to, "read: " + SocketErrors.reason(cause)));
+        failAndClose(
+                context.channel(), NetworkErrors.read(context.channel(), to, "read: " + SocketErrors.reason(cause)));
     }
 
     /** Fails the exchange unless it has already finished. Thread-safe. */

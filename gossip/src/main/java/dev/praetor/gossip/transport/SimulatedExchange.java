@@ -34,22 +34,22 @@ final class SimulatedExchange implements Transport.IncomingStream {
         this.done = done;
     }
 
-    void start(byte[] message, boolean answered) {
+    void start(byte[] message, boolean expectResponse) {
         from.schedule(timeout, () -> finish(new ExchangeResult.Failed(connected, failure("i/o timeout"))));
-        network.schedule(network.delay(), () -> arrive(message, answered));
+        network.schedule(network.delay(), () -> arrive(message, expectResponse));
     }
 
-    private void arrive(byte[] message, boolean answered) {
+    private void arrive(byte[] message, boolean expectResponse) {
         if (isCut()) {
             return;
         }
-        SimulatedHost other = network.at(to);
+        SimulatedHost other = network.hostAt(to);
         if (other == null || !other.accept(this, message)) {
             from.execute(() -> finish(new ExchangeResult.Failed(false, failure("connect: connection refused"))));
             return;
         }
         connected = true;
-        if (!answered) {
+        if (!expectResponse) {
             from.execute(() -> finish(new ExchangeResult.Answered(new byte[0])));
         }
     }

@@ -45,8 +45,8 @@ public final class SimulatedHost implements Transport, PoolThread {
     }
 
     @Override
-    public void start(Receiver receives) {
-        receiver = receives;
+    public void start(Receiver newReceiver) {
+        receiver = newReceiver;
     }
 
     public void pause() {
@@ -128,18 +128,18 @@ public final class SimulatedHost implements Transport, PoolThread {
 
     @Override
     public void send(InetSocketAddress to, byte[] packet) {
-        network.sent();
+        network.countPacket();
         SimulatedNetwork.Conditions conditions = network.conditions();
-        int copies = network.random().nextDouble() < conditions.doubled() ? 2 : 1;
+        int copies = network.random().nextDouble() < conditions.duplication() ? 2 : 1;
         for (int copy = 0; copy < copies; copy++) {
             if (network.random().nextDouble() >= conditions.loss()) {
-                network.schedule(network.delay(), () -> carry(to, packet));
+                network.schedule(network.delay(), () -> transmit(to, packet));
             }
         }
     }
 
-    private void carry(InetSocketAddress to, byte[] packet) {
-        SimulatedHost other = network.at(to);
+    private void transmit(InetSocketAddress to, byte[] packet) {
+        SimulatedHost other = network.hostAt(to);
         if (other != null && !network.isCut(address.getAddress(), to.getAddress())) {
             other.arrived(address, packet.clone());
         }
@@ -160,10 +160,10 @@ public final class SimulatedHost implements Transport, PoolThread {
     public void exchange(
             InetSocketAddress to,
             Supplier<byte[]> message,
-            boolean answered,
+            boolean expectResponse,
             Duration timeout,
             Consumer<ExchangeResult> done) {
-        new SimulatedExchange(network, this, to, timeout, done).start(message.get(), answered);
+        new SimulatedExchange(network, this, to, timeout, done).start(message.get(), expectResponse);
     }
 
     /** Delivers a stream message to this host. Returns false if the connection is refused. */
@@ -183,20 +183,20 @@ public final class SimulatedHost implements Transport, PoolThread {
     private static void deliver(Receiver receiver, IncomingStream stream, byte[] message) {
         try {
             StreamExtent extent = new StreamExtent();
-            int length = extent.isWhole(message, message.length) ? extent.length() : message.length;
+            int length = extent.isComplete(message, message.length) ? extent.length() : message.length;
             receiver.stream(stream, Arrays.copyOf(message, length));
         } catch (CodecException cause) {
-            receiver.damaged(stream, cause);
+            receiver.malformed(stream, cause);
         }
     }
 
     @Override
     public void resolve(String host, Consumer<Resolved> done) {
-        List<InetAddress> found = literal(host) ? List.of(GoAddress.of(host)) : network.resolve(host);
+        List<InetAddress> found = isIpLiteral(host) ? List.of(GoAddress.of(host)) : network.resolve(host);
         execute(() -> done.accept(new Resolved(found, found.isEmpty() ? "lookup " + host + ": no such host" : "")));
     }
 
-    private static boolean literal(String host) {
+    private static boolean isIpLiteral(String host) {
         return host.indexOf(':') >= 0 || host.matches("[0-9.]+");
     }
 }

@@ -23,11 +23,11 @@ public final class SimulatedNetwork {
      * The conditions on all links.
      *
      * @param loss the fraction of packets that are lost, from 0 to 1
-     * @param doubled the fraction of packets that are duplicated, from 0 to 1
+     * @param duplication the fraction of packets that are duplicated, from 0 to 1
      * @param minDelay the minimum delay of a packet and of each direction of a stream
      * @param maxDelay the maximum delay, at least {@code minDelay}
      */
-    public record Conditions(double loss, double doubled, Duration minDelay, Duration maxDelay) {
+    public record Conditions(double loss, double duplication, Duration minDelay, Duration maxDelay) {
 
         /** No loss, and a delay of 0.5 to 2 ms. */
         public static final Conditions GOOD = new Conditions(0, 0, Duration.ofNanos(500_000), Duration.ofMillis(2));
@@ -84,7 +84,7 @@ public final class SimulatedNetwork {
 
     /** Returns the running host at an address, or {@code null}. */
     @Nullable
-    SimulatedHost at(InetSocketAddress address) {
+    SimulatedHost hostAt(InetSocketAddress address) {
         return hosts.get(address);
     }
 
@@ -131,7 +131,7 @@ public final class SimulatedNetwork {
         return Duration.ofNanos(min == max ? min : random.nextLong(min, max + 1));
     }
 
-    void sent() {
+    void countPacket() {
         packets++;
     }
 

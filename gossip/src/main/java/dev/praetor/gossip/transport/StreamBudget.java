@@ -23,7 +23,7 @@ final class StreamBudget {
         private boolean ended;
 
         /** Reserves more bytes. Returns false if the budget is exhausted. */
-        boolean take(long more) {
+        boolean reserve(long more) {
             synchronized (StreamBudget.this) {
                 if (ended || bytes + more > MAX_BYTES) {
                     return false;
@@ -35,7 +35,7 @@ final class StreamBudget {
         }
 
         /** Releases the share. Idempotent. */
-        void end() {
+        void release() {
             synchronized (StreamBudget.this) {
                 if (!ended) {
                     ended = true;

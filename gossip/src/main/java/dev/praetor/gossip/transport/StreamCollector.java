@@ -10,18 +10,18 @@ import org.jspecify.annotations.Nullable;
 /** Buffers the bytes of a stream until a message is complete. Confined to the transport's thread. */
 final class StreamCollector {
 
-    private static final int FIRST_SIZE = 2048;
+    private static final int INITIAL_SIZE = 2048;
 
     private final StreamExtent extent = new StreamExtent();
-    private final LongPredicate room;
-    private byte[] bytes = new byte[FIRST_SIZE];
+    private final LongPredicate canGrow;
+    private byte[] bytes = new byte[INITIAL_SIZE];
     private int length;
 
     /**
-     * @param room tests whether the buffer may grow by the given number of bytes
+     * @param canGrow tests whether the buffer may grow by the given number of bytes
      */
-    StreamCollector(LongPredicate room) {
-        this.room = room;
+    StreamCollector(LongPredicate canGrow) {
+        this.canGrow = canGrow;
     }
 
     boolean isEmpty() {
@@ -39,19 +39,19 @@ final class StreamCollector {
      * @return the message if it is complete, otherwise {@code null}
      * @throws CodecException if the bytes cannot form a valid message
      */
-    byte @Nullable [] add(ByteBuf more) throws CodecException {
-        int size = more.readableBytes();
+    byte @Nullable [] add(ByteBuf input) throws CodecException {
+        int size = input.readableBytes();
         if (bytes.length - length < size) {
-            int larger = Math.max(bytes.length * 2, length + size);
-            if (!room.test((long) larger - bytes.length)) {
+            int newCapacity = Math.max(bytes.length * 2, length + size);
+            if (!canGrow.test((long) newCapacity - bytes.length)) {
                 throw new CodecException(
                         "inbound stream buffer limit exceeded", "inbound stream buffer limit exceeded");
             }
-            bytes = Arrays.copyOf(bytes, larger);
+            bytes = Arrays.copyOf(bytes, newCapacity);
         }
-        more.readBytes(bytes, length, size);
+        input.readBytes(bytes, length, size);
         length += size;
-        if (!extent.isWhole(bytes, length)) {
+        if (!extent.isComplete(bytes, length)) {
             return null;
         }
         return Arrays.copyOf(bytes, extent.length());

@@ -56,7 +56,7 @@ final class FuzzTest {
         }
 
         @Override
-        public void odd(String text) {
+        public void warning(String text) {
             errors++;
         }
     }
@@ -66,7 +66,7 @@ final class FuzzTest {
         System.out.println("seed " + SEED + ", " + ROUNDS + " rounds");
     }
 
-    private byte[] damaged(byte[] bytes) {
+    private byte[] corrupt(byte[] bytes) {
         byte[] changed = bytes.clone();
         for (int times = random.nextInt(1, 6); times > 0; times--) {
             int at = random.nextInt(changed.length);
@@ -105,13 +105,13 @@ final class FuzzTest {
                 new Keyring(Bytes.of("0123456789abcdef"), List.of(Bytes.of("0123456789abcdef0123456789abcdef")));
         PacketReader plain = new PacketReader(null, true);
         PacketReader lenient = new PacketReader(keyring, false);
-        PacketWriter sealing = new PacketWriter(keyring, false);
+        PacketWriter encrypting = new PacketWriter(keyring, false);
         Counter counter = new Counter();
         for (int round = 0; round < ROUNDS; round++) {
-            byte[] packet = damaged(packets.get(random.nextInt(packets.size())));
+            byte[] packet = corrupt(packets.get(random.nextInt(packets.size())));
             plain.read(packet, "", counter);
             lenient.read(packet, "", counter);
-            lenient.read(sealing.write(packet, random.nextBoolean()), "", counter);
+            lenient.read(encrypting.write(packet, random.nextBoolean()), "", counter);
         }
         System.out.println(counter.messages + " messages, " + counter.errors + " complaints");
         assertThat(counter.messages).isPositive();
@@ -139,21 +139,21 @@ final class FuzzTest {
         List<byte[]> streams = load(STREAMS, "request");
         StreamReader reader = new StreamReader(null, true);
         int messages = 0;
-        int refused = 0;
+        int rejected = 0;
         for (int round = 0; round < ROUNDS; round++) {
-            byte[] stream = damaged(streams.get(random.nextInt(streams.size())));
+            byte[] stream = corrupt(streams.get(random.nextInt(streams.size())));
             try {
-                if (!new StreamExtent().isWhole(stream, stream.length)) {
+                if (!new StreamExtent().isComplete(stream, stream.length)) {
                     continue;
                 }
                 reader.read(stream);
                 messages++;
             } catch (CodecException cause) {
-                refused++;
+                rejected++;
             }
         }
         assertThat(messages).isPositive();
-        assertThat(refused).isPositive();
+        assertThat(rejected).isPositive();
     }
 
     @Test
@@ -161,9 +161,9 @@ final class FuzzTest {
         for (byte[] stream : load(STREAMS, "request")) {
             StreamExtent extent = new StreamExtent();
             for (int length = 0; length < stream.length; length += random.nextInt(1, 40)) {
-                assertThat(extent.isWhole(stream, length)).isFalse();
+                assertThat(extent.isComplete(stream, length)).isFalse();
             }
-            assertThat(extent.isWhole(stream, stream.length)).isTrue();
+            assertThat(extent.isComplete(stream, stream.length)).isTrue();
             assertThat(extent.length()).isEqualTo(stream.length);
         }
     }
@@ -172,9 +172,9 @@ final class FuzzTest {
     void compressionRoundTripsRandomInput() throws Exception {
         for (int round = 0; round < ROUNDS / 40; round++) {
             byte[] text = new byte[random.nextInt(random.nextInt(1, 20_000))];
-            int letters = random.nextInt(1, 257);
+            int alphabetSize = random.nextInt(1, 257);
             for (int index = 0; index < text.length; index++) {
-                text[index] = (byte) random.nextInt(letters);
+                text[index] = (byte) random.nextInt(alphabetSize);
             }
             byte[] compressed = LzwWriter.compress(text);
             assertThat(LzwReader.decompress(compressed, text.length)).isEqualTo(text);

@@ -68,7 +68,7 @@ final class VectorTest {
     }
 
     /** Collects the contents of a packet. */
-    private static final class Found implements PacketReader.Sink {
+    private static final class CollectingSink implements PacketReader.Sink {
         final List<Message> messages = new ArrayList<>();
         final List<String> rejected = new ArrayList<>();
         final List<String> odd = new ArrayList<>();
@@ -84,7 +84,7 @@ final class VectorTest {
         }
 
         @Override
-        public void odd(String text) {
+        public void warning(String text) {
             odd.add(text);
         }
     }
@@ -95,8 +95,8 @@ final class VectorTest {
                 : null;
     }
 
-    private static Found read(Keyring keyring, String hex) {
-        Found found = new Found();
+    private static CollectingSink read(Keyring keyring, String hex) {
+        CollectingSink found = new CollectingSink();
         new PacketReader(keyring, true).read(HEX.parseHex(hex), "from=127.0.71.9:18301", found);
         return found;
     }
@@ -106,19 +106,19 @@ final class VectorTest {
     void packetIsReadAsRecorded(String name) throws Exception {
         Map<String, Object> vector = Vectors.load(name);
         Keyring keyring = keyring(vector);
-        Found found = read(keyring, (String) vector.get("hex"));
+        CollectingSink found = read(keyring, (String) vector.get("hex"));
         List<String> expectedLog = codecLog(vector);
         assertThat(found.rejected).isEqualTo(lines(expectedLog, "[ERROR]"));
         assertThat(found.odd).isEqualTo(lines(expectedLog, "[WARN]"));
         if (vector.get("decoded") instanceof Map<?, ?> decoded && found.rejected.isEmpty()) {
-            same(leaves(decoded), found.messages);
+            assertMatches(leaves(decoded), found.messages);
         }
         if (vector.get("replies") instanceof List<?> replies) {
             for (Object reply : replies) {
                 Map<?, ?> map = (Map<?, ?>) reply;
-                Found response = read(keyring, (String) map.get("hex"));
+                CollectingSink response = read(keyring, (String) map.get("hex"));
                 assertThat(response.rejected).isEmpty();
-                same(leaves(map.get("decoded")), response.messages);
+                assertMatches(leaves(map.get("decoded")), response.messages);
             }
         }
     }
@@ -185,18 +185,18 @@ final class VectorTest {
             Keyring configured = "tcp-err-encrypted-to-plain".equals(name) ? null : keyring;
             try {
                 StreamExtent extent = new StreamExtent();
-                boolean whole = false;
-                for (int length = 0; length <= bytes.length && !whole; length++) {
-                    whole = extent.isWhole(bytes, length);
+                boolean complete = false;
+                for (int length = 0; length <= bytes.length && !complete; length++) {
+                    complete = extent.isComplete(bytes, length);
                 }
-                assertThat(whole).isTrue();
+                assertThat(complete).isTrue();
                 assertThat(extent.length()).isEqualTo(bytes.length - (name.contains("unknown-type") ? 1 : 0));
                 Message message = new StreamReader(configured, true).read(bytes);
                 if (direction.equals("request") && expected != null) {
                     fail("expected " + expected);
                 }
-                same(leaves(decoded), List.of(message));
-                rewritten(name, message, bytes, decoded, keyring);
+                assertMatches(leaves(decoded), List.of(message));
+                assertReencodes(name, message, bytes, decoded, keyring);
             } catch (CodecException cause) {
                 assertThat(cause.getMessage()).isEqualTo(expected);
             }
@@ -219,7 +219,7 @@ final class VectorTest {
         return null;
     }
 
-    private static void rewritten(String name, Message message, byte[] bytes, Object decoded, Keyring keyring)
+    private static void assertReencodes(String name, Message message, byte[] bytes, Object decoded, Keyring keyring)
             throws CodecException {
         boolean compressed = String.valueOf(decoded).contains("name=compress");
         byte[] plain = bytes;
@@ -263,35 +263,35 @@ final class VectorTest {
         found.add(leaf);
     }
 
-    private static void same(List<Map<String, Object>> expected, List<Message> found) {
+    private static void assertMatches(List<Map<String, Object>> expected, List<Message> found) {
         assertThat(found).hasSameSizeAs(expected);
         for (int index = 0; index < found.size(); index++) {
             Map<String, Object> leaf = expected.get(index);
             Message message = found.get(index);
             assertThat((Object) message.type()).isEqualTo(number(leaf.get("type")));
             if (message instanceof PushPull state) {
-                sameState(leaf, state);
+                assertStateMatches(leaf, state);
                 continue;
             }
             if (message instanceof UserMessage) {
                 continue;
             }
-            sameFields((Map<?, ?>) leaf.get("body"), message);
+            assertFieldsMatch((Map<?, ?>) leaf.get("body"), message);
         }
     }
 
-    private static void sameState(Map<String, Object> leaf, PushPull state) {
+    private static void assertStateMatches(Map<String, Object> leaf, PushPull state) {
         Map<?, ?> header = (Map<?, ?>) leaf.get("header");
         assertThat(state.join()).isEqualTo(header.get("Join"));
         assertThat((Object) state.userState().length()).isEqualTo(number(header.get("UserStateLen")));
         List<?> nodes = (List<?>) leaf.get("nodes");
         assertThat(state.nodes()).hasSameSizeAs(nodes);
         for (int index = 0; index < nodes.size(); index++) {
-            sameFields((Map<?, ?>) nodes.get(index), state.nodes().get(index));
+            assertFieldsMatch((Map<?, ?>) nodes.get(index), state.nodes().get(index));
         }
     }
 
-    private static void sameFields(Map<?, ?> body, Object message) {
+    private static void assertFieldsMatch(Map<?, ?> body, Object message) {
         Map<String, Object> fields = fields(message);
         Set<String> seen = new TreeSet<>();
         body.forEach((key, value) -> {
@@ -299,7 +299,7 @@ final class VectorTest {
                 return; // an unknown field, or one in the wrong case
             }
             seen.add((String) key);
-            assertThat(plain(fields.get(key))).as("%s of %s", key, message).isEqualTo(plain(value));
+            assertThat(normalize(fields.get(key))).as("%s of %s", key, message).isEqualTo(normalize(value));
         });
         fields.forEach((key, value) -> {
             if (!seen.contains(key)) {
@@ -323,7 +323,7 @@ final class VectorTest {
         return fields;
     }
 
-    private static Object plain(Object value) {
+    private static Object normalize(Object value) {
         if (value instanceof Map<?, ?> map && map.get("hex") instanceof String hex) {
             return hex;
         }

@@ -23,7 +23,7 @@ class VivaldiTest {
     void movesAsTheGoLibraryDoes() {
         Map<String, Object> vector = Vectors.load("calc-vivaldi");
         Vivaldi vivaldi = new Vivaldi(new Random(1));
-        vivaldi.place(coord(vector.get("start")));
+        vivaldi.position(coord(vector.get("start")));
         for (Object each : (List<?>) vector.get("steps")) {
             Map<?, ?> step = (Map<?, ?>) each;
             Coord other = coord(step.get("other"));

@@ -48,7 +48,7 @@ class ClusterSimulationTest {
     }
 
     /** Starts a cluster and waits until all members see each other. */
-    private void cluster(int size) {
+    private void startCluster(int size) {
         System.out.println("seed " + seed);
         for (int number = 0; number < size; number++) {
             SimulatedMember member = start(number);
@@ -57,13 +57,13 @@ class ClusterSimulationTest {
             }
         }
         // Push/pull delivers anything that gossip missed.
-        until(Duration.ofMinutes(3), () -> allSee(allAlive()));
+        advanceUntil(Duration.ofMinutes(3), () -> allSee(allAlive()));
     }
 
     private void join(SimulatedMember member, SimulatedMember other) {
         List<Outcome<Integer>> outcomes = new ArrayList<>();
         member.join(other, outcomes);
-        until(Duration.ofSeconds(20), () -> !outcomes.isEmpty());
+        advanceUntil(Duration.ofSeconds(20), () -> !outcomes.isEmpty());
         assertThat(outcomes).containsExactly(new Outcome.Success<>(1));
     }
 
@@ -84,7 +84,7 @@ class ClusterSimulationTest {
         members.values().forEach(SimulatedMember::check);
     }
 
-    private void until(Duration atMost, BooleanSupplier condition) {
+    private void advanceUntil(Duration atMost, BooleanSupplier condition) {
         long end = network.nanoTime() + atMost.toNanos();
         while (!condition.getAsBoolean()) {
             if (network.nanoTime() > end) {
@@ -102,7 +102,7 @@ class ClusterSimulationTest {
 
     @Test
     void allMembersSeeEachOther() {
-        cluster(20);
+        startCluster(20);
         members.values()
                 .forEach(member -> assertThat(member.memberEvents)
                         .as(member.name)
@@ -113,17 +113,17 @@ class ClusterSimulationTest {
 
     @Test
     void distinguishesCrashFromGracefulLeave() {
-        cluster(8);
+        startCluster(8);
         members.get("n3").host.crash();
         List<Outcome<Void>> left = new ArrayList<>();
         members.get("n5").pool.leave().whenDone(left::add);
-        until(Duration.ofSeconds(15), () -> !left.isEmpty());
+        advanceUntil(Duration.ofSeconds(15), () -> !left.isEmpty());
         assertThat(left).containsExactly(Outcome.done());
         members.get("n5").host.crash();
         Map<String, MemberStatus> expected = allAlive();
         expected.put("n3", MemberStatus.FAILED);
         expected.put("n5", MemberStatus.LEFT);
-        until(Duration.ofSeconds(60), () -> allSee(expected));
+        advanceUntil(Duration.ofSeconds(60), () -> allSee(expected));
         assertThat(members.get("n0").memberEvents)
                 .contains("FAILED n3", "LEFT n5")
                 .doesNotContain("FAILED n5");
@@ -131,18 +131,18 @@ class ClusterSimulationTest {
 
     @Test
     void hiddenMemberAppearsLeftUntilVisibleAgain() {
-        cluster(5);
-        SimulatedMember away = members.get("n4");
-        away.pool.present(false);
+        startCluster(5);
+        SimulatedMember hidden = members.get("n4");
+        hidden.pool.setVisible(false);
         Map<String, MemberStatus> expected = allAlive();
         expected.put("n4", MemberStatus.LEFT);
-        until(Duration.ofSeconds(20), () -> allSee(expected));
+        advanceUntil(Duration.ofSeconds(20), () -> allSee(expected));
         members.get("n2").host.crash();
         expected.put("n2", MemberStatus.FAILED);
-        until(Duration.ofMinutes(2), () -> allSee(expected));
-        away.pool.present(true);
+        advanceUntil(Duration.ofMinutes(2), () -> allSee(expected));
+        hidden.pool.setVisible(true);
         expected.put("n4", MemberStatus.ALIVE);
-        until(Duration.ofSeconds(20), () -> allSee(expected));
+        advanceUntil(Duration.ofSeconds(20), () -> allSee(expected));
         advance(Duration.ofMinutes(2));
         assertThat(allSee(expected)).isTrue();
         assertThat(members.get("n0").memberEvents).containsSequence("LEFT n4", "FAILED n2", "JOINED n4");
@@ -150,17 +150,18 @@ class ClusterSimulationTest {
 
     @Test
     void memberUnhiddenWhileLeavingRejoinsAfterTheLeave() {
-        cluster(3);
-        members.get("n2").pool.present(false);
-        members.get("n2").pool.present(true);
-        until(Duration.ofSeconds(20), () -> members.get("n0").memberEvents.contains("LEFT n2"));
-        until(Duration.ofSeconds(20), () -> allSee(allAlive()));
+        startCluster(3);
+        members.get("n2").pool.setVisible(false);
+        members.get("n2").pool.setVisible(true);
+        advanceUntil(
+                Duration.ofSeconds(20), () -> members.get("n0").memberEvents.contains("LEFT n2"));
+        advanceUntil(Duration.ofSeconds(20), () -> allSee(allAlive()));
         List<Outcome<Void>> left = new ArrayList<>();
-        members.get("n1").pool.present(false);
-        until(Duration.ofSeconds(20), () -> members.get("n0").statuses().get("n1") == MemberStatus.LEFT);
+        members.get("n1").pool.setVisible(false);
+        advanceUntil(Duration.ofSeconds(20), () -> members.get("n0").statuses().get("n1") == MemberStatus.LEFT);
         advance(Duration.ofSeconds(20));
         members.get("n1").pool.leave().whenDone(left::add);
-        members.get("n1").pool.present(true);
+        members.get("n1").pool.setVisible(true);
         advance(Duration.ofMinutes(1));
         assertThat(left).containsExactly(Outcome.done());
         assertThat(members.get("n0").statuses()).containsEntry("n1", MemberStatus.LEFT);
@@ -168,88 +169,88 @@ class ClusterSimulationTest {
 
     @Test
     void leftMemberRejoinsWithSameName() {
-        cluster(5);
+        startCluster(5);
         members.get("n4").pool.leave();
-        until(Duration.ofSeconds(20), () -> members.get("n0").statuses().get("n4") == MemberStatus.LEFT);
+        advanceUntil(Duration.ofSeconds(20), () -> members.get("n0").statuses().get("n4") == MemberStatus.LEFT);
         members.get("n4").host.crash();
-        SimulatedMember again = start(4);
-        join(again, members.get("n0"));
-        until(Duration.ofSeconds(60), () -> allSee(allAlive()));
+        SimulatedMember restarted = start(4);
+        join(restarted, members.get("n0"));
+        advanceUntil(Duration.ofSeconds(60), () -> allSee(allAlive()));
         advance(Duration.ofMinutes(2));
         assertThat(allSee(allAlive())).isTrue();
     }
 
     @Test
     void detectsCrashRightAfterRejoinFromForceLeave() {
-        cluster(2);
+        startCluster(2);
         SimulatedMember observer = members.get("n0");
         members.get("n1").host.crash();
         for (int round = 0; round < 5; round++) {
-            until(Duration.ofMinutes(1), () -> observer.statuses().get("n1") == MemberStatus.FAILED);
+            advanceUntil(Duration.ofMinutes(1), () -> observer.statuses().get("n1") == MemberStatus.FAILED);
             observer.pool.forceLeave("n1", false);
-            until(Duration.ofSeconds(5), () -> observer.statuses().get("n1") == MemberStatus.LEFT);
+            advanceUntil(Duration.ofSeconds(5), () -> observer.statuses().get("n1") == MemberStatus.LEFT);
 
-            SimulatedMember again = start(1);
+            SimulatedMember restarted = start(1);
             List<Outcome<Integer>> joined = new ArrayList<>();
-            again.join(observer, joined);
+            restarted.join(observer, joined);
             while (joined.isEmpty()) {
                 advance(Duration.ofMillis(1));
             }
-            again.host.crash();
+            restarted.host.crash();
         }
-        until(Duration.ofMinutes(1), () -> observer.statuses().get("n1") == MemberStatus.FAILED);
+        advanceUntil(Duration.ofMinutes(1), () -> observer.statuses().get("n1") == MemberStatus.FAILED);
     }
 
     @Test
     void joinedReplacementReclaimsFailedMembersName() {
-        cluster(2);
+        startCluster(2);
         SimulatedMember client = members.get("n0");
         members.get("n1").host.crash();
-        until(Duration.ofMinutes(1), () -> client.statuses().get("n1") == MemberStatus.FAILED);
+        advanceUntil(Duration.ofMinutes(1), () -> client.statuses().get("n1") == MemberStatus.FAILED);
 
-        InetSocketAddress elsewhere = new InetSocketAddress("10.0.9.9", 8301);
-        join(client, new SimulatedMember(network, "n1", elsewhere, keyring, settings -> settings, seed));
+        InetSocketAddress newAddress = new InetSocketAddress("10.0.9.9", 8301);
+        join(client, new SimulatedMember(network, "n1", newAddress, keyring, settings -> settings, seed));
 
         assertThat(client.pool.members())
                 .filteredOn(member -> member.name().equals("n1"))
                 .singleElement()
                 .satisfies(member -> {
-                    assertThat(member.address()).isEqualTo(elsewhere);
+                    assertThat(member.address()).isEqualTo(newAddress);
                     assertThat(member.status()).isEqualTo(MemberStatus.ALIVE);
                 });
     }
 
     @Test
     void reconnectsToRestartedMember() {
-        cluster(5);
+        startCluster(5);
         members.get("n4").host.crash();
         Map<String, MemberStatus> expected = allAlive();
         expected.put("n4", MemberStatus.FAILED);
-        until(Duration.ofSeconds(60), () -> allSee(expected));
+        advanceUntil(Duration.ofSeconds(60), () -> allSee(expected));
         start(4);
-        until(Duration.ofMinutes(20), () -> allSee(allAlive()));
+        advanceUntil(Duration.ofMinutes(20), () -> allSee(allAlive()));
     }
 
     @Test
     void forceLeavePropagatesToAllMembers() {
-        cluster(5);
+        startCluster(5);
         members.get("n4").host.crash();
-        until(Duration.ofSeconds(60), () -> members.get("n0").statuses().get("n4") == MemberStatus.FAILED);
+        advanceUntil(Duration.ofSeconds(60), () -> members.get("n0").statuses().get("n4") == MemberStatus.FAILED);
         List<Outcome<Boolean>> outcomes = new ArrayList<>();
         members.get("n0").pool.forceLeave("n4", false).whenDone(outcomes::add);
         Map<String, MemberStatus> expected = allAlive();
         expected.put("n4", MemberStatus.LEFT);
-        until(Duration.ofSeconds(60), () -> allSee(expected));
-        until(Duration.ofSeconds(6), () -> !outcomes.isEmpty());
+        advanceUntil(Duration.ofSeconds(60), () -> allSee(expected));
+        advanceUntil(Duration.ofSeconds(6), () -> !outcomes.isEmpty());
         assertThat(outcomes).containsExactly(new Outcome.Success<>(true));
         members.get("n1").pool.forceLeave("n4", true);
         expected.remove("n4");
-        until(Duration.ofSeconds(60), () -> allSee(expected));
+        advanceUntil(Duration.ofSeconds(60), () -> allSee(expected));
     }
 
     @Test
     void aPartitionHealsWithoutAJoin() {
-        cluster(10);
+        startCluster(10);
         List<SimulatedMember> all = List.copyOf(members.values());
         for (SimulatedMember left : all.subList(0, 5)) {
             for (SimulatedMember right : all.subList(5, 10)) {
@@ -259,7 +260,7 @@ class ClusterSimulationTest {
                         right.host.address().getAddress(), left.host.address().getAddress());
             }
         }
-        until(
+        advanceUntil(
                 Duration.ofMinutes(3),
                 () -> all.getFirst().statuses().values().stream()
                                 .filter(MemberStatus.FAILED::equals)
@@ -270,13 +271,13 @@ class ClusterSimulationTest {
         advance(Duration.ofSeconds(10));
         assertThat(members.get("n4").events).hasSize(1);
         network.heal();
-        until(Duration.ofMinutes(10), () -> allSee(allAlive()));
-        until(Duration.ofMinutes(5), () -> all.stream().allMatch(member -> member.events.size() == 2));
+        advanceUntil(Duration.ofMinutes(10), () -> allSee(allAlive()));
+        advanceUntil(Duration.ofMinutes(5), () -> all.stream().allMatch(member -> member.events.size() == 2));
     }
 
     @Test
     void deliversEachEventOnceDespitePacketLoss() {
-        cluster(16);
+        startCluster(16);
         network.conditions(new SimulatedNetwork.Conditions(0.1, 0.1, Duration.ofMillis(1), Duration.ofMillis(30)));
         SplittableRandom random = new SplittableRandom(seed);
         int sent = 40;
@@ -289,18 +290,20 @@ class ClusterSimulationTest {
             advance(Duration.ofMillis(random.nextInt(400)));
             assertThat(outcomes).containsExactly(Outcome.done());
         }
-        until(Duration.ofMinutes(5), () -> members.values().stream().allMatch(member -> member.events.size() == sent));
+        advanceUntil(
+                Duration.ofMinutes(5),
+                () -> members.values().stream().allMatch(member -> member.events.size() == sent));
     }
 
     @Test
     void joiningMembersIgnoreOldEvents() {
-        cluster(3);
+        startCluster(3);
         members.get("n0").pool.event("old", new byte[0], false);
         advance(Duration.ofSeconds(2));
         SimulatedMember late = start(3);
         join(late, members.get("n0"));
         members.get("n1").pool.event("new", new byte[0], false);
-        until(Duration.ofSeconds(60), () -> late.events.size() == 1);
+        advanceUntil(Duration.ofSeconds(60), () -> late.events.size() == 1);
         advance(Duration.ofMinutes(1));
         assertThat(late.events.keySet()).allMatch(event -> event.startsWith("new@"));
     }
@@ -316,13 +319,13 @@ class ClusterSimulationTest {
                 join(member, members.get("n0"));
             }
         }
-        until(Duration.ofMinutes(3), () -> allSee(allAlive()));
+        advanceUntil(Duration.ofMinutes(3), () -> allSee(allAlive()));
         SerfPool pool = members.get("n2").pool;
-        response(() -> pool.installKey(second, 1));
-        assertThat(response(() -> pool.listKeys(0)).keys()).isEqualTo(Map.of(first, 6, second, 6));
-        response(() -> pool.useKey(second, 0));
-        response(() -> pool.removeKey(first, 0));
-        KeyringResult last = response(() -> pool.listKeys(5));
+        awaitKeyringResult(() -> pool.installKey(second, 1));
+        assertThat(awaitKeyringResult(() -> pool.listKeys(0)).keys()).isEqualTo(Map.of(first, 6, second, 6));
+        awaitKeyringResult(() -> pool.useKey(second, 0));
+        awaitKeyringResult(() -> pool.removeKey(first, 0));
+        KeyringResult last = awaitKeyringResult(() -> pool.listKeys(5));
         assertThat(last.keys()).isEqualTo(Map.of(second, 6));
         assertThat(last.primaryKeys()).isEqualTo(Map.of(second, 6));
         advance(Duration.ofMinutes(1));
@@ -330,11 +333,11 @@ class ClusterSimulationTest {
     }
 
     /** A gossiped query can miss a member, so retry as an operator would. */
-    private KeyringResult response(Supplier<Reply<KeyringResult>> request) {
+    private KeyringResult awaitKeyringResult(Supplier<Reply<KeyringResult>> request) {
         for (int attempt = 0; ; attempt++) {
             List<Outcome<KeyringResult>> outcomes = new ArrayList<>();
             request.get().whenDone(outcomes::add);
-            until(Duration.ofSeconds(10), () -> !outcomes.isEmpty());
+            advanceUntil(Duration.ofSeconds(10), () -> !outcomes.isEmpty());
             KeyringResult response = ((Outcome.Success<KeyringResult>) outcomes.getFirst()).value();
             if (response.error().isEmpty() || attempt == 5) {
                 assertThat(response.error()).isEmpty();
@@ -345,7 +348,7 @@ class ClusterSimulationTest {
 
     @Test
     void memberWithDuplicateNameShutsDown() {
-        cluster(5);
+        startCluster(5);
         UnaryOperator<SerfSettings> voting = settings -> settings.withConflictResolution(true);
         SimulatedMember duplicate =
                 new SimulatedMember(network, "n2", new InetSocketAddress("10.0.9.9", 8301), null, voting, seed + 77);
@@ -359,18 +362,18 @@ class ClusterSimulationTest {
     void acceptsNewAddressOnceOldRecordIsDead() {
         UnaryOperator<SerfSettings> withId = settings -> SerfSettings.of(
                 settings.name(), Map.of("role", "node", "id", "some-id"), settings.tuning(), settings.logger());
-        cluster(4);
+        startCluster(4);
         SimulatedMember before =
                 new SimulatedMember(network, "moved", new InetSocketAddress("10.0.9.1", 8301), null, withId, seed + 71);
         members.put("moved", before);
         join(before, members.get("n0"));
-        until(Duration.ofMinutes(1), () -> allSee(allAlive()));
+        advanceUntil(Duration.ofMinutes(1), () -> allSee(allAlive()));
         before.host.crash();
         SimulatedMember after =
                 new SimulatedMember(network, "moved", new InetSocketAddress("10.0.9.2", 8301), null, withId, seed + 72);
         members.put("moved", after);
         join(after, members.get("n0"));
-        until(
+        advanceUntil(
                 Duration.ofSeconds(15),
                 () -> members.values().stream()
                         .allMatch(member -> member.pool.members().stream()
@@ -381,16 +384,16 @@ class ClusterSimulationTest {
 
     @Test
     void tagUpdatesPropagate() {
-        cluster(6);
+        startCluster(6);
         List<Outcome<Void>> outcomes = new ArrayList<>();
         members.get("n2").pool.tags(Map.of("role", "consul", "dc", "dc1")).whenDone(outcomes::add);
-        until(
+        advanceUntil(
                 Duration.ofMinutes(3),
                 () -> members.values().stream()
                         .allMatch(member -> member.pool.members().stream()
                                 .anyMatch(each -> each.name().equals("n2")
                                         && each.tag("role").equals("consul"))));
-        until(Duration.ofSeconds(10), () -> !outcomes.isEmpty());
+        advanceUntil(Duration.ofSeconds(10), () -> !outcomes.isEmpty());
         assertThat(outcomes).containsExactly(Outcome.done());
         assertThat(members.get("n0").memberEvents).contains("UPDATED n2");
         assertThat(members.get("n2").memberEvents).contains("UPDATED n2");
@@ -398,7 +401,7 @@ class ClusterSimulationTest {
 
     @Test
     void convergesAfterRandomFaults() {
-        cluster(12);
+        startCluster(12);
         SplittableRandom random = new SplittableRandom(seed + 5);
         int rounds = Integer.getInteger("praetor.rounds", 40);
         for (int round = 0; round < rounds; round++) {
@@ -426,6 +429,6 @@ class ClusterSimulationTest {
         }
         members.values().forEach(each -> each.host.resume());
         network.conditions(SimulatedNetwork.Conditions.GOOD);
-        until(Duration.ofMinutes(30), () -> allSee(allAlive()));
+        advanceUntil(Duration.ofMinutes(30), () -> allSee(allAlive()));
     }
 }

@@ -37,16 +37,16 @@ class DamagedMessagesTest {
         TestMember me = new TestMember();
         me.join("a", 7001);
         for (int round = 0; round < 20_000; round++) {
-            byte[] message = damaged(recorded.get(random.nextInt(recorded.size())), random);
+            byte[] message = corrupt(recorded.get(random.nextInt(recorded.size())), random);
             me.receive(message);
             me.delegate.remoteState(message, random.nextBoolean());
-            Node strange = FakeCarrier.node("x" + random.nextInt(5), 7005, message);
-            me.delegate.rejectAlive(strange);
-            me.delegate.probed(strange, Duration.ofMillis(1), message);
+            Node corruptNode = FakeMemberlist.node("x" + random.nextInt(5), 7005, message);
+            me.delegate.rejectAlive(corruptNode);
+            me.delegate.probed(corruptNode, Duration.ofMillis(1), message);
             me.gossip();
             if (round % 100 == 0) {
                 me.advance(Duration.ofMillis(100));
-                me.carrier.sent.clear();
+                me.memberlist.sent.clear();
             }
         }
         me.join("b", 7002);
@@ -54,7 +54,7 @@ class DamagedMessagesTest {
         assertThat(me.status("me")).isEqualTo(MemberStatus.ALIVE);
     }
 
-    private static byte[] damaged(byte[] original, Random random) {
+    private static byte[] corrupt(byte[] original, Random random) {
         byte[] message = random.nextInt(4) == 0
                 ? Arrays.copyOf(original, random.nextInt(original.length + 1))
                 : original.clone();

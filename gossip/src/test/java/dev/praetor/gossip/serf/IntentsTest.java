@@ -30,7 +30,7 @@ class IntentsTest {
         assertThat(me.status("a")).isEqualTo(MemberStatus.FAILED);
         me.join("a", 7001);
         assertThat(me.status("a")).isEqualTo(MemberStatus.ALIVE);
-        assertThat(me.seen).containsExactly("JOINED me", "JOINED a", "FAILED a", "JOINED a");
+        assertThat(me.memberEvents).containsExactly("JOINED me", "JOINED a", "FAILED a", "JOINED a");
     }
 
     @Test
@@ -40,7 +40,7 @@ class IntentsTest {
         assertThat(me.status("a")).isEqualTo(MemberStatus.LEAVING);
         me.lose("a");
         assertThat(me.status("a")).isEqualTo(MemberStatus.LEFT);
-        assertThat(me.seen).endsWith("LEFT a");
+        assertThat(me.memberEvents).endsWith("LEFT a");
     }
 
     @Test
@@ -101,7 +101,7 @@ class IntentsTest {
         me.lose("a");
         me.leaveIntent("a", 5, false);
         assertThat(me.status("a")).isEqualTo(MemberStatus.LEFT);
-        assertThat(me.seen).endsWith("FAILED a", "LEFT a");
+        assertThat(me.memberEvents).endsWith("FAILED a", "LEFT a");
     }
 
     @Test
@@ -110,7 +110,7 @@ class IntentsTest {
         me.lose("a");
         me.leaveIntent("a", 5, true);
         assertThat(me.status("a")).isNull();
-        assertThat(me.seen).endsWith("FAILED a", "LEFT a", "REAPED a");
+        assertThat(me.memberEvents).endsWith("FAILED a", "LEFT a", "REAPED a");
         me.join("b", 7002);
         me.leaveIntent("b", 6, true);
         assertThat(me.status("b")).isEqualTo(MemberStatus.LEAVING);
@@ -165,9 +165,9 @@ class IntentsTest {
         me.pool.leave().whenDone(outcomes::add);
         me.thread.run();
         assertThat(me.status("me")).isEqualTo(MemberStatus.LEAVING);
-        assertThat(me.carrier.left).isZero();
+        assertThat(me.memberlist.left).isZero();
         me.drain();
-        assertThat(me.carrier.left).isEqualTo(1);
+        assertThat(me.memberlist.left).isEqualTo(1);
         me.advance(Duration.ofMillis(2900));
         assertThat(outcomes).isEmpty();
         me.advance(Duration.ofMillis(200));
@@ -182,14 +182,14 @@ class IntentsTest {
         me.pool.leave();
         me.thread.run();
         me.advance(Duration.ofSeconds(5));
-        assertThat(me.carrier.left).isEqualTo(1);
+        assertThat(me.memberlist.left).isEqualTo(1);
     }
 
     @Test
     void onlyMemberLeavesWithoutWaiting() {
         me.pool.leave();
         me.thread.run();
-        assertThat(me.carrier.left).isEqualTo(1);
+        assertThat(me.memberlist.left).isEqualTo(1);
     }
 
     @Test
@@ -211,7 +211,7 @@ class IntentsTest {
         assertThat(me.status("a")).isEqualTo(MemberStatus.FAILED);
         me.advance(Duration.ofHours(2));
         assertThat(me.status("a")).isNull();
-        assertThat(me.seen).containsSubsequence("REAPED quick", "REAPED b", "REAPED a");
+        assertThat(me.memberEvents).containsSubsequence("REAPED quick", "REAPED b", "REAPED a");
     }
 
     @Test
@@ -219,7 +219,7 @@ class IntentsTest {
         me.join("a", 7001);
         me.lose("a");
         me.advance(Duration.ofSeconds(31));
-        assertThat(me.carrier.joins).containsExactly("a/127.0.0.1:7001");
+        assertThat(me.memberlist.joins).containsExactly("a/127.0.0.1:7001");
         assertThat(me.drain()).isEmpty();
     }
 
@@ -235,7 +235,7 @@ class IntentsTest {
 
     @Test
     void failedJoinListsAllErrors() {
-        me.carrier.joinFailures = address -> "Failed to join " + address + ": no";
+        me.memberlist.joinFailures = address -> "Failed to join " + address + ": no";
         assertThat(failure(me.pool.join(List.of("x"), true)))
                 .isEqualTo("1 error occurred:\n\t* Failed to join x: no\n\n");
         assertThat(failure(me.pool.join(List.of("x", "y"), true)))

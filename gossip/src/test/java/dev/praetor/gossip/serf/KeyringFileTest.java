@@ -60,8 +60,8 @@ class KeyringFileTest {
     @Test
     void namesADamagedFileAndTheFix() throws IOException {
         Path path = directory.resolve("local.keyring");
-        String whole = "[\"" + KEY + "\"]";
-        for (String damaged : List.of("", whole.substring(0, 10), whole + whole, "[]")) {
+        String valid = "[\"" + KEY + "\"]";
+        for (String damaged : List.of("", valid.substring(0, 10), valid + valid, "[]")) {
             file(damaged);
             assertThatThrownBy(() -> KeyringSetup.of(KEY, path, "LAN", new LogSystem().getLogger("agent")))
                     .isInstanceOf(KeyringException.class)

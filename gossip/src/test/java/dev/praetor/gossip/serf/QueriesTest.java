@@ -50,8 +50,8 @@ class QueriesTest {
         byte[] query = Vectors.serfMessages("query-list-keys").getFirst();
         me.receive(query);
         QueryMessage requested = Messages.decode(query, QueryMessageCodec.INSTANCE);
-        assertThat(me.carrier.sent).hasSize(1);
-        QueryResponse response = response(me.carrier.sent.getFirst().message());
+        assertThat(me.memberlist.sent).hasSize(1);
+        QueryResponse response = response(me.memberlist.sent.getFirst().message());
         assertThat(response.id()).isEqualTo(requested.id());
         assertThat(response.from()).isEqualTo("me");
         Bytes real = Messages.decode(
@@ -60,7 +60,7 @@ class QueriesTest {
         assertThat(response.payload()).isEqualTo(real);
         assertThat(me.drain()).containsExactly(query);
         me.receive(query.clone());
-        assertThat(me.carrier.sent).hasSize(1);
+        assertThat(me.memberlist.sent).hasSize(1);
         assertThat(me.drain()).isEmpty();
     }
 
@@ -68,7 +68,7 @@ class QueriesTest {
     void acknowledgesLikeConsul() {
         TestMember client = new TestMember();
         client.receive(Vectors.serfMessages("query-ack-filter-tag").getFirst());
-        assertThat(client.carrier.sent).singleElement().satisfies(sent -> {
+        assertThat(client.memberlist.sent).singleElement().satisfies(sent -> {
             QueryResponse response = response(sent.message());
             assertThat(response.isAcknowledgement()).isTrue();
             assertThat(response.payload()).isNull();
@@ -81,13 +81,13 @@ class QueriesTest {
     void allFiltersMustMatch() {
         List<Bytes> both = List.of(QueryFilters.names(List.of("x", "me")), QueryFilters.tag("role", "^no"));
         me.receive(query("_serf_ping", 1, both, QueryMessage.ACKNOWLEDGE, 0));
-        assertThat(me.carrier.sent).hasSize(1);
+        assertThat(me.memberlist.sent).hasSize(1);
         me.receive(query("_serf_ping", 2, List.of(both.getFirst(), QueryFilters.tag("role", "^server")), 1, 0));
         me.receive(query("_serf_ping", 3, List.of(QueryFilters.names(List.of("Me"))), 1, 0));
         me.receive(query("_serf_ping", 4, List.of(Bytes.wrap(new byte[] {7})), 1, 0));
         me.receive(query("_serf_ping", 5, List.of(QueryFilters.tag("role", "(")), 1, 0));
         me.receive(query("_serf_ping", 6, List.of(Bytes.EMPTY), 1, 0));
-        assertThat(me.carrier.sent).hasSize(1);
+        assertThat(me.memberlist.sent).hasSize(1);
         assertThat(me.drain()).hasSize(6);
     }
 
@@ -101,15 +101,15 @@ class QueriesTest {
     @Test
     void relaysResponsesWhenEnoughMembersExist() {
         me.receive(query("_serf_ping", 1, List.of(), QueryMessage.ACKNOWLEDGE, 2));
-        assertThat(me.carrier.sent).hasSize(1);
+        assertThat(me.memberlist.sent).hasSize(1);
         me.join("a", 7001);
         me.join("b", 7002);
-        me.carrier.sent.clear();
+        me.memberlist.sent.clear();
         me.receive(query("_serf_ping", 2, List.of(), QueryMessage.ACKNOWLEDGE, 2));
-        assertThat(me.carrier.sent).hasSize(3);
-        byte[] direct = me.carrier.sent.getFirst().message();
+        assertThat(me.memberlist.sent).hasSize(3);
+        byte[] direct = me.memberlist.sent.getFirst().message();
         Messages.Relayed relayed =
-                Messages.decodeRelay(me.carrier.sent.getLast().message());
+                Messages.decodeRelay(me.memberlist.sent.getLast().message());
         assertThat(relayed.message()).isEqualTo(direct);
         assertThat(relayed.header().name()).isEqualTo("asker");
         assertThat(relayed.header().address().port()).isEqualTo(SOURCE.getPort());
@@ -119,7 +119,7 @@ class QueriesTest {
     void forwardsRelayMessages() {
         byte[] relay = Vectors.serfMessages("query-relay").getFirst();
         me.receive(relay);
-        assertThat(me.carrier.sent).singleElement().satisfies(sent -> {
+        assertThat(me.memberlist.sent).singleElement().satisfies(sent -> {
             assertThat(sent.to()).isEqualTo(new InetSocketAddress("127.0.71.5", 18301));
             assertThat(sent.message()).isEqualTo(Messages.decodeRelay(relay).message());
         });
@@ -128,7 +128,7 @@ class QueriesTest {
     @Test
     void dropsResponsesToUnknownQueries() {
         me.receive(Vectors.serfMessages("query-response-unknown").getFirst());
-        assertThat(me.carrier.sent).isEmpty();
+        assertThat(me.memberlist.sent).isEmpty();
     }
 
     @Test
@@ -195,8 +195,8 @@ class QueriesTest {
                 .isEqualTo(Vectors.load("file-keyring-rewritten").get("text"));
         KeyringResult list = run(encrypted, "list", "");
         assertThat(list.keys()).isEqualTo(Map.of(OTHER, 1));
-        Keyring again = KeyringSetup.of(KEY, file, "LAN", LoggerFactory.getLogger("agent"));
-        assertThat(again.keys()).isEqualTo(keyring.keys());
+        Keyring reloaded = KeyringSetup.of(KEY, file, "LAN", LoggerFactory.getLogger("agent"));
+        assertThat(reloaded.keys()).isEqualTo(keyring.keys());
     }
 
     @Test
@@ -230,27 +230,27 @@ class QueriesTest {
     void votesLikeConsul() {
         me.join("c2", 18301);
         me.receive(Vectors.serfMessages("conflict-vote-query").getFirst());
-        QueryResponse response = response(me.carrier.sent.getFirst().message());
+        QueryResponse response = response(me.memberlist.sent.getFirst().message());
         assertThat(MessageType.of(response.payload().array())).isEqualTo(MessageType.CONFLICT_RESPONSE);
         me.receive(Vectors.serfMessages("query-conflict-unknown").getFirst());
         assertThat(HexFormat.of()
-                        .formatHex(response(me.carrier.sent.getLast().message())
+                        .formatHex(response(me.memberlist.sent.getLast().message())
                                 .payload()
                                 .array()))
                 .isEqualTo("06c0");
         me.receive(query("_serf_conflict", 90, List.of(), 0, 0, "me"));
-        assertThat(me.carrier.sent).hasSize(2);
+        assertThat(me.memberlist.sent).hasSize(2);
     }
 
     @Test
     void minorityShutsDown() {
         TestMember client = new TestMember(settings -> settings.withConflictResolution(true), null);
         client.join("a", 7001);
-        client.delegate.conflict(client.carrier.self(), FakeCarrier.node("me", 7777, new byte[0]));
+        client.delegate.conflict(client.memberlist.self(), FakeMemberlist.node("me", 7777, new byte[0]));
         client.thread.run();
-        assertThat(client.carrier.closed).isFalse();
+        assertThat(client.memberlist.closed).isFalse();
         client.advance(Duration.ofSeconds(4));
-        assertThat(client.carrier.closed).isTrue();
+        assertThat(client.memberlist.closed).isTrue();
     }
 
     @Test
@@ -258,7 +258,7 @@ class QueriesTest {
         TestMember client = new TestMember(settings -> settings.withConflictResolution(true), null);
         TestMember voter = new TestMember();
         voter.join("me", 7000);
-        client.delegate.conflict(client.carrier.self(), FakeCarrier.node("me", 7777, new byte[0]));
+        client.delegate.conflict(client.memberlist.self(), FakeMemberlist.node("me", 7777, new byte[0]));
         QueryMessage query = Messages.decode(client.drain().getFirst(), QueryMessageCodec.INSTANCE);
         for (String name : List.of("a", "b")) {
             MemberRecord record = MemberRecord.of(voter.member("me"));
@@ -269,14 +269,14 @@ class QueriesTest {
                     QueryResponseCodec.INSTANCE));
         }
         client.advance(Duration.ofSeconds(4));
-        assertThat(client.carrier.closed).isFalse();
+        assertThat(client.memberlist.closed).isFalse();
     }
 
     @Test
     void serversOnlyLogNameConflicts() {
-        me.delegate.conflict(me.carrier.self(), FakeCarrier.node("me", 7777, new byte[0]));
+        me.delegate.conflict(me.memberlist.self(), FakeMemberlist.node("me", 7777, new byte[0]));
         me.advance(Duration.ofSeconds(10));
-        assertThat(me.carrier.closed).isFalse();
+        assertThat(me.memberlist.closed).isFalse();
         assertThat(me.drain()).isEmpty();
     }
 

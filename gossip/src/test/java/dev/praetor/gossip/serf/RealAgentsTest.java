@@ -57,7 +57,7 @@ final class RealAgentsTest {
     @TempDir
     Path directory;
 
-    private final GoBinaries programs = new GoBinaries();
+    private final GoBinaries binaries = new GoBinaries();
     private final List<Pool> pools = new ArrayList<>();
     private final BlockingQueue<UserEvent> events = new LinkedBlockingQueue<>();
     private final SleepingTimers timers = new SleepingTimers("test-timers");
@@ -67,7 +67,7 @@ final class RealAgentsTest {
     @AfterEach
     void stop() {
         pools.forEach(Pool::close);
-        programs.close();
+        binaries.close();
         metrics.close();
         timers.close();
     }
@@ -80,15 +80,15 @@ final class RealAgentsTest {
         final int http;
         final Process process;
 
-        RealAgent(String host, List<String> more) throws IOException {
+        RealAgent(String host, List<String> extraArguments) throws IOException {
             this.host = host;
             lan = freePort(host);
             wan = freePort(host);
             http = freePort(host);
             List<String> command = GoBinaries.agent(host, http);
             command.addAll(List.of("-serf-lan-port=" + lan, "-serf-wan-port=" + wan, "-server-port=" + freePort(host)));
-            command.addAll(more);
-            process = programs.run(directory, command);
+            command.addAll(extraArguments);
+            process = binaries.run(directory, command);
             until(() -> assertThat(cli("members")).containsPattern("peer\\s.*alive"));
         }
 
@@ -186,13 +186,13 @@ final class RealAgentsTest {
         assertThat(value(ours.join(List.of(server.address()), true))).isEqualTo(1);
         until(() -> assertThat(server.cli("members")).containsPattern("praetor\\s.*alive\\s+client\\s+1\\.21\\.4"));
         assertThat(status(ours, "peer")).isEqualTo(MemberStatus.ALIVE);
-        exchangesEvents(server, ours);
+        assertExchangesEvents(server, ours);
         until(() -> assertThat(ours.coordinate("peer")).isNotNull());
         value(ours.leave());
         until(() -> assertThat(server.cli("members")).containsPattern("praetor\\s.*left"));
     }
 
-    private void exchangesEvents(RealAgent server, Pool ours) throws InterruptedException {
+    private void assertExchangesEvents(RealAgent server, Pool ours) throws InterruptedException {
         assertThat(server.cli("event", "-name=deploy", "hello")).contains("Event ID");
         UserEvent event;
         do {
@@ -217,12 +217,12 @@ final class RealAgentsTest {
         until(() -> assertThat(server.cli("members")).containsPattern("praetor\\s.*alive"));
         ours.close();
         until(() -> assertThat(server.cli("members")).containsPattern("praetor\\s.*failed"));
-        Pool again = open("127.0.0.84", client(), null);
+        Pool restarted = open("127.0.0.84", client(), null);
         // It finds the server through its snapshot.
-        until(() -> assertThat(status(again, "peer")).isEqualTo(MemberStatus.ALIVE));
+        until(() -> assertThat(status(restarted, "peer")).isEqualTo(MemberStatus.ALIVE));
         until(() -> assertThat(server.cli("members")).containsPattern("praetor\\s.*alive"));
         server.process.destroyForcibly();
-        until(() -> assertThat(status(again, "peer")).isEqualTo(MemberStatus.FAILED));
+        until(() -> assertThat(status(restarted, "peer")).isEqualTo(MemberStatus.FAILED));
     }
 
     @Test
@@ -253,9 +253,9 @@ final class RealAgentsTest {
         reserved.put("role", "praetor-reserved");
         value(ours.tags(reserved));
         value(ours.tags(server()));
-        ours.present(false);
+        ours.setVisible(false);
         until(() -> assertThat(server.cli("members", "-wan")).containsPattern("praetor\\s.*left"));
-        ours.present(true);
+        ours.setVisible(true);
         until(() -> assertThat(server.cli("members", "-wan")).containsPattern("praetor\\s.*alive"));
         until(() -> assertThat(status(ours, "praetor")).isEqualTo(MemberStatus.ALIVE));
     }
@@ -278,7 +278,7 @@ final class RealAgentsTest {
         assertThat(response.primaryKeys()).isEqualTo(Map.of(OTHER, 2));
         value(ours.installKey(KEY, 1));
         assertThat(server.cli("keyring", "-list", "-local-only")).contains(KEY + " [2/2]");
-        exchangesEvents(server, ours);
+        assertExchangesEvents(server, ours);
         value(ours.leave());
         until(() -> assertThat(server.cli("members")).containsPattern("praetor\\s.*left"));
     }
@@ -289,7 +289,7 @@ final class RealAgentsTest {
         String host = "127.0.0.89";
         int port = freePort(host);
         int rpc = freePort(host);
-        programs.run(
+        binaries.run(
                 directory,
                 List.of(
                         serf,

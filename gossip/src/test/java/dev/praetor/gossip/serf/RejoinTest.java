@@ -20,19 +20,19 @@ class RejoinTest {
     @Test
     void readsConsulSnapshot() {
         String text = (String) Vectors.load("file-snapshot").get("text");
-        RejoinState remembered = RejoinState.replay(text, false);
-        assertThat(remembered.alive())
+        RejoinState state = RejoinState.replay(text, false);
+        assertThat(state.alive())
                 .isEqualTo(Map.of("c2", "127.0.71.2:18301", "s1", "127.0.71.1:18301", "c3", "127.0.71.3:18301"));
-        assertThat(remembered.clock()).isEqualTo(65);
-        assertThat(remembered.eventClock()).isEqualTo(1010);
-        assertThat(remembered.queryClock()).isEqualTo(56);
-        RejoinState again = RejoinState.replay(remembered.text(), false);
-        assertThat(again.text()).isEqualTo(remembered.text());
+        assertThat(state.clock()).isEqualTo(65);
+        assertThat(state.eventClock()).isEqualTo(1010);
+        assertThat(state.queryClock()).isEqualTo(56);
+        RejoinState restarted = RejoinState.replay(state.text(), false);
+        assertThat(restarted.text()).isEqualTo(state.text());
     }
 
     @Test
     void skipsMalformedLines() {
-        RejoinState remembered = RejoinState.replay(
+        RejoinState state = RejoinState.replay(
                 "alive: a b 1.2.3.4:5\n"
                         + "# x\n"
                         + "coordinate: {}\n\n"
@@ -42,9 +42,9 @@ class RejoinTest {
                         + "alive: nobody\n"
                         + "event-clock: 9",
                 false);
-        assertThat(remembered.alive()).isEqualTo(Map.of("a b", "1.2.3.4:5"));
-        assertThat(remembered.clock()).isEqualTo(7);
-        assertThat(remembered.eventClock()).isZero();
+        assertThat(state.alive()).isEqualTo(Map.of("a b", "1.2.3.4:5"));
+        assertThat(state.clock()).isEqualTo(7);
+        assertThat(state.eventClock()).isZero();
     }
 
     @Test
@@ -69,12 +69,12 @@ class RejoinTest {
         assertThat(Files.readString(file()))
                 .startsWith("alive: me 127.0.0.1:7000\nalive: a 127.0.0.1:7001\nalive: b 127.0.0.1:7002\n")
                 .contains("not-alive: b\n", "event-clock: 2\n", "clock: 50\n");
-        TestMember again = start(false);
-        assertThat(again.carrier.joins).containsExactly("a/127.0.0.1:7001");
-        assertThat(again.drain()).isEmpty();
-        assertThat(again.pool.stats()).containsEntry("member_time", "51").containsEntry("event_time", "3");
-        again.receive(Vectors.serfMessages("user-event").getFirst());
-        assertThat(again.events).isEmpty();
+        TestMember restarted = start(false);
+        assertThat(restarted.memberlist.joins).containsExactly("a/127.0.0.1:7001");
+        assertThat(restarted.drain()).isEmpty();
+        assertThat(restarted.pool.stats()).containsEntry("member_time", "51").containsEntry("event_time", "3");
+        restarted.receive(Vectors.serfMessages("user-event").getFirst());
+        assertThat(restarted.events).isEmpty();
     }
 
     @Test
@@ -82,7 +82,7 @@ class RejoinTest {
         Files.createDirectories(file().getParent());
         Files.writeString(file(), "alive: a 127.0.0.1:1\nalive: b 127.0.0.1:2\nalive: me 127.0.0.1:7000\n");
         TestMember member = new TestMember(settings -> settings.withSnapshot(file(), false), null);
-        assertThat(member.carrier.joins).hasSize(1);
+        assertThat(member.memberlist.joins).hasSize(1);
     }
 
     @Test
@@ -95,8 +95,8 @@ class RejoinTest {
         first.pool.close();
         first.thread.run();
         assertThat(Files.readString(file())).contains("leave\n").doesNotContain("not-alive");
-        assertThat(start(false).carrier.joins).isEmpty();
-        assertThat(start(true).carrier.joins).hasSize(1);
+        assertThat(start(false).memberlist.joins).isEmpty();
+        assertThat(start(true).memberlist.joins).hasSize(1);
     }
 
     @Test

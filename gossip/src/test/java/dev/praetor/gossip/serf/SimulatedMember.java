@@ -62,7 +62,7 @@ final class SimulatedMember implements PoolListener {
                             host,
                             new SplittableRandom(seed + 1),
                             MemberlistObserver.NONE),
-                    new Member(name, address, settings.tags(), MemberStatus.ALIVE, FakeCarrier.VERSIONS));
+                    new Member(name, address, settings.tags(), MemberStatus.ALIVE, FakeMemberlist.VERSIONS));
         } catch (IOException cause) {
             throw new UncheckedIOException(cause);
         }

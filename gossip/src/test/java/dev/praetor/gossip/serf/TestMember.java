@@ -32,8 +32,8 @@ final class TestMember {
     static final InetSocketAddress ADDRESS = new InetSocketAddress("127.0.0.1", 7000);
 
     final TestThread thread = new TestThread();
-    final FakeCarrier carrier = new FakeCarrier("me");
-    final List<String> seen = new ArrayList<>();
+    final FakeMemberlist memberlist = new FakeMemberlist("me");
+    final List<String> memberEvents = new ArrayList<>();
     final List<UserEvent> events = new ArrayList<>();
     final SerfPool pool;
     final Delegate delegate;
@@ -56,24 +56,24 @@ final class TestMember {
                     listener(),
                     delegate -> {
                         created[0] = delegate;
-                        return carrier;
+                        return memberlist;
                     },
-                    new Member("me", ADDRESS, settings.tags(), MemberStatus.ALIVE, FakeCarrier.VERSIONS));
+                    new Member("me", ADDRESS, settings.tags(), MemberStatus.ALIVE, FakeMemberlist.VERSIONS));
         } catch (IOException cause) {
             throw new UncheckedIOException(cause);
         }
         delegate = created[0];
-        carrier.nodes.put("me", FakeCarrier.node("me", 7000, delegate.meta(512)));
+        memberlist.nodes.put("me", FakeMemberlist.node("me", 7000, delegate.meta(512)));
         pool.start();
         thread.run();
-        delegate.joined(carrier.nodes.get("me"));
+        delegate.joined(memberlist.nodes.get("me"));
     }
 
     private PoolListener listener() {
         return new PoolListener() {
             @Override
             public void member(MemberEvent event) {
-                seen.add(event.kind() + " " + event.member().name());
+                memberEvents.add(event.kind() + " " + event.member().name());
             }
 
             @Override
@@ -89,16 +89,16 @@ final class TestMember {
     }
 
     void join(String name, int port, Map<String, String> tags) {
-        Node node = FakeCarrier.node(name, port, Tags.encode(tags));
-        carrier.nodes.put(name, node);
+        Node node = FakeMemberlist.node(name, port, Tags.encode(tags));
+        memberlist.nodes.put(name, node);
         delegate.joined(node);
     }
 
     /** Simulates memberlist declaring a node dead. */
     void lose(String name) {
-        Node node = carrier.nodes.get(name);
+        Node node = memberlist.nodes.get(name);
         Node dead = new Node(name, node.address(), node.meta(), Node.State.DEAD, node.versions());
-        carrier.nodes.put(name, dead);
+        memberlist.nodes.put(name, dead);
         delegate.left(dead);
     }
 
@@ -122,8 +122,8 @@ final class TestMember {
     /** Empties the broadcast queues and returns the distinct messages. */
     List<byte[]> drain() {
         List<byte[]> all = new ArrayList<>();
-        for (List<byte[]> some = gossip(); !some.isEmpty(); some = gossip()) {
-            for (byte[] message : some) {
+        for (List<byte[]> batch = gossip(); !batch.isEmpty(); batch = gossip()) {
+            for (byte[] message : batch) {
                 if (all.stream().noneMatch(known -> Arrays.equals(known, message))) {
                     all.add(message);
                 }

@@ -89,7 +89,7 @@ class UserEventsTest {
         me.delegate.remoteState(state.encode(), true);
         assertThat(me.events).hasSize(1);
         TestMember ignoring = new TestMember();
-        ignoring.carrier.whileJoining = () -> ignoring.delegate.remoteState(state.encode(), true);
+        ignoring.memberlist.whileJoining = () -> ignoring.delegate.remoteState(state.encode(), true);
         ignoring.pool.join(List.of("127.0.0.1:7001"), true);
         ignoring.thread.run();
         assertThat(ignoring.events).isEmpty();

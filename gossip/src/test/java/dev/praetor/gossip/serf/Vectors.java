@@ -56,7 +56,7 @@ public final class Vectors {
         if (plain == null) {
             plain = find(map, "plaintext_hex");
         }
-        peel(HexFormat.of().parseHex(plain == null ? hex : plain), found);
+        unwrap(HexFormat.of().parseHex(plain == null ? hex : plain), found);
         collect(map.get("replies"), found);
     }
 
@@ -76,24 +76,24 @@ public final class Vectors {
         return null;
     }
 
-    private static void peel(byte[] message, List<byte[]> found) {
+    private static void unwrap(byte[] message, List<byte[]> found) {
         switch (message[0]) {
-            case 12 -> peel(Arrays.copyOfRange(message, 5, message.length), found);
-            case 7 -> parts(ByteBuffer.wrap(message, 1, message.length - 1), found);
+            case 12 -> unwrap(Arrays.copyOfRange(message, 5, message.length), found);
+            case 7 -> unwrapCompound(ByteBuffer.wrap(message, 1, message.length - 1), found);
             case 8 -> found.add(userMessage(message));
             case 6 -> found.add(userState(message));
             default -> {}
         }
     }
 
-    private static void parts(ByteBuffer compound, List<byte[]> found) {
+    private static void unwrapCompound(ByteBuffer compound, List<byte[]> found) {
         int[] sizes = new int[compound.get() & 0xff];
         Arrays.setAll(sizes, index -> compound.getShort() & 0xffff);
         for (int size : sizes) {
             byte[] part = new byte[Math.min(size, compound.remaining())];
             compound.get(part);
             if (part.length == size) {
-                peel(part, found);
+                unwrap(part, found);
             }
         }
     }

@@ -28,7 +28,7 @@ public final class GoBinaries implements AutoCloseable {
 
     /** Returns the path of Consul, or skips the test with a message if it is missing. */
     public static String consul() {
-        return needed(System.getenv("CONSUL_BINARY"), "Consul (CONSUL_BINARY)");
+        return requireBinary(System.getenv("CONSUL_BINARY"), "Consul (CONSUL_BINARY)");
     }
 
     /** Returns the path of {@code serf}, or skips the test with a message if it is missing. */
@@ -39,15 +39,15 @@ public final class GoBinaries implements AutoCloseable {
                 return candidate.toString();
             }
         }
-        return needed(null, "serf program");
+        return requireBinary(null, "serf program");
     }
 
-    private static String needed(@Nullable String program, String what) {
-        if (program == null || !Files.isExecutable(Path.of(program))) {
-            System.out.println("SKIPPED: no " + what + " to test against");
-            Assumptions.abort("no " + what);
+    private static String requireBinary(@Nullable String path, String description) {
+        if (path == null || !Files.isExecutable(Path.of(path))) {
+            System.out.println("SKIPPED: no " + description + " to test against");
+            Assumptions.abort("no " + description);
         }
-        return program;
+        return path;
     }
 
     /** Returns a port that is free for both TCP and UDP. */
@@ -86,7 +86,7 @@ public final class GoBinaries implements AutoCloseable {
         Matcher release = RELEASE.matcher(output(consul, "version"));
         int minor = release.find() ? Integer.parseInt(release.group(2)) : 21;
         if (minor < 10) {
-            needed(null, "Consul of 1.10 or later, older ones lack flags that are used here,");
+            requireBinary(null, "Consul of 1.10 or later, older ones lack flags that are used here,");
         }
         // This flag was added in 1.14.
         if (minor >= 14) {

@@ -21,7 +21,7 @@ final class InboxTest {
     private final Inbox inbox = new Inbox(thread::add, arrived -> handled.add(arrived.message()));
 
     private boolean add(Message message) {
-        return inbox.add(new Inbox.Arrived(message, new InetSocketAddress(0), 0));
+        return inbox.add(new Inbox.Received(message, new InetSocketAddress(0), 0));
     }
 
     private void run() {
@@ -68,8 +68,8 @@ final class InboxTest {
             reached.add(arrived.message());
             throw new IllegalStateException("failed");
         });
-        failing.add(new Inbox.Arrived(alive(1), new InetSocketAddress(0), 0));
-        failing.add(new Inbox.Arrived(alive(2), new InetSocketAddress(0), 0));
+        failing.add(new Inbox.Received(alive(1), new InetSocketAddress(0), 0));
+        failing.add(new Inbox.Received(alive(2), new InetSocketAddress(0), 0));
         while (!thread.isEmpty()) {
             try {
                 thread.remove().run();

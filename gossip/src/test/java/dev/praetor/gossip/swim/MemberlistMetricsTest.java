@@ -20,17 +20,17 @@ final class MemberlistMetricsTest {
     void metricNamesMatchConsul() {
         ManualClock clock = new ManualClock();
         Metrics metrics = new Metrics(new MetricNames("consul", "", List.of(), true), clock, new ManualTimers(clock));
-        MemberlistMetrics measured = new MemberlistMetrics(metrics, "lan");
+        MemberlistMetrics observer = new MemberlistMetrics(metrics, "lan");
         for (Counter counter : Counter.values()) {
-            measured.count(counter, 2);
+            observer.count(counter, 2);
         }
         for (Distribution distribution : Distribution.values()) {
-            measured.sample(distribution, 0.5);
+            observer.sample(distribution, 0.5);
         }
-        measured.healthScore(1);
-        measured.stateSize(false, 10);
-        measured.stateSize(true, 20);
-        measured.instances(Map.of(Node.State.ALIVE, 3));
+        observer.healthScore(1);
+        observer.stateSize(false, 10);
+        observer.stateSize(true, 20);
+        observer.instances(Map.of(Node.State.ALIVE, 3));
         String json = new String(metrics.json(), StandardCharsets.UTF_8);
         for (String name : List.of(
                 "msg.alive",

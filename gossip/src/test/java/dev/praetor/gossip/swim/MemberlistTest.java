@@ -64,7 +64,7 @@ final class MemberlistTest {
             return results.getFirst();
         }
 
-        Node.State sees(String name) {
+        Node.State stateOf(String name) {
             Node node = memberlist.node(name);
             return node == null ? null : node.state();
         }
@@ -109,12 +109,12 @@ final class MemberlistTest {
         long stopped = network.nanoTime();
         Member first = members.get(0);
         Member second = members.get(1);
-        while (first.sees("n3") == Node.State.ALIVE && second.sees("n3") == Node.State.ALIVE) {
+        while (first.stateOf("n3") == Node.State.ALIVE && second.stateOf("n3") == Node.State.ALIVE) {
             network.step();
         }
         Duration suspected = Duration.ofNanos(network.nanoTime() - stopped);
         assertThat(suspected).isLessThan(Duration.ofSeconds(4));
-        while (first.sees("n3") != Node.State.DEAD && second.sees("n3") != Node.State.DEAD) {
+        while (first.stateOf("n3") != Node.State.DEAD && second.stateOf("n3") != Node.State.DEAD) {
             network.step();
         }
         assertThat(Duration.ofNanos(network.nanoTime() - stopped).minus(suspected))
@@ -138,7 +138,7 @@ final class MemberlistTest {
             assertThat(member.delegate.events).endsWith("left n4 LEFT");
         }
         network.advance(Duration.ofMinutes(2));
-        assertThat(members.getFirst().sees("n4")).isNull();
+        assertThat(members.getFirst().stateOf("n4")).isNull();
     }
 
     @Test
@@ -187,7 +187,7 @@ final class MemberlistTest {
         List<Member> members = pool(3);
         members.get(2).host.crash();
         network.advance(Duration.ofSeconds(20));
-        assertThat(members.getFirst().sees("n3")).isEqualTo(Node.State.DEAD);
+        assertThat(members.getFirst().stateOf("n3")).isEqualTo(Node.State.DEAD);
         Member early = new Member("n3", 9, null);
         early.join(members.getFirst());
         assertThat(members.getFirst().memberlist.node("n3").address()).isEqualTo(address(3));
@@ -197,7 +197,7 @@ final class MemberlistTest {
         late.join(members.getFirst());
         network.advance(Duration.ofSeconds(3));
         for (Member member : List.of(members.get(0), members.get(1), late)) {
-            assertThat(member.sees("n3")).isEqualTo(Node.State.ALIVE);
+            assertThat(member.stateOf("n3")).isEqualTo(Node.State.ALIVE);
             assertThat(member.memberlist.node("n3").address()).isEqualTo(address(10));
         }
     }
@@ -209,13 +209,13 @@ final class MemberlistTest {
         members.get(2).memberlist.leave();
         network.advance(Duration.ofSeconds(3));
         members.get(2).memberlist.close();
-        Member again = new Member("n3", 3, null);
-        again.join(members.getFirst());
+        Member restarted = new Member("n3", 3, null);
+        restarted.join(members.getFirst());
         network.advance(Duration.ofSeconds(3));
-        for (Member member : List.of(members.get(0), members.get(1), again)) {
-            assertThat(member.sees("n3")).isEqualTo(Node.State.ALIVE);
+        for (Member member : List.of(members.get(0), members.get(1), restarted)) {
+            assertThat(member.stateOf("n3")).isEqualTo(Node.State.ALIVE);
         }
-        assertThat(again.memberlist.healthScore()).isBetween(0, 1);
+        assertThat(restarted.memberlist.healthScore()).isBetween(0, 1);
     }
 
     @Test
@@ -226,7 +226,7 @@ final class MemberlistTest {
         Member bad = new Member("bad", 2, null);
         assertThat(bad.join(first).reached()).isOne();
         network.advance(Duration.ofSeconds(5));
-        assertThat(first.sees("bad")).isNull();
+        assertThat(first.stateOf("bad")).isNull();
         JoinResult result = first.join(bad);
         assertThat(result.failures())
                 .containsExactly("Failed to join 10.0.0.2:8301: Member 'bad' part of wrong datacenter 'dc9'");
@@ -258,8 +258,8 @@ final class MemberlistTest {
         inside.join(first);
         outside.join(first);
         network.advance(Duration.ofSeconds(5));
-        assertThat(first.sees("n2")).isEqualTo(Node.State.ALIVE);
-        assertThat(first.sees("n9")).isNull();
+        assertThat(first.stateOf("n2")).isEqualTo(Node.State.ALIVE);
+        assertThat(first.stateOf("n9")).isNull();
     }
 
     /** wire-gossip.md 6.3: TCP works but UDP is blocked. */
@@ -279,10 +279,10 @@ final class MemberlistTest {
     @Test
     void isolatedNodeDegradesAndRecovers() {
         List<Member> members = pool(5);
-        InetAddress alone = members.getFirst().host.address().getAddress();
+        InetAddress isolated = members.getFirst().host.address().getAddress();
         for (Member other : members.subList(1, 5)) {
-            network.cut(other.host.address().getAddress(), alone);
-            network.cut(alone, other.host.address().getAddress());
+            network.cut(other.host.address().getAddress(), isolated);
+            network.cut(isolated, other.host.address().getAddress());
         }
         network.advance(Duration.ofSeconds(20));
         assertThat(members.getFirst().memberlist.healthScore()).isEqualTo(7);
@@ -302,11 +302,11 @@ final class MemberlistTest {
         Member paused = members.get(3);
         paused.host.pause();
         network.advance(Duration.ofSeconds(12));
-        assertThat(members.getFirst().sees("n4")).isEqualTo(Node.State.DEAD);
+        assertThat(members.getFirst().stateOf("n4")).isEqualTo(Node.State.DEAD);
         paused.host.resume();
         network.advance(Duration.ofSeconds(20));
         for (Member member : members) {
-            assertThat(member.sees("n4")).isEqualTo(Node.State.ALIVE);
+            assertThat(member.stateOf("n4")).isEqualTo(Node.State.ALIVE);
         }
         assertThat(members.getFirst().delegate.events).endsWith("left n4 DEAD", "joined n4");
     }
@@ -315,7 +315,7 @@ final class MemberlistTest {
     @Test
     void keysChangeWhileThePoolRuns() throws Exception {
         Bytes old = Bytes.of("0123456789abcdef");
-        Bytes fresh = Bytes.of("fedcba9876543210");
+        Bytes newKey = Bytes.of("fedcba9876543210");
         List<Keyring> keyrings = new ArrayList<>();
         List<Member> members = new ArrayList<>();
         for (int number = 1; number <= 3; number++) {
@@ -326,10 +326,10 @@ final class MemberlistTest {
         members.get(2).join(members.getFirst());
         network.advance(Duration.ofSeconds(5));
         for (Keyring keyring : keyrings) {
-            keyring.add(fresh);
+            keyring.add(newKey);
         }
         for (Keyring keyring : keyrings) {
-            keyring.use(fresh);
+            keyring.use(newKey);
             network.advance(Duration.ofSeconds(3));
         }
         for (Keyring keyring : keyrings) {
@@ -361,7 +361,7 @@ final class MemberlistTest {
         assertThat(strict.join(outgoing).reached()).isOne();
         assertThat(strict.join(half).reached()).isZero();
         network.advance(Duration.ofSeconds(1));
-        assertThat(outgoing.sees("n1")).isEqualTo(Node.State.ALIVE);
+        assertThat(outgoing.stateOf("n1")).isEqualTo(Node.State.ALIVE);
     }
 
     private static MemberlistSettings verifying(int number, boolean incoming, boolean outgoing) {
@@ -374,9 +374,9 @@ final class MemberlistTest {
     void incompatibleProtocolsDoNotMerge() {
         Member first = new Member("n1", 1, null);
         Bytes versions = Bytes.wrap(new byte[] {1, 5, 2, 2, 5, 9});
-        NodeState odd = new NodeState("odd", Bytes.wrap(new byte[] {10, 0, 0, 9}), 8301, null, 1, 0, versions);
+        NodeState incompatible = new NodeState("odd", Bytes.wrap(new byte[] {10, 0, 0, 9}), 8301, null, 1, 0, versions);
         StateMerge merge = new StateMerge(first.memberlist.context(), null);
-        assertThat(merge.merge(new PushPull(true, List.of(odd), Bytes.EMPTY), null))
+        assertThat(merge.merge(new PushPull(true, List.of(incompatible), Bytes.EMPTY), null))
                 .isEqualTo("Node 'odd' delegate protocol version (9) is incompatible: [2, 5]");
     }
 
@@ -390,7 +390,7 @@ final class MemberlistTest {
         SimulatedHost outside = network.host(address(66));
         outside.send(address(1), Messages.encode(new Dead(0xffff_ffffL, "n1", "x")));
         network.advance(Duration.ofSeconds(1));
-        assertThat(first.sees("n1")).isEqualTo(Node.State.ALIVE);
+        assertThat(first.stateOf("n1")).isEqualTo(Node.State.ALIVE);
         assertThat(first.memberlist.context().self().incarnation()).isZero();
     }
 
@@ -460,7 +460,7 @@ final class MemberlistTest {
         network.advance(Duration.ofMinutes(3));
         for (Member member : members) {
             for (Member other : members) {
-                assertThat(member.sees(other.memberlist.self().name())).isEqualTo(Node.State.ALIVE);
+                assertThat(member.stateOf(other.memberlist.self().name())).isEqualTo(Node.State.ALIVE);
             }
         }
     }
@@ -514,11 +514,11 @@ final class MemberlistTest {
         SimulatedHost outside = network.host(address(66));
         network.conditions(new SimulatedNetwork.Conditions(0, 0, Duration.ofMillis(1), Duration.ofMillis(100)));
         Bytes nowhere = Bytes.wrap(new byte[] {10, 9, 9, 9});
-        byte[] ask = Messages.encode(
+        byte[] request = Messages.encode(
                 new IndirectPing(5, nowhere, 1, "x", true, Bytes.wrap(new byte[] {10, 0, 0, 66}), 8301, "o"));
         long before = network.packets();
         for (int number = 0; number < 20_000; number++) {
-            outside.send(address(1), ask);
+            outside.send(address(1), request);
         }
         network.advance(Duration.ofSeconds(2));
         assertThat(network.packets() - before - 20_000).isBetween(8_192L, 2 * 8_192L + 100);

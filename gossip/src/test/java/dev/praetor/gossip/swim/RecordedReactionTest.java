@@ -47,12 +47,12 @@ final class RecordedReactionTest {
         byte[] acknowledgement = {};
 
         @Override
-        public byte[] acknowledgement() {
+        public byte[] ackPayload() {
             return acknowledgement;
         }
     }
 
-    private void member(String name, int number, String logger, Recorded delegate, Keyring keyring) {
+    private void startMember(String name, int number, String logger, Recorded delegate, Keyring keyring) {
         SimulatedHost host = network.host(address(number));
         Memberlist memberlist = new Memberlist(
                 MemberlistSettings.lan(name, address(number), logger),
@@ -80,7 +80,7 @@ final class RecordedReactionTest {
             }
 
             @Override
-            public void damaged(Transport.IncomingStream stream, CodecException cause) {
+            public void malformed(Transport.IncomingStream stream, CodecException cause) {
                 stream.close();
             }
         });
@@ -142,14 +142,14 @@ final class RecordedReactionTest {
                 delegate.meta = alive.meta().array();
             }
         }
-        member("c3", 3, "agent.quiet", new Recorded(), keyring);
-        member(name, number, "agent." + kind + ".memberlist.lan", delegate, keyring);
+        startMember("c3", 3, "agent.quiet", new Recorded(), keyring);
+        startMember(name, number, "agent." + kind + ".memberlist.lan", delegate, keyring);
         SimulatedHost script = script();
-        byte[] own = Messages.encode(
+        byte[] scriptAlive = Messages.encode(
                 new Alive(1, "p9", Bytes.wrap(new byte[] {127, 0, 71, 9}), 18301, Bytes.EMPTY, PoolContext.VERSIONS));
         network.advance(Duration.ofSeconds(40));
         if (vectorName.matches("dead-.*")) {
-            script.send(address(number), new PacketWriter(keyring, false).write(own, false));
+            script.send(address(number), new PacketWriter(keyring, false).write(scriptAlive, false));
             network.advance(Duration.ofSeconds(1));
         }
         replies.clear();
@@ -214,7 +214,7 @@ final class RecordedReactionTest {
                 }
 
                 @Override
-                public void odd(String text) {
+                public void warning(String text) {
                     throw new AssertionError(text);
                 }
             });

@@ -86,7 +86,7 @@ class RecordingDelegate implements Delegate {
     }
 
     @Override
-    public byte[] acknowledgement() {
+    public byte[] ackPayload() {
         return new byte[0];
     }
 

@@ -60,7 +60,7 @@ public final class SilentDelegate implements Delegate {
     }
 
     @Override
-    public byte[] acknowledgement() {
+    public byte[] ackPayload() {
         return new byte[0];
     }
 

@@ -38,20 +38,20 @@ final class Simulation {
     private long steps;
     private long checks;
     private long trace = 17;
-    private int wrongDeaths;
-    private int excusedDeaths;
-    private int rightDeaths;
+    private int falsePositives;
+    private int excusedFalsePositives;
+    private int truePositives;
 
     /** An observer's last known state of a node. */
-    private record Known(NodeRecord record, long incarnation, Node.State state, InetSocketAddress address) {
+    private record Observation(NodeRecord record, long incarnation, Node.State state, InetSocketAddress address) {
 
-        static Known of(NodeRecord record) {
-            return new Known(record, record.incarnation(), record.state(), record.address());
+        static Observation of(NodeRecord record) {
+            return new Observation(record, record.incarnation(), record.state(), record.address());
         }
 
         /** Returns whether the state is unchanged. Must be fast, because it runs for every node after every step. */
         @SuppressWarnings("ReferenceEquality") // an equal address only costs one more check
-        boolean holds(NodeRecord now) {
+        boolean matches(NodeRecord now) {
             return now == record
                     && now.incarnation() == incarnation
                     && now.state() == state
@@ -71,8 +71,8 @@ final class Simulation {
         Memberlist memberlist;
         boolean running;
         boolean leaving;
-        long hinderedNanos = Long.MIN_VALUE / 2;
-        private final Map<String, Known> known = new HashMap<>();
+        long impairedNanos = Long.MIN_VALUE / 2;
+        private final Map<String, Observation> known = new HashMap<>();
         private final Map<String, Boolean> present = new HashMap<>();
 
         SimulatedNode(String name) {
@@ -95,22 +95,22 @@ final class Simulation {
 
         void stop() {
             if (running) {
-                hindered();
+                markImpaired();
                 running = false;
                 memberlist.close();
                 byHost.remove(host);
             }
         }
 
-        void hindered() {
-            hinderedNanos = network.nanoTime();
+        void markImpaired() {
+            impairedNanos = network.nanoTime();
         }
 
-        boolean isHindered() {
+        boolean isImpaired() {
             return !running
                     || leaving
                     || host.isPaused()
-                    || network.nanoTime() - hinderedNanos < GRACE_PERIOD.toNanos();
+                    || network.nanoTime() - impairedNanos < GRACE_PERIOD.toNanos();
         }
 
         void join(SimulatedNode other) {
@@ -122,7 +122,7 @@ final class Simulation {
             assertThat(present.put(node.name(), true))
                     .as("%s hears twice that %s joined", name, node.name())
                     .isNotEqualTo(true);
-            note("joined", node);
+            addToTrace("joined", node);
         }
 
         @Override
@@ -130,17 +130,17 @@ final class Simulation {
             assertThat(present.put(node.name(), false))
                     .as("%s hears that %s left, who was not there", name, node.name())
                     .isEqualTo(true);
-            note("left", node);
-            SimulatedNode subject = named(node.name());
+            addToTrace("left", node);
+            SimulatedNode subject = nodeNamed(node.name());
             if (node.state() != Node.State.DEAD) {
                 return;
             }
             if (!subject.running) {
-                rightDeaths++;
-            } else if (subject.isHindered() || isHindered()) {
-                excusedDeaths++;
+                truePositives++;
+            } else if (subject.isImpaired() || isImpaired()) {
+                excusedFalsePositives++;
             } else {
-                wrongDeaths++;
+                falsePositives++;
             }
         }
 
@@ -149,11 +149,11 @@ final class Simulation {
             assertThat(present.get(node.name()))
                     .as("%s hears an update of %s, who was not there", name, node.name())
                     .isEqualTo(true);
-            note("updated", node);
+            addToTrace("updated", node);
         }
 
-        private void note(String what, Node node) {
-            trace = trace * 31 + (what + name + node.name() + node.state() + network.nanoTime()).hashCode();
+        private void addToTrace(String event, Node node) {
+            trace = trace * 31 + (event + name + node.name() + node.state() + network.nanoTime()).hashCode();
         }
 
         /** Checks the invariants of this node's table. */
@@ -168,24 +168,24 @@ final class Simulation {
                 known.keySet().removeIf(each -> context.nodes.get(each) == null);
             }
             NodeRecord self = context.nodes.get(name);
-            Node.State right = context.isLeaving() ? Node.State.LEFT : Node.State.ALIVE;
-            boolean sound = alive == memberlist.aliveNodes()
+            Node.State expected = context.isLeaving() ? Node.State.LEFT : Node.State.ALIVE;
+            boolean valid = alive == memberlist.aliveNodes()
                     && context.awareness.score() >= 0
                     && context.awareness.score() <= 7
                     && self != null
-                    && self.state() == right;
-            if (!sound) {
-                throw new AssertionError(name + " of itself: " + (self == null ? "nothing" : Known.of(self))
-                        + ", should be " + right + ", " + alive + " alive, health " + context.awareness.score());
+                    && self.state() == expected;
+            if (!valid) {
+                throw new AssertionError(name + " of itself: " + (self == null ? "nothing" : Observation.of(self))
+                        + ", should be " + expected + ", " + alive + " alive, health " + context.awareness.score());
             }
         }
 
         private void check(PoolContext context, NodeRecord record) {
-            Known before = known.get(record.name);
-            if (before != null && before.holds(record)) {
+            Observation before = known.get(record.name);
+            if (before != null && before.matches(record)) {
                 return;
             }
-            Known now = Known.of(record);
+            Observation now = Observation.of(record);
             known.put(record.name, now);
             checks++;
             assertThat(record.suspicion() != null)
@@ -226,11 +226,11 @@ final class Simulation {
         this.compression = compression;
     }
 
-    SimulatedNode named(String name) {
+    SimulatedNode nodeNamed(String name) {
         return nodes.get(Integer.parseInt(name.substring(1)));
     }
 
-    InetSocketAddress freshAddress() {
+    InetSocketAddress nextAddress() {
         int number = ++addresses;
         try {
             return new InetSocketAddress(
@@ -245,8 +245,8 @@ final class Simulation {
         for (int index = 0; index < count; index++) {
             SimulatedNode node = new SimulatedNode("n" + nodes.size());
             nodes.add(node);
-            node.start(freshAddress());
-            node.hindered();
+            node.start(nextAddress());
+            node.markImpaired();
             if (nodes.size() > 1) {
                 node.join(nodes.get(random.nextInt(nodes.size() - 1)));
             }
@@ -285,13 +285,13 @@ final class Simulation {
         network.conditions(SimulatedNetwork.Conditions.GOOD);
         for (SimulatedNode node : nodes) {
             if (node.running && node.host.isPaused()) {
-                node.hindered();
+                node.markImpaired();
                 node.host.resume();
             }
         }
         SimulatedNode hub = running().getFirst();
         for (SimulatedNode node : running()) {
-            node.hindered();
+            node.markImpaired();
             if (!node.equals(hub)) {
                 node.join(hub);
             }
@@ -325,26 +325,26 @@ final class Simulation {
             }
             for (SimulatedNode subject : running) {
                 NodeRecord seen = observer.memberlist.context().nodes.get(subject.name);
-                NodeRecord own = subject.memberlist.context().self();
+                NodeRecord actual = subject.memberlist.context().self();
                 if (seen == null
                         || seen.state() != Node.State.ALIVE
-                        || seen.incarnation() != own.incarnation()
-                        || !seen.meta().equals(own.meta())
-                        || !seen.address().equals(own.address())) {
+                        || seen.incarnation() != actual.incarnation()
+                        || !seen.meta().equals(actual.meta())
+                        || !seen.address().equals(actual.address())) {
                     return observer.name + " sees " + (seen == null ? "no" : seen.state() + " " + seen.incarnation())
-                            + " " + subject.name + ", which has " + own.incarnation();
+                            + " " + subject.name + ", which has " + actual.incarnation();
                 }
             }
         }
         return "";
     }
 
-    int wrongDeaths() {
-        return wrongDeaths;
+    int falsePositives() {
+        return falsePositives;
     }
 
-    int rightDeaths() {
-        return rightDeaths;
+    int truePositives() {
+        return truePositives;
     }
 
     /** Returns a hash of the order and timing of all events. */
@@ -355,6 +355,7 @@ final class Simulation {
     String report() {
         return nodes.size() + " nodes, " + Duration.ofNanos(network.nanoTime()).toSeconds() + " s, " + steps
                 + " steps, " + checks + " changes checked, " + network.packets() + " packets; taken for dead: "
-                + rightDeaths + " rightly, " + excusedDeaths + " while hindered, " + wrongDeaths + " wrongly";
+                + truePositives + " rightly, " + excusedFalsePositives + " while hindered, " + falsePositives
+                + " wrongly";
     }
 }

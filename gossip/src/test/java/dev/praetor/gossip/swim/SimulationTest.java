@@ -23,8 +23,8 @@ final class SimulationTest {
     private static final int ROUNDS = Integer.getInteger("praetor.simulation.rounds", 1);
     private static final int NODES = Integer.getInteger("praetor.simulation.nodes", 200);
 
-    private static void print(String what, long seed, Simulation simulation) {
-        System.out.println(what + ", seed " + seed + ": " + simulation.report());
+    private static void print(String label, long seed, Simulation simulation) {
+        System.out.println(label + ", seed " + seed + ": " + simulation.report());
     }
 
     @Test
@@ -40,8 +40,8 @@ final class SimulationTest {
                 "quiet: joined in " + joined.toMillis() + " ms, dead found in " + found.toMillis() + " ms",
                 SEED,
                 simulation);
-        assertThat(simulation.wrongDeaths()).isZero();
-        assertThat(simulation.rightDeaths()).isEqualTo(90 * 10);
+        assertThat(simulation.falsePositives()).isZero();
+        assertThat(simulation.truePositives()).isEqualTo(90 * 10);
     }
 
     @Test
@@ -52,7 +52,7 @@ final class SimulationTest {
         simulation.network.conditions(new Conditions(0.25, 0.1, Duration.ofMillis(1), Duration.ofMillis(120)));
         simulation.run(Duration.ofMinutes(2));
         print("lossy", SEED, simulation);
-        assertThat(simulation.wrongDeaths()).isZero();
+        assertThat(simulation.falsePositives()).isZero();
         simulation.heal();
         simulation.converge(Duration.ofMinutes(4));
     }
@@ -63,7 +63,7 @@ final class SimulationTest {
         simulation.grow(NODES);
         Duration joined = simulation.converge(Duration.ofMinutes(8));
         print("large: joined in " + joined.toMillis() + " ms", SEED, simulation);
-        assertThat(simulation.wrongDeaths()).isZero();
+        assertThat(simulation.falsePositives()).isZero();
     }
 
     @Test
@@ -74,7 +74,7 @@ final class SimulationTest {
         simulation.nodes.get(3).stop();
         simulation.converge(Duration.ofMinutes(4));
         print("encrypted", SEED, simulation);
-        assertThat(simulation.rightDeaths()).isEqualTo(11);
+        assertThat(simulation.truePositives()).isEqualTo(11);
     }
 
     @Test
@@ -96,18 +96,18 @@ final class SimulationTest {
         }
     }
 
-    private static Simulation chaos(long seed, int size, int errors) {
+    private static Simulation chaos(long seed, int size, int faults) {
         Simulation simulation = new Simulation(seed, null, false);
         simulation.grow(size);
         simulation.run(Duration.ofSeconds(5));
-        for (int error = 0; error < errors; error++) {
-            error(simulation);
+        for (int fault = 0; fault < faults; fault++) {
+            injectFault(simulation);
             simulation.run(Duration.ofMillis(simulation.random.nextLong(200, 12_000)));
         }
         return simulation;
     }
 
-    private static void error(Simulation simulation) {
+    private static void injectFault(Simulation simulation) {
         switch (simulation.random.nextInt(10)) {
             case 0 -> crash(simulation);
             case 1, 2 -> restart(simulation);
@@ -143,21 +143,21 @@ final class SimulationTest {
         SimulatedNode contact = simulation.anyRunning();
         node.stop();
         boolean moved = simulation.random.nextInt(3) == 0;
-        node.start(moved ? simulation.freshAddress() : node.host.address());
-        node.hindered();
+        node.start(moved ? simulation.nextAddress() : node.host.address());
+        node.markImpaired();
         node.join(contact);
     }
 
     private static void pause(Simulation simulation) {
         SimulatedNode node = simulation.anyRunning();
-        node.hindered();
+        node.markImpaired();
         node.host.pause();
     }
 
     private static void resume(Simulation simulation) {
         for (SimulatedNode node : simulation.running()) {
             if (node.host.isPaused()) {
-                node.hindered();
+                node.markImpaired();
                 node.host.resume();
             }
         }
@@ -165,16 +165,16 @@ final class SimulationTest {
 
     /** Partitions some nodes from the others. */
     private static void partition(Simulation simulation, boolean bothWays) {
-        List<SimulatedNode> some = simulation.running().stream()
+        List<SimulatedNode> partitioned = simulation.running().stream()
                 .filter(node -> simulation.random.nextInt(4) == 0)
                 .toList();
-        for (SimulatedNode inside : some) {
-            inside.hindered();
+        for (SimulatedNode inside : partitioned) {
+            inside.markImpaired();
             for (SimulatedNode outside : simulation.running()) {
-                if (some.contains(outside)) {
+                if (partitioned.contains(outside)) {
                     continue;
                 }
-                outside.hindered();
+                outside.markImpaired();
                 simulation.network.cut(
                         inside.host.address().getAddress(),
                         outside.host.address().getAddress());
@@ -192,14 +192,14 @@ final class SimulationTest {
             SimulatedNode node = simulation.anyRunning();
             node.memberlist.leave();
             node.leaving = true;
-            node.hindered();
+            node.markImpaired();
         }
     }
 
     private static void degradeNetwork(Simulation simulation) {
         double loss = simulation.random.nextDouble(0.5);
         long max = simulation.random.nextLong(2, 400);
-        simulation.running().forEach(SimulatedNode::hindered);
+        simulation.running().forEach(SimulatedNode::markImpaired);
         simulation.network.conditions(new Conditions(loss, 0.1, Duration.ofMillis(1), Duration.ofMillis(max)));
     }
 

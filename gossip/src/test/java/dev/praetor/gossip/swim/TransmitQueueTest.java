@@ -90,48 +90,48 @@ final class TransmitQueueTest {
         SplittableRandom random = new SplittableRandom(SEED);
         System.out.println("seed " + SEED);
         TransmitQueue queue = new TransmitQueue(() -> 9, 2);
-        List<Waiting> model = new ArrayList<>();
-        Map<String, Waiting> byKey = new HashMap<>();
+        List<ModelEntry> model = new ArrayList<>();
+        Map<String, ModelEntry> byKey = new HashMap<>();
         for (int step = 0; step < 3_000; step++) {
             if (random.nextInt(3) > 0) {
                 String key = random.nextBoolean() ? "k" + random.nextInt(6) : null;
                 String text = "m" + step + "x".repeat(random.nextInt(12));
                 queue.add(key, bytes(text), null);
-                Waiting waiting = new Waiting(text, key, step);
-                Waiting old = key == null ? null : byKey.put(key, waiting);
+                ModelEntry entry = new ModelEntry(text, key, step);
+                ModelEntry old = key == null ? null : byKey.put(key, entry);
                 if (old != null) {
                     model.remove(old);
                 }
-                model.add(waiting);
+                model.add(entry);
             } else {
                 int limit = random.nextInt(80);
-                assertThat(strings(queue.take(3, limit))).isEqualTo(taken(model, byKey, limit));
+                assertThat(strings(queue.take(3, limit))).isEqualTo(takeFromModel(model, byKey, limit));
             }
             assertThat(queue.size()).isEqualTo(model.size());
         }
     }
 
-    private static final class Waiting {
+    private static final class ModelEntry {
         final String text;
         final String key;
         final int number;
         int sent;
 
-        Waiting(String text, String key, int number) {
+        ModelEntry(String text, String key, int number) {
             this.text = text;
             this.key = key;
             this.number = number;
         }
     }
 
-    private static List<String> taken(List<Waiting> model, Map<String, Waiting> byKey, int limit) {
+    private static List<String> takeFromModel(List<ModelEntry> model, Map<String, ModelEntry> byKey, int limit) {
         List<String> strings = new ArrayList<>();
-        List<Waiting> left = new ArrayList<>(model);
+        List<ModelEntry> left = new ArrayList<>(model);
         int used = 0;
         while (true) {
-            Waiting best = null;
-            for (Waiting each : left) {
-                if (used + 3 + each.text.length() <= limit && (best == null || before(each, best))) {
+            ModelEntry best = null;
+            for (ModelEntry each : left) {
+                if (used + 3 + each.text.length() <= limit && (best == null || precedes(each, best))) {
                     best = each;
                 }
             }
@@ -149,7 +149,7 @@ final class TransmitQueueTest {
         }
     }
 
-    private static boolean before(Waiting one, Waiting other) {
+    private static boolean precedes(ModelEntry one, ModelEntry other) {
         if (one.sent != other.sent) {
             return one.sent < other.sent;
         }

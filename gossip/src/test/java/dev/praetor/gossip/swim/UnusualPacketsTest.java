@@ -44,10 +44,10 @@ final class UnusualPacketsTest {
     private final List<byte[]> packets = new ArrayList<>();
 
     /** One test case from the file. */
-    private record Odd(String kind, String name, byte[] bytes, String reply, List<String> log) {}
+    private record PacketCase(String kind, String name, byte[] bytes, String reply, List<String> log) {}
 
-    private static List<Odd> cases() throws IOException {
-        List<Odd> cases = new ArrayList<>();
+    private static List<PacketCase> cases() throws IOException {
+        List<PacketCase> cases = new ArrayList<>();
         try (InputStream in = UnusualPacketsTest.class.getResourceAsStream("/odd-packets.txt")) {
             String text = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
             for (String line : text.lines().toList()) {
@@ -57,7 +57,7 @@ final class UnusualPacketsTest {
                     String[] parts = line.split(" ", -1);
                     byte[] bytes =
                             parts[2].equals("-") ? new byte[0] : HexFormat.of().parseHex(parts[2]);
-                    cases.add(new Odd(parts[0], parts[1], bytes, parts[3], new ArrayList<>()));
+                    cases.add(new PacketCase(parts[0], parts[1], bytes, parts[3], new ArrayList<>()));
                 }
             }
         }
@@ -84,9 +84,9 @@ final class UnusualPacketsTest {
         List<String> found = new ArrayList<>();
         try (LogSystem.Attachment _ = LogSystem.current()
                 .attach(Level.WARN, LogFormat.TEXT, line -> lines.add(new String(line, StandardCharsets.UTF_8)))) {
-            for (Odd odd : cases()) {
-                expected.add(odd.name() + " " + odd.reply() + " " + odd.log());
-                found.add(odd.name() + " " + reaction(sender, odd) + " " + log());
+            for (PacketCase packetCase : cases()) {
+                expected.add(packetCase.name() + " " + packetCase.reply() + " " + packetCase.log());
+                found.add(packetCase.name() + " " + reaction(sender, packetCase) + " " + log());
             }
         }
         assertThat(expected).hasSizeGreaterThan(140);
@@ -106,24 +106,24 @@ final class UnusualPacketsTest {
             }
 
             @Override
-            public void damaged(Transport.IncomingStream stream, CodecException cause) {
+            public void malformed(Transport.IncomingStream stream, CodecException cause) {
                 stream.close();
             }
         };
     }
 
-    private String reaction(SimulatedHost sender, Odd odd) {
+    private String reaction(SimulatedHost sender, PacketCase packetCase) {
         packets.clear();
         lines.clear();
         List<Message> responses = new ArrayList<>();
-        if (odd.kind().equals("packet")) {
-            sender.send(AGENT, odd.bytes());
-            network.advance(Duration.ofMillis(odd.name().startsWith("indirect") ? 700 : 100));
+        if (packetCase.kind().equals("packet")) {
+            sender.send(AGENT, packetCase.bytes());
+            network.advance(Duration.ofMillis(packetCase.name().startsWith("indirect") ? 700 : 100));
             for (byte[] packet : packets) {
                 responses.addAll(read(packet));
             }
-        } else if (odd.bytes().length > 0) {
-            sender.exchange(AGENT, odd::bytes, true, Duration.ofSeconds(5), result -> {
+        } else if (packetCase.bytes().length > 0) {
+            sender.exchange(AGENT, packetCase::bytes, true, Duration.ofSeconds(5), result -> {
                 if (result instanceof Transport.ExchangeResult.Answered(byte[] response)) {
                     responses.add(read(new StreamReader(null, true), response));
                 }
@@ -167,7 +167,7 @@ final class UnusualPacketsTest {
             }
 
             @Override
-            public void odd(String text) {
+            public void warning(String text) {
                 throw new AssertionError(text);
             }
         });

@@ -56,7 +56,7 @@ final class NettyTransportTest {
         }
 
         @Override
-        public void damaged(Transport.IncomingStream stream, CodecException cause) {
+        public void malformed(Transport.IncomingStream stream, CodecException cause) {
             damaged.add(cause.getMessage());
             stream.close();
         }
@@ -77,9 +77,9 @@ final class NettyTransportTest {
     }
 
     private static Transport.ExchangeResult exchange(
-            NettyTransport from, InetSocketAddress to, boolean answered, Duration timeout) throws Exception {
+            NettyTransport from, InetSocketAddress to, boolean expectResponse, Duration timeout) throws Exception {
         BlockingQueue<Transport.ExchangeResult> results = new LinkedBlockingQueue<>();
-        from.exchange(to, () -> MESSAGE, answered, timeout, results::add);
+        from.exchange(to, () -> MESSAGE, expectResponse, timeout, results::add);
         return results.poll(20, TimeUnit.SECONDS);
     }
 
@@ -120,11 +120,11 @@ final class NettyTransportTest {
     void connectionRefusedErrorMatchesGo() throws Exception {
         NettyTransport one = transport();
         NettyTransport two = transport();
-        InetSocketAddress gone = two.address();
+        InetSocketAddress closedAddress = two.address();
         two.close();
-        assertThat(exchange(one, gone, true, Duration.ofSeconds(10)))
+        assertThat(exchange(one, closedAddress, true, Duration.ofSeconds(10)))
                 .isEqualTo(new Transport.ExchangeResult.Failed(
-                        false, "dial tcp 127.0.0.1:" + gone.getPort() + ": connect: connection refused"));
+                        false, "dial tcp 127.0.0.1:" + closedAddress.getPort() + ": connect: connection refused"));
     }
 
     @Test
@@ -169,11 +169,11 @@ final class NettyTransportTest {
     void streamsBeyondTheBudgetAreClosed() throws Exception {
         StreamBudget budget = new StreamBudget();
         StreamBudget.Share share = budget.open();
-        assertThat(share.take(60_000_000)).isTrue();
+        assertThat(share.reserve(60_000_000)).isTrue();
         StreamBudget.Share other = budget.open();
-        assertThat(other.take(10_000_000)).isFalse();
-        share.end();
-        assertThat(other.take(10_000_000)).isTrue();
+        assertThat(other.reserve(10_000_000)).isFalse();
+        share.release();
+        assertThat(other.reserve(10_000_000)).isTrue();
         int opened = 1;
         while (budget.open() != null) {
             opened++;
@@ -215,9 +215,9 @@ final class NettyTransportTest {
         int port = one.address().getPort();
         one.close();
         one.close();
-        NettyTransport again = NettyTransport.listen("test", loopback(port), Duration.ofSeconds(1), Clock.SYSTEM);
-        open.add(again);
-        await().untilAsserted(() -> assertThat(again.address().getPort()).isEqualTo(port));
+        NettyTransport reopened = NettyTransport.listen("test", loopback(port), Duration.ofSeconds(1), Clock.SYSTEM);
+        open.add(reopened);
+        await().untilAsserted(() -> assertThat(reopened.address().getPort()).isEqualTo(port));
     }
 
     /** A state with thousands of nodes arrives in many reads. */

@@ -47,8 +47,8 @@ final class RealPeersTest {
     @TempDir
     Path directory;
 
-    private final GoBinaries programs = new GoBinaries();
-    private final List<Runnable> closing = new ArrayList<>();
+    private final GoBinaries binaries = new GoBinaries();
+    private final List<Runnable> cleanups = new ArrayList<>();
 
     /** A Praetor node on real sockets. */
     private final class OurNode {
@@ -58,14 +58,14 @@ final class RealPeersTest {
         final Memberlist memberlist;
 
         OurNode(String host, @Nullable Keyring keyring) throws IOException {
-            InetSocketAddress expected = new InetSocketAddress(InetAddress.ofLiteral(host), 0);
-            transport = NettyTransport.listen("test-io", expected, Duration.ofSeconds(10), thread);
+            InetSocketAddress bindAddress = new InetSocketAddress(InetAddress.ofLiteral(host), 0);
+            transport = NettyTransport.listen("test-io", bindAddress, Duration.ofSeconds(10), thread);
             MemberlistSettings settings = MemberlistSettings.lan("praetor", transport.address(), "test.memberlist")
                     .withTuning(GossipTuning.LAN);
             memberlist = new Memberlist(
                     settings, delegate, keyring, thread, transport, new SplittableRandom(1), MemberlistObserver.NONE);
             thread.execute(memberlist::start);
-            closing.add(() -> {
+            cleanups.add(() -> {
                 memberlist.close();
                 thread.close();
             });
@@ -77,7 +77,7 @@ final class RealPeersTest {
             return results.poll(30, TimeUnit.SECONDS);
         }
 
-        Node.@Nullable State sees(String name) {
+        Node.@Nullable State stateOf(String name) {
             return CompletableFuture.supplyAsync(
                             (Supplier<Node.@Nullable State>) () -> {
                                 Node node = memberlist.node(name);
@@ -102,25 +102,26 @@ final class RealPeersTest {
 
     @AfterEach
     void stop() {
-        closing.forEach(Runnable::run);
-        programs.close();
+        cleanups.forEach(Runnable::run);
+        binaries.close();
     }
 
-    private Supplier<String> serf(String host, int port, List<String> more) throws IOException {
+    private Supplier<String> serf(String host, int port, List<String> extraArguments) throws IOException {
         String serf = GoBinaries.serf();
         int rpc = freePort(host);
         List<String> command = new ArrayList<>(
                 List.of(serf, "agent", "-node=peer", "-bind=" + host + ":" + port, "-rpc-addr=" + host + ":" + rpc));
-        command.addAll(more);
-        programs.run(directory, command);
+        command.addAll(extraArguments);
+        binaries.run(directory, command);
         Supplier<String> members = () -> output(serf, "members", "-rpc-addr=" + host + ":" + rpc);
         awaitMember(members, "peer", "alive");
         return members;
     }
 
-    private void livesAndLeaves(OurNode ours, String peer, Supplier<String> members) throws InterruptedException {
+    private void assertStaysAliveThenLeaves(OurNode ours, String peer, Supplier<String> members)
+            throws InterruptedException {
         awaitMember(members, "praetor", "alive");
-        assertThat(ours.sees(peer)).isEqualTo(Node.State.ALIVE);
+        assertThat(ours.stateOf(peer)).isEqualTo(Node.State.ALIVE);
         await().atMost(TIMEOUT).until(() -> ours.delegate.probes() >= 3);
         assertThat(members.get()).containsPattern("praetor\\s.*alive");
         ours.leave();
@@ -134,7 +135,7 @@ final class RealPeersTest {
         Supplier<String> members = serf("127.0.0.71", port, List.of());
         OurNode ours = new OurNode("127.0.0.72", null);
         assertThat(ours.join("127.0.0.71:" + port)).isEqualTo(new JoinResult(1, List.of()));
-        livesAndLeaves(ours, "peer", members);
+        assertStaysAliveThenLeaves(ours, "peer", members);
     }
 
     @Test
@@ -146,7 +147,7 @@ final class RealPeersTest {
         OurNode ours = new OurNode(
                 "127.0.0.74", new Keyring(Bytes.wrap(Base64.getDecoder().decode(KEY)), List.of()));
         assertThat(ours.join("127.0.0.73:" + port)).isEqualTo(new JoinResult(1, List.of()));
-        livesAndLeaves(ours, "peer", members);
+        assertStaysAliveThenLeaves(ours, "peer", members);
     }
 
     @Test
@@ -155,11 +156,11 @@ final class RealPeersTest {
         serf("127.0.0.75", port, List.of());
         OurNode ours = new OurNode("127.0.0.76", null);
         assertThat(ours.join("127.0.0.75:" + port).reached()).isOne();
-        programs.close();
-        await().atMost(TIMEOUT).until(() -> ours.sees("peer") == Node.State.DEAD);
+        binaries.close();
+        await().atMost(TIMEOUT).until(() -> ours.stateOf("peer") == Node.State.DEAD);
     }
 
-    private Supplier<String> consul(String host, int port, List<String> more) throws IOException {
+    private Supplier<String> consul(String host, int port, List<String> extraArguments) throws IOException {
         int http = freePort(host);
         List<String> command = GoBinaries.agent(host, http);
         command.addAll(List.of(
@@ -167,8 +168,8 @@ final class RealPeersTest {
                 "-serf-lan-port=" + port,
                 "-serf-wan-port=" + freePort(host),
                 "-server-port=" + freePort(host)));
-        command.addAll(more);
-        programs.run(directory, command);
+        command.addAll(extraArguments);
+        binaries.run(directory, command);
         Supplier<String> members = () -> output(GoBinaries.consul(), "members", "-http-addr=" + host + ":" + http);
         awaitMember(members, "peer", "alive");
         return members;
@@ -180,7 +181,7 @@ final class RealPeersTest {
         Supplier<String> members = consul("127.0.0.77", port, List.of());
         OurNode ours = new OurNode("127.0.0.78", null);
         assertThat(ours.join("127.0.0.77:" + port)).isEqualTo(new JoinResult(1, List.of()));
-        livesAndLeaves(ours, "peer", members);
+        assertStaysAliveThenLeaves(ours, "peer", members);
     }
 
     @Test
@@ -192,6 +193,6 @@ final class RealPeersTest {
         OurNode ours = new OurNode(
                 "127.0.0.80", new Keyring(Bytes.wrap(Base64.getDecoder().decode(KEY)), List.of()));
         assertThat(ours.join("127.0.0.79:" + port)).isEqualTo(new JoinResult(1, List.of()));
-        livesAndLeaves(ours, "peer", members);
+        assertStaysAliveThenLeaves(ours, "peer", members);
     }
 }

@@ -10,9 +10,9 @@ final class AclStatuses {
     private AclStatuses() {}
 
     static Status of(Throwable cause) {
-        Status known = RpcStatuses.of(cause);
-        return known.message().equals("ACL support disabled")
-                ? new Status(Code.FAILED_PRECONDITION, known.message())
-                : known;
+        Status status = RpcStatuses.of(cause);
+        return status.message().equals("ACL support disabled")
+                ? new Status(Code.FAILED_PRECONDITION, status.message())
+                : status;
     }
 }

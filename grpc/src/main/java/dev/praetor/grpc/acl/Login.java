@@ -50,11 +50,11 @@ public record Login(Router router) implements Method {
 
     /** Any otherwise unclassified error means that the auth method rejected the credential. */
     private static Status toStatus(Throwable cause) {
-        Status known = AclStatuses.of(cause);
-        String text = known.message();
+        Status status = AclStatuses.of(cause);
+        String text = status.message();
         if (text.startsWith(UNKNOWN_METHOD)) {
             return new Status(Code.INVALID_ARGUMENT, text.substring("ACL not found: ".length()));
         }
-        return known.code() == Code.UNKNOWN ? new Status(Code.UNAUTHENTICATED, text) : known;
+        return status.code() == Code.UNKNOWN ? new Status(Code.UNAUTHENTICATED, text) : status;
     }
 }

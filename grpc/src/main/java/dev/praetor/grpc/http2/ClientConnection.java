@@ -35,7 +35,7 @@ public final class ClientConnection {
     private static final AsciiString GRPC = AsciiString.cached("application/grpc");
     private static final AsciiString TRAILERS = AsciiString.cached("trailers");
 
-    private static final Status LOST = new Status(Code.UNAVAILABLE, "the connection to the server was lost");
+    private static final Status CONNECTION_LOST = new Status(Code.UNAVAILABLE, "the connection to the server was lost");
 
     private final Http2Client client;
     private final EventExecutor loop;
@@ -43,7 +43,7 @@ public final class ClientConnection {
     private long buffered;
 
     /** A handle for cancelling a call. */
-    public interface Open {
+    public interface CallHandle {
 
         /** Cancels the call. Its listener is not notified again. Idempotent. */
         void cancel();
@@ -72,7 +72,7 @@ public final class ClientConnection {
      * @param method {@code package.Service/Method}
      * @param request a message with its gRPC prefix
      */
-    public Open call(String method, byte[] request, ResponseListener listener) {
+    public CallHandle call(String method, byte[] request, ResponseListener listener) {
         Call call = new Call(listener);
         onLoop(() -> call.start(method, request));
         return call;
@@ -92,7 +92,7 @@ public final class ClientConnection {
     }
 
     /** A call's listener and its partially received message. */
-    private final class Call implements Open, Http2Client.StreamListener {
+    private final class Call implements CallHandle, Http2Client.StreamListener {
 
         private final ResponseListener listener;
         private final MessageBuffer buffer = new MessageBuffer(MAX_MESSAGE_BYTES, "");
@@ -177,7 +177,7 @@ public final class ClientConnection {
 
         @Override
         public void closed() {
-            end(LOST);
+            end(CONNECTION_LOST);
             chargeBuffer();
         }
 

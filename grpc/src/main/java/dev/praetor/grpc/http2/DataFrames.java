@@ -31,7 +31,7 @@ final class DataFrames extends ChannelOutboundHandlerAdapter {
     private static final int TYPE_AND_FLAGS = 0;
 
     private @Nullable ChannelHandlerContext context;
-    private @Nullable ByteBuf joined;
+    private @Nullable ByteBuf coalesced;
     private List<ChannelFutureListener> listeners = new ArrayList<>();
 
     @Override
@@ -51,14 +51,14 @@ final class DataFrames extends ChannelOutboundHandlerAdapter {
             throw new IllegalStateException("not in a pipeline");
         }
         int copied = length > MAX_COPIED_BYTES ? 0 : length;
-        ByteBuf buffer = joined;
+        ByteBuf buffer = coalesced;
         if (buffer != null && buffer.maxWritableBytes() < HEADER + copied) {
-            writeJoined(out);
+            writeCoalesced(out);
             buffer = null;
         }
         if (buffer == null) {
             buffer = out.alloc().directBuffer(HEADER + copied, MAX_BUFFER_BYTES);
-            joined = buffer;
+            coalesced = buffer;
         }
         buffer.writeMedium(length).writeShort(TYPE_AND_FLAGS).writeInt(stream);
         if (copied == length) {
@@ -68,19 +68,19 @@ final class DataFrames extends ChannelOutboundHandlerAdapter {
             }
             return;
         }
-        writeJoined(out);
+        writeCoalesced(out);
         ChannelFuture written = out.write(Unpooled.wrappedBuffer(data, start, length));
         if (listener != null) {
             written.addListener(listener);
         }
     }
 
-    private void writeJoined(ChannelHandlerContext out) {
-        ByteBuf full = joined;
+    private void writeCoalesced(ChannelHandlerContext out) {
+        ByteBuf full = coalesced;
         if (full == null) {
             return;
         }
-        joined = null;
+        coalesced = null;
         ChannelFuture written = out.write(full);
         if (!listeners.isEmpty()) {
             List<ChannelFutureListener> pending = listeners;
@@ -95,24 +95,24 @@ final class DataFrames extends ChannelOutboundHandlerAdapter {
 
     @Override
     public void write(ChannelHandlerContext out, Object message, ChannelPromise promise) {
-        writeJoined(out);
+        writeCoalesced(out);
         out.write(message, promise);
     }
 
     @Override
     public void flush(ChannelHandlerContext out) {
-        writeJoined(out);
+        writeCoalesced(out);
         out.flush();
     }
 
     @Override
     public void close(ChannelHandlerContext out, ChannelPromise promise) {
-        writeJoined(out);
+        writeCoalesced(out);
         out.close(promise);
     }
 
     @Override
     public void handlerRemoved(ChannelHandlerContext out) {
-        writeJoined(out);
+        writeCoalesced(out);
     }
 }

@@ -33,7 +33,7 @@ public final class GrpcPort implements ChannelTakeover {
     }
 
     @Override
-    public void take(Channel channel, CallOrigin origin) {
+    public void takeOver(Channel channel, CallOrigin origin) {
         String client = PortBudget.clientOf(origin.address());
         Status rejection = budget.connect(client, ConnectionMemory.IDLE);
         if (rejection != null) {

@@ -265,7 +265,7 @@ final class IncomingCall implements Responder {
     /** Ends the call on behalf of the connection rather than the method. */
     void abort(Status status) {
         if (!ended) {
-            abort(ResponseHeaders.end(status, !headersSent));
+            abort(ResponseHeaders.trailers(status, !headersSent));
         }
     }
 

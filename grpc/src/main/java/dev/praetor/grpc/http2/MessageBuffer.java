@@ -31,15 +31,15 @@ final class MessageBuffer {
     /** Appends received data. Returns the error if the message is rejected, or {@code null}. */
     @Nullable
     Status add(ByteBuf data) {
-        int more = data.readableBytes();
-        if (size + more > PREFIX + maxBytes) {
-            return tooLarge(size + more - PREFIX);
+        int incoming = data.readableBytes();
+        if (size + incoming > PREFIX + maxBytes) {
+            return tooLarge(size + incoming - PREFIX);
         }
-        if (size + more > bytes.length) {
-            bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, size + more));
+        if (size + incoming > bytes.length) {
+            bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, size + incoming));
         }
-        data.readBytes(bytes, size, more);
-        size += more;
+        data.readBytes(bytes, size, incoming);
+        size += incoming;
         if (size < PREFIX) {
             return null;
         }

@@ -30,7 +30,7 @@ final class PortBudget {
     private final Map<String, Client> clients = new HashMap<>();
     private final IdentityHashMap<byte[], Integer> responses = new IdentityHashMap<>();
     private long used;
-    private long quietUntil = System.nanoTime();
+    private long nextLogNanos = System.nanoTime();
 
     /** The usage of one client address. */
     private static final class Client {
@@ -136,8 +136,8 @@ final class PortBudget {
 
     private Status reject(String reason) {
         long now = System.nanoTime();
-        if (now - quietUntil >= 0) {
-            quietUntil = now + LOG_INTERVAL.toNanos();
+        if (now - nextLogNanos >= 0) {
+            nextLogNanos = now + LOG_INTERVAL.toNanos();
             LOG.atWarn().addKeyValue("reason", reason).log("rejecting gRPC clients");
         }
         return new Status(Code.RESOURCE_EXHAUSTED, reason);

@@ -26,24 +26,26 @@ final class ResponseHeaders {
     private ResponseHeaders() {}
 
     /** Returns the headers that precede the first message. */
-    static Http2Headers head() {
+    static Http2Headers initialHeaders() {
         return new DefaultHttp2Headers(false).status(OK).add(CONTENT_TYPE, GRPC);
     }
 
     /**
      * Returns the trailers that carry the status.
      *
-     * @param first whether no message was sent, which makes this a trailers-only response
+     * @param trailersOnly whether no message was sent, which makes this a trailers-only response
      */
-    static Http2Headers end(Status status, boolean first) {
-        Http2Headers headers = first ? head() : new DefaultHttp2Headers(false);
+    static Http2Headers trailers(Status status, boolean trailersOnly) {
+        Http2Headers headers = trailersOnly ? initialHeaders() : new DefaultHttp2Headers(false);
         headers.add(STATUS, AsciiString.of(Integer.toString(status.code().number())));
-        return status.message().isEmpty() ? headers : headers.add(MESSAGE, AsciiString.of(escaped(status.message())));
+        return status.message().isEmpty()
+                ? headers
+                : headers.add(MESSAGE, AsciiString.of(percentEncode(status.message())));
     }
 
     /** Returns the trailers-only response to a request that is not valid gRPC. */
     static Http2Headers rejection(int httpStatus, Status status) {
-        return end(status, true).status(Integer.toString(httpStatus));
+        return trailers(status, true).status(Integer.toString(httpStatus));
     }
 
     /** Parses the status in the trailers. A missing or unrecognized code becomes {@code UNKNOWN}. */
@@ -56,10 +58,10 @@ final class ResponseHeaders {
                 code = each;
             }
         }
-        return new Status(code, text == null ? "" : unescaped(text.toString()));
+        return new Status(code, text == null ? "" : percentDecode(text.toString()));
     }
 
-    private static String unescaped(String text) {
+    private static String percentDecode(String text) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(text.length());
         for (int at = 0; at < text.length(); at++) {
             boolean escape = text.charAt(at) == '%'
@@ -73,7 +75,7 @@ final class ResponseHeaders {
     }
 
     /** Percent-encodes the percent sign and every byte that is not printable ASCII. */
-    private static String escaped(String text) {
+    private static String percentEncode(String text) {
         StringBuilder escaped = new StringBuilder();
         for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
             boolean continuesCharacter = (each & 0xC0) == 0x80;

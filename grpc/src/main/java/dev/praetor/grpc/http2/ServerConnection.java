@@ -97,13 +97,13 @@ final class ServerConnection extends Http2EventAdapter {
 
     /** Schedules the next check for stalled calls and for a silent client. */
     private void scheduleTimeoutCheck() {
-        long pause = Math.min(
+        long intervalNanos = Math.min(
                         limits.stallTimeout().toNanos(),
                         Math.min(
                                 limits.pingAfter().toNanos(),
                                 limits.pingTimeout().toNanos()))
                 / 3;
-        nextTimeoutCheck = schedule(this::checkTimeouts, pause);
+        nextTimeoutCheck = schedule(this::checkTimeouts, intervalNanos);
     }
 
     private void checkTimeouts() {
@@ -111,12 +111,12 @@ final class ServerConnection extends Http2EventAdapter {
             return;
         }
         long now = System.nanoTime();
-        long silence = now - lastReadAt;
-        if (silence > limits.pingAfter().plus(limits.pingTimeout()).toNanos()) {
+        long idleNanos = now - lastReadAt;
+        if (idleNanos > limits.pingAfter().plus(limits.pingTimeout()).toNanos()) {
             context.close();
             return;
         }
-        if (silence > limits.pingAfter().toNanos() && !pingSent) {
+        if (idleNanos > limits.pingAfter().toNanos() && !pingSent) {
             pingSent = true;
             handler.encoder().writePing(context, false, now, context.newPromise());
             flush();
@@ -144,7 +144,7 @@ final class ServerConnection extends Http2EventAdapter {
 
     @Override
     public void onHeadersRead(
-            ChannelHandlerContext from,
+            ChannelHandlerContext ctx,
             int id,
             Http2Headers headers,
             int dependency,
@@ -153,11 +153,11 @@ final class ServerConnection extends Http2EventAdapter {
             int padding,
             boolean last)
             throws Http2Exception {
-        onHeadersRead(from, id, headers, padding, last);
+        onHeadersRead(ctx, id, headers, padding, last);
     }
 
     @Override
-    public void onHeadersRead(ChannelHandlerContext from, int id, Http2Headers headers, int padding, boolean last)
+    public void onHeadersRead(ChannelHandlerContext ctx, int id, Http2Headers headers, int padding, boolean last)
             throws Http2Exception {
         markRead();
         Http2Stream stream = handler.connection().stream(id);
@@ -204,7 +204,8 @@ final class ServerConnection extends Http2EventAdapter {
         }
         unsentRejections++;
         handler.encoder()
-                .writeHeaders(context, stream.id(), ResponseHeaders.end(status, true), 0, true, context.newPromise())
+                .writeHeaders(
+                        context, stream.id(), ResponseHeaders.trailers(status, true), 0, true, context.newPromise())
                 .addListener(_ -> unsentRejections--);
         if (!last) {
             handler.resetStream(context, stream.id(), Http2Error.NO_ERROR.code(), context.newPromise());
@@ -213,7 +214,7 @@ final class ServerConnection extends Http2EventAdapter {
     }
 
     @Override
-    public int onDataRead(ChannelHandlerContext from, int id, ByteBuf data, int padding, boolean last) {
+    public int onDataRead(ChannelHandlerContext ctx, int id, ByteBuf data, int padding, boolean last) {
         markRead();
         int consumed = data.readableBytes() + padding;
         IncomingCall call = handler.connection().stream(id).getProperty(calls);
@@ -306,24 +307,24 @@ final class ServerConnection extends Http2EventAdapter {
     }
 
     @Override
-    public void onSettingsRead(ChannelHandlerContext from, Http2Settings settings) {
+    public void onSettingsRead(ChannelHandlerContext ctx, Http2Settings settings) {
         cancel(prefaceDeadline);
         prefaceDeadline = null;
         markRead();
     }
 
     @Override
-    public void onPingRead(ChannelHandlerContext from, long data) {
+    public void onPingRead(ChannelHandlerContext ctx, long data) {
         markRead();
     }
 
     @Override
-    public void onPingAckRead(ChannelHandlerContext from, long data) {
+    public void onPingAckRead(ChannelHandlerContext ctx, long data) {
         markRead();
     }
 
     @Override
-    public void onWindowUpdateRead(ChannelHandlerContext from, int id, int increment) {
+    public void onWindowUpdateRead(ChannelHandlerContext ctx, int id, int increment) {
         markRead();
     }
 
@@ -350,7 +351,8 @@ final class ServerConnection extends Http2EventAdapter {
 
     /** Writes the headers that precede the first message. */
     void writeHeaders(Http2Stream stream) {
-        handler.encoder().writeHeaders(context, stream.id(), ResponseHeaders.head(), 0, false, context.newPromise());
+        handler.encoder()
+                .writeHeaders(context, stream.id(), ResponseHeaders.initialHeaders(), 0, false, context.newPromise());
     }
 
     /** Returns the number of parts in which the messages are written. */

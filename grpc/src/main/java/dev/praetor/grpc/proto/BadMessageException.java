@@ -5,7 +5,7 @@ public final class BadMessageException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    public BadMessageException(String text) {
-        super(text, null, false, false);
+    public BadMessageException(String message) {
+        super(message, null, false, false);
     }
 }

@@ -37,7 +37,7 @@ public final class Reflection implements BidiStreamHandler {
     }
 
     @Override
-    public Consumer<byte[]> begin(dev.praetor.grpc.Request opening, Responder responder) {
+    public Consumer<byte[]> begin(dev.praetor.grpc.Request initialRequest, Responder responder) {
         ReflectionProto proto = ReflectionProto.V1;
         return message -> responder.send(proto.response.frame(respond(proto.request.decode(message))));
     }

@@ -62,9 +62,9 @@ public final class PublicMethods {
         /**
          * Adds methods, and returns the services that reflection describes.
          *
-         * @param limited applies the rate limits
+         * @param limiter applies the rate limits
          */
-        List<Service> addTo(Methods.Builder methods, MethodLimiter limited);
+        List<Service> addTo(Methods.Builder methods, MethodLimiter limiter);
     }
 
     /**
@@ -72,52 +72,53 @@ public final class PublicMethods {
      *
      * @param router forwards calls to the server that must handle them
      * @param dns handles {@link #DNS_QUERY}
-     * @param limited applies the rate limits
+     * @param limiter applies the rate limits
      */
     public static Methods ofServer(
-            ServerNode node, Router router, Method dns, MethodLimiter limited, Extension... extensions) {
+            ServerNode node, Router router, Method dns, MethodLimiter limiter, Extension... extensions) {
         Methods.Builder methods = new Methods.Builder()
                 .add(
                         WATCH_SERVERS,
-                        limited.apply(
+                        limiter.apply(
                                 WATCH_SERVERS,
                                 RateClass.READ,
                                 new WatchServers(ReadyServers.of(node), node.admission())));
-        addCa(methods, router, node, limited);
-        return common(methods, List.of(CaProto.SERVICE, DiscoveryProto.SERVICE), router, dns, limited, extensions);
+        addCa(methods, router, node, limiter);
+        return buildWithCommonMethods(
+                methods, List.of(CaProto.SERVICE, DiscoveryProto.SERVICE), router, dns, limiter, extensions);
     }
 
     /** Returns the methods of a client agent. Server discovery is available only on servers. */
     public static Methods ofClient(Router router, Method dns, Extension... extensions) {
-        return common(new Methods.Builder(), List.of(), router, dns, MethodLimiter.NONE, extensions);
+        return buildWithCommonMethods(new Methods.Builder(), List.of(), router, dns, MethodLimiter.NONE, extensions);
     }
 
     /** Adds the CA service, which only servers have. */
-    static void addCa(Methods.Builder methods, Router router, ServerNode node, MethodLimiter limited) {
+    static void addCa(Methods.Builder methods, Router router, ServerNode node, MethodLimiter limiter) {
         methods.add(
                         WATCH_ROOTS,
-                        limited.apply(WATCH_ROOTS, RateClass.READ, new WatchRoots(node.router(), node.admission())))
-                .add(SIGN, limited.apply(SIGN, RateClass.WRITE, new Sign(router)));
+                        limiter.apply(WATCH_ROOTS, RateClass.READ, new WatchRoots(node.router(), node.admission())))
+                .add(SIGN, limiter.apply(SIGN, RateClass.WRITE, new Sign(router)));
     }
 
     /** Adds the methods that are also served on the server port. */
-    static Methods.Builder addToEach(Methods.Builder methods, Router router, MethodLimiter limited) {
-        return methods.add(LOGIN, limited.apply(LOGIN, RateClass.WRITE, new Login(router)))
-                .add(LOGOUT, limited.apply(LOGOUT, RateClass.WRITE, new Logout(router)))
+    static Methods.Builder addSharedMethods(Methods.Builder methods, Router router, MethodLimiter limiter) {
+        return methods.add(LOGIN, limiter.apply(LOGIN, RateClass.WRITE, new Login(router)))
+                .add(LOGOUT, limiter.apply(LOGOUT, RateClass.WRITE, new Logout(router)))
                 .add(TRANSFER_LEADER, new TransferLeader(router));
     }
 
-    private static Methods common(
+    private static Methods buildWithCommonMethods(
             Methods.Builder methods,
-            List<Service> added,
+            List<Service> extraServices,
             Router router,
             Method dns,
-            MethodLimiter limited,
+            MethodLimiter limiter,
             Extension... extensions) {
-        addToEach(methods, router, limited).add(DNS_QUERY, limited.apply(DNS_QUERY, RateClass.READ, dns));
-        List<Service> services = new ArrayList<>(added);
+        addSharedMethods(methods, router, limiter).add(DNS_QUERY, limiter.apply(DNS_QUERY, RateClass.READ, dns));
+        List<Service> services = new ArrayList<>(extraServices);
         for (Extension extension : extensions) {
-            services.addAll(extension.addTo(methods, limited));
+            services.addAll(extension.addTo(methods, limiter));
         }
         Set<String> healthy = Set.copyOf(methods.services());
         methods.add(HEALTH + "/Check", new Health(healthy, false)).add(HEALTH + "/Watch", new Health(healthy, true));

@@ -23,17 +23,17 @@ public final class ServerMethods {
      *
      * @param streaming whether to serve subscriptions; without them, client agents that use streaming (the default)
      *     find no service instances
-     * @param limited applies the rate limits
+     * @param limiter applies the rate limits
      */
-    public static Methods of(ServerNode node, boolean streaming, MethodLimiter limited) {
+    public static Methods of(ServerNode node, boolean streaming, MethodLimiter limiter) {
         Methods.Builder methods = new Methods.Builder();
         if (streaming) {
             methods.add(
                     SUBSCRIBE,
-                    limited.apply(SUBSCRIBE, RateClass.READ, new Subscribe(node.admission(), node.watches())));
+                    limiter.apply(SUBSCRIBE, RateClass.READ, new Subscribe(node.admission(), node.watches())));
         }
-        PublicMethods.addCa(methods, node.router(), node, limited);
-        return PublicMethods.addToEach(methods, node.router(), limited)
+        PublicMethods.addCa(methods, node.router(), node, limiter);
+        return PublicMethods.addSharedMethods(methods, node.router(), limiter)
                 // A client agent with a sidecar requests the peers' trust bundles and treats this error as "none".
                 .disable(PEERING, new Status(Code.FAILED_PRECONDITION, "peering must be enabled to use this endpoint"))
                 .build();

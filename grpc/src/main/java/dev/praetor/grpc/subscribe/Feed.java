@@ -85,16 +85,16 @@ final class Feed implements QuerySubscriber<List<CheckServiceNode>> {
             byLoop = null;
         }
         if (first) {
-            follow();
+            startWatch();
         } else if (latest != null) {
             // Encoding the snapshot can be slow, and this may be an event loop thread.
-            watches.turn().whenDone(turn -> begin(subscriber, turn));
+            watches.onReadExecutor().whenDone(turn -> begin(subscriber, turn));
         }
         return true;
     }
 
-    private void follow() {
-        QuerySubscription<List<CheckServiceNode>> started = watches.follow(subject.query(), subject.sight(), this);
+    private void startWatch() {
+        QuerySubscription<List<CheckServiceNode>> started = watches.follow(subject.query(), subject.aclFilter(), this);
         boolean alreadyEnded;
         synchronized (this) {
             subscription = started;
@@ -106,11 +106,11 @@ final class Feed implements QuerySubscriber<List<CheckServiceNode>> {
     }
 
     private void begin(Subscriber subscriber, Outcome<Boolean> turn) {
-        Latest now = latest;
+        Latest current = latest;
         if (turn instanceof Outcome.Failure<Boolean>(Throwable cause)) {
             subscriber.end(RpcStatuses.of(cause));
-        } else if (now != null) {
-            subscriber.begin(now.snapshot(), now.step());
+        } else if (current != null) {
+            subscriber.begin(current.snapshot(), current.step());
         }
     }
 
@@ -167,7 +167,7 @@ final class Feed implements QuerySubscriber<List<CheckServiceNode>> {
             endAll(RESET);
             return;
         }
-        latest = new Latest(result, before.step().then(events));
+        latest = new Latest(result, before.step().append(events));
         deliver();
     }
 

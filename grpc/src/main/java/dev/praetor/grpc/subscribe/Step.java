@@ -21,8 +21,8 @@ final class Step {
     }
 
     /** Appends and returns the next step. */
-    Step then(byte[] following) {
-        Step added = new Step(following);
+    Step append(byte[] nextEvents) {
+        Step added = new Step(nextEvents);
         next = added;
         return added;
     }

@@ -11,9 +11,9 @@ import java.util.List;
 /**
  * The target of a subscription. Subscribers that see the same data have equal subjects.
  *
- * @param sight the ACL filter for the client's permissions
+ * @param aclFilter the ACL filter for the client's permissions
  */
-record Subject(ListCheckServiceNodes query, ViewRule<List<CheckServiceNode>, List<CheckServiceNode>> sight) {
+record Subject(ListCheckServiceNodes query, ViewRule<List<CheckServiceNode>, List<CheckServiceNode>> aclFilter) {
 
     static Subject of(SubscribeRequest request, Permissions permissions) {
         return new Subject(

@@ -23,10 +23,10 @@ final class Subscriber implements HeldPermissions.EndListener {
 
     private final Responder responder;
     private final boolean resuming;
-    private @Nullable Step sent;
+    private @Nullable Step lastSent;
 
     /** Bytes of changes that were queued since the connection last caught up. */
-    private long behind;
+    private long lagBytes;
 
     /**
      * @param resuming whether the client has state from an earlier stream, which it must discard
@@ -43,8 +43,8 @@ final class Subscriber implements HeldPermissions.EndListener {
     /** Sends the snapshot, unless it was already sent, and then the changes after {@code step}. */
     void begin(byte[] snapshot, Step step) {
         loop().execute(() -> {
-            if (sent == null) {
-                sent = step;
+            if (lastSent == null) {
+                lastSent = step;
                 if (resuming) {
                     responder.send(EventWriter.newSnapshotToFollow());
                 }
@@ -59,14 +59,14 @@ final class Subscriber implements HeldPermissions.EndListener {
      * too far behind. Must be called on the event loop.
      */
     void deliver() {
-        Step last = sent;
+        Step last = lastSent;
         if (last == null) {
             return;
         }
         for (Step next = last.next(); next != null; next = next.next()) {
-            sent = next;
-            behind = responder.isDrained() ? 0 : behind + next.events().length;
-            if (behind > MAX_LAG_BYTES) {
+            lastSent = next;
+            lagBytes = responder.isDrained() ? 0 : lagBytes + next.events().length;
+            if (lagBytes > MAX_LAG_BYTES) {
                 responder.reset();
             }
             responder.send(next.events());

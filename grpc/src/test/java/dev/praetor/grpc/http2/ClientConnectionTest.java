@@ -112,7 +112,7 @@ final class ClientConnectionTest {
     @Test
     void cancellationReachesServer() {
         Recorder recorder = new Recorder();
-        ClientConnection.Open call = connection.call("test.Service/Hold", framed(new byte[0]), recorder);
+        ClientConnection.CallHandle call = connection.call("test.Service/Hold", framed(new byte[0]), recorder);
         await().untilAtomic(held, org.hamcrest.Matchers.is(1));
         call.cancel();
         await().untilAtomic(held, org.hamcrest.Matchers.is(0));

@@ -74,7 +74,7 @@ final class GrpcLimitsTest {
         return client;
     }
 
-    private GrpcClient library() {
+    private GrpcClient libraryClient() {
         GrpcClient client = new GrpcClient(server.address());
         clients.add(client);
         return client;
@@ -97,7 +97,7 @@ final class GrpcLimitsTest {
                 .contains("too many gRPC connections from 127.0.0.1: the limit is 2");
         first.close();
         await().atMost(LONG).until(() -> server.memoryInUse() == ConnectionMemory.IDLE);
-        assertThat(library().call(ECHO, new byte[1]).message()).hasSize(1);
+        assertThat(libraryClient().call(ECHO, new byte[1]).message()).hasSize(1);
     }
 
     @Test
@@ -110,7 +110,7 @@ final class GrpcLimitsTest {
     @Test
     void rejectsStreamsOverTheLimitAndKeepsTheOthers() throws Exception {
         start(SMALL);
-        GrpcClient client = library();
+        GrpcClient client = libraryClient();
         // Calls keep their order only once the client is connected.
         client.call(ECHO, new byte[1]).message();
         List<GrpcClient.Call> calls = new ArrayList<>();
@@ -172,7 +172,7 @@ final class GrpcLimitsTest {
     @Test
     void countsACanceledRequestUntilItsMethodHasFinished() throws Exception {
         start(SMALL);
-        GrpcClient client = library();
+        GrpcClient client = libraryClient();
         GrpcClient.Call call = client.call(SLOW, new byte[20_000], new Metadata(), 1);
         await().atMost(LONG).until(() -> !pending.isEmpty());
         call.cancel();

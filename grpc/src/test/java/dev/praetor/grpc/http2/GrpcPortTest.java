@@ -74,7 +74,7 @@ final class GrpcPortTest {
                         "test.Service/LargeStream",
                         LARGE_LIMIT,
                         (_, responder) -> message -> responder.send(framed(message)))
-                .add("test.Service/Hold", holding())
+                .add("test.Service/Hold", holdingMethod())
                 .add("test.Service/Fail", (_, _) -> {
                     throw new IllegalStateException("meant");
                 })
@@ -87,7 +87,7 @@ final class GrpcPortTest {
         return client;
     }
 
-    private Method holding() {
+    private Method holdingMethod() {
         return (_, responder) -> {
             responder.onClosed(closed::incrementAndGet);
             calls.add(responder);
@@ -105,7 +105,7 @@ final class GrpcPortTest {
         return framed;
     }
 
-    private Responder held() {
+    private Responder awaitHeldCall() {
         await().until(() -> !calls.isEmpty());
         return calls.remove();
     }
@@ -158,10 +158,10 @@ final class GrpcPortTest {
         assertFails(client, "test.Service/Fail", "INTERNAL", "grpc: panic serving request");
     }
 
-    private static void assertFails(GrpcClient client, String method, String code, String text) {
+    private static void assertFails(GrpcClient client, String method, String code, String description) {
         io.grpc.Status end = client.call(method, HELLO).end();
         assertThat(end.getCode()).hasToString(code);
-        assertThat(end.getDescription()).isEqualTo(text);
+        assertThat(end.getDescription()).isEqualTo(description);
     }
 
     @Test
@@ -175,17 +175,17 @@ final class GrpcPortTest {
         assertThat(client.call("test.Service/Echo", HELLO).message()).isEqualTo(HELLO);
     }
 
-    private static void assertFails(GrpcClient client, String method, byte[] request, String text) {
+    private static void assertFails(GrpcClient client, String method, byte[] request, String description) {
         io.grpc.Status end = client.call(method, request).end();
         assertThat(end.getCode()).isEqualTo(io.grpc.Status.Code.RESOURCE_EXHAUSTED);
-        assertThat(end.getDescription()).isEqualTo(text);
+        assertThat(end.getDescription()).isEqualTo(description);
     }
 
     @Test
     void clientCancellationClosesCall() throws IOException {
         GrpcClient client = client(GrpcLimits.DEFAULT);
         GrpcClient.Call call = client.call("test.Service/Hold", HELLO);
-        Responder responder = held();
+        Responder responder = awaitHeldCall();
         responder.send(framed(HELLO));
         assertThat(call.message()).isEqualTo(HELLO);
         call.cancel();
@@ -210,7 +210,7 @@ final class GrpcPortTest {
         }
         // Another call times out meanwhile. An idle stream between messages must not.
         client.call("test.Service/Hold", HELLO, new Metadata(), 1);
-        Responder slow = held();
+        Responder slow = awaitHeldCall();
         for (int count = 0; count < 30; count++) {
             slow.send(framed(new byte[100_000]));
         }
@@ -249,7 +249,7 @@ final class GrpcPortTest {
     void resetsOnlyTheStalledCall() throws IOException {
         GrpcClient client = client(GrpcLimits.DEFAULT.withTimeouts(Duration.ofMillis(300), LONG, LONG));
         GrpcClient.Call call = client.call("test.Service/Hold", HELLO, new Metadata(), 1);
-        Responder responder = held();
+        Responder responder = awaitHeldCall();
         for (int count = 0; count < 30; count++) {
             responder.send(framed(new byte[100_000]));
         }

@@ -54,7 +54,7 @@ final class MessageWriterTest {
     }
 
     @Test
-    void theLibraryReadsWhatWeWrite() throws IOException {
+    void libraryParsesOurOutput() throws IOException {
         for (int round = 0; round < 2000; round++) {
             MessageWriter out = new MessageWriter();
             UnknownFieldSet expected = fill(out, 0);
@@ -73,7 +73,7 @@ final class MessageWriterTest {
     }
 
     @Test
-    void weReadWhatTheLibraryWrites() throws IOException {
+    void parsesLibraryOutput() throws IOException {
         byte[] bytes = new byte[200];
         CodedOutputStream out = CodedOutputStream.newInstance(bytes);
         out.writeFixed32(1, 7);
@@ -107,15 +107,15 @@ final class MessageWriterTest {
         for (int round = 0; round < 100_000; round++) {
             byte[] noise = new byte[random.nextInt(12)];
             random.nextBytes(noise);
-            if (isReadableToUs(noise)) {
-                assertThat(isReadable(noise))
+            if (isReadableByUs(noise)) {
+                assertThat(isReadableByLibrary(noise))
                         .as("seed %s, round %s: %s", SEED, round, HexFormat.of().formatHex(noise))
                         .isTrue();
             }
         }
     }
 
-    private static boolean isReadableToUs(byte[] bytes) {
+    private static boolean isReadableByUs(byte[] bytes) {
         MessageReader in = new MessageReader(bytes);
         try {
             while (in.next() != 0) {
@@ -127,7 +127,7 @@ final class MessageWriterTest {
         }
     }
 
-    private static boolean isReadable(byte[] bytes) {
+    private static boolean isReadableByLibrary(byte[] bytes) {
         try {
             return UnknownFieldSet.parseFrom(bytes) != null;
         } catch (IOException rejected) {

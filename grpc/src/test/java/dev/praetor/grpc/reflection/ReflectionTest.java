@@ -31,7 +31,7 @@ final class ReflectionTest {
         return methods.build();
     }
 
-    private static FileDescriptor built(byte[] file)
+    private static FileDescriptor parseDescriptor(byte[] file)
             throws InvalidProtocolBufferException, DescriptorValidationException {
         return FileDescriptor.buildFrom(FileDescriptorProto.parseFrom(file), new FileDescriptor[0]);
     }
@@ -41,7 +41,7 @@ final class ReflectionTest {
     void responsesMatchTheirOwnDescriptor() throws Exception {
         try (GrpcServer server = new GrpcServer(methods());
                 GrpcClient client = new GrpcClient(server.address())) {
-            MethodDescriptor method = built(new Descriptors(List.of(ReflectionProto.V1.service))
+            MethodDescriptor method = parseDescriptor(new Descriptors(List.of(ReflectionProto.V1.service))
                             .file("grpc/reflection/v1/reflection.proto"))
                     .findServiceByName("ServerReflection")
                     .findMethodByName("ServerReflectionInfo");
@@ -54,7 +54,7 @@ final class ReflectionTest {
                     (DynamicMessage) found.getField(method.getOutputType().findFieldByName("file_descriptor_response"));
             ByteString content = (ByteString)
                     file.getRepeatedField(file.getDescriptorForType().findFieldByNumber(1), 0);
-            assertThat(built(content.toByteArray()).getPackage()).isEqualTo("hashicorp.consul.acl");
+            assertThat(parseDescriptor(content.toByteArray()).getPackage()).isEqualTo("hashicorp.consul.acl");
             assertThat(query(call, method, "file_by_filename", "hashicorp/consul/dns.proto")
                             .toString())
                     .contains("QueryRequest");

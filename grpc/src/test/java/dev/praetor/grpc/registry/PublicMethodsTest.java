@@ -74,10 +74,10 @@ final class PublicMethodsTest {
         return client.call(method, request.toByteArray(), metadata, Integer.MAX_VALUE);
     }
 
-    private void assertFails(String method, MessageWriter request, String code, String text) {
+    private void assertFails(String method, MessageWriter request, String code, String description) {
         io.grpc.Status end = call(method, "", request).end();
         assertThat(end.getCode()).hasToString(code);
-        assertThat(end.getDescription()).isEqualTo(text);
+        assertThat(end.getDescription()).isEqualTo(description);
     }
 
     @Test
@@ -109,11 +109,11 @@ final class PublicMethodsTest {
         MessageReader in = new MessageReader(message);
         while (in.next() != 0) {
             MessageReader server = in.message();
-            StringBuilder text = new StringBuilder();
+            StringBuilder description = new StringBuilder();
             while (server.next() != 0) {
-                text.append(server.string()).append(' ');
+                description.append(server.string()).append(' ');
             }
-            servers.add(text.toString());
+            servers.add(description.toString());
         }
         return servers;
     }
@@ -216,7 +216,7 @@ final class PublicMethodsTest {
     }
 
     @Test
-    void unsupportedServicesSaySo() {
+    void unsupportedServicesReturnUnimplemented() {
         assertFails(
                 "hashicorp.consul.resource.ResourceService/Read",
                 new MessageWriter(),

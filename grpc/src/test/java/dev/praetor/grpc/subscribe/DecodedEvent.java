@@ -7,10 +7,10 @@ import java.util.List;
 /**
  * A decoded event.
  *
- * @param what {@code end of snapshot}, {@code new snapshot}, or the changes: {@code +n1/web:80} for a registration and
+ * @param descriptions {@code end of snapshot}, {@code new snapshot}, or the changes: {@code +n1/web:80} for a registration and
  *     {@code -n1/web} for a deregistration
  */
-record DecodedEvent(long index, List<String> what) {
+record DecodedEvent(long index, List<String> descriptions) {
 
     static DecodedEvent read(byte[] message) {
         return read(new MessageReader(message));
@@ -18,23 +18,23 @@ record DecodedEvent(long index, List<String> what) {
 
     private static DecodedEvent read(MessageReader event) {
         long index = 0;
-        List<String> what = new ArrayList<>();
+        List<String> descriptions = new ArrayList<>();
         for (int field = event.next(); field != 0; field = event.next()) {
             switch (field) {
                 case 1 -> index = event.number();
-                case 2 -> what.add("end of snapshot");
-                case 3 -> what.add("new snapshot");
+                case 2 -> descriptions.add("end of snapshot");
+                case 3 -> descriptions.add("new snapshot");
                 case 4 -> {
                     MessageReader batch = event.message();
                     while (batch.next() != 0) {
-                        what.addAll(read(batch.message()).what());
+                        descriptions.addAll(read(batch.message()).descriptions());
                     }
                 }
-                case 10 -> what.add(change(event.message()));
+                case 10 -> descriptions.add(change(event.message()));
                 default -> throw new AssertionError("field " + field);
             }
         }
-        return new DecodedEvent(index, what);
+        return new DecodedEvent(index, descriptions);
     }
 
     private static String change(MessageReader health) {
@@ -58,14 +58,14 @@ record DecodedEvent(long index, List<String> what) {
             if (part == 3) {
                 continue;
             }
-            MessageReader of = instance.message();
-            for (int field = of.next(); field != 0; field = of.next()) {
+            MessageReader nested = instance.message();
+            for (int field = nested.next(); field != 0; field = nested.next()) {
                 if (field == 2 && part == 1) {
-                    node = of.string();
+                    node = nested.string();
                 } else if (field == 2) {
-                    id = of.string();
+                    id = nested.string();
                 } else if (field == 7 && part == 2) {
-                    port = of.number();
+                    port = nested.number();
                 }
             }
         }

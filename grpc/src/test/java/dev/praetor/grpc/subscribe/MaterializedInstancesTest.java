@@ -24,7 +24,7 @@ final class MaterializedInstancesTest {
 
     private static final long SEED = Long.getLong("praetor.seed", 1);
 
-    private static final String EVERYTHING = """
+    private static final String FULL_INSTANCE = """
         {"Node": {"ID": "11111111-2222-3333-4444-555555555555", "Node": "n", "Address": "10.0.0.1", "Datacenter": "dc1",
                   "TaggedAddresses": {"wan": "1.2.3.4"}, "Meta": {"rack": "7"}, "Locality": {"Region": "r", "Zone": "z"}},
          "Service": {"Kind": "connect-proxy", "ID": "p", "Service": "web-proxy", "Tags": ["a", "ä"], "Address": "10.0.0.2",
@@ -56,9 +56,9 @@ final class MaterializedInstancesTest {
                                     "DeregisterCriticalServiceAfter": "1h0m0s"}}]}
         """;
 
-    private static CheckServiceNode everything() {
+    private static CheckServiceNode fullInstance() {
         return JsonReader.decode(
-                EVERYTHING.getBytes(StandardCharsets.UTF_8), CheckServiceNodeCodec.INSTANCE, JsonMode.LENIENT);
+                FULL_INSTANCE.getBytes(StandardCharsets.UTF_8), CheckServiceNodeCodec.INSTANCE, JsonMode.LENIENT);
     }
 
     private static String json(CheckServiceNode instance) {
@@ -81,50 +81,49 @@ final class MaterializedInstancesTest {
             if (message.fromClient() || message.end() || !message.body().containsKey("ServiceHealth")) {
                 continue;
             }
-            MaterializedInstances known = new MaterializedInstances();
-            known.apply(message.bytes());
-            byte[] again = first(EventWriter.snapshot(known.index(), known.instances()));
-            assertThat(UnknownFieldSet.parseFrom(again).toString())
+            MaterializedInstances view = new MaterializedInstances();
+            view.apply(message.bytes());
+            byte[] reencoded = first(EventWriter.snapshot(view.index(), view.instances()));
+            assertThat(UnknownFieldSet.parseFrom(reencoded).toString())
                     .isEqualTo(UnknownFieldSet.parseFrom(message.bytes()).toString());
         }
     }
 
     @Test
     void everyFieldRoundTrips() {
-        MaterializedInstances known = new MaterializedInstances();
-        known.apply(first(EventWriter.snapshot(7, List.of(everything()))));
-        assertThat(json(known.instances().getFirst())).isEqualTo(json(everything()));
+        MaterializedInstances view = new MaterializedInstances();
+        view.apply(first(EventWriter.snapshot(7, List.of(fullInstance()))));
+        assertThat(json(view.instances().getFirst())).isEqualTo(json(fullInstance()));
     }
 
     @Test
     void publishesChangesAfterEndOfSnapshot() {
-        CheckServiceNode instance = everything();
-        MaterializedInstances known = new MaterializedInstances();
-        assertThat(known.apply(first(EventWriter.snapshot(7, List.of(instance)))))
+        CheckServiceNode instance = fullInstance();
+        MaterializedInstances view = new MaterializedInstances();
+        assertThat(view.apply(first(EventWriter.snapshot(7, List.of(instance)))))
                 .isFalse();
-        assertThat(known.apply(first(EventWriter.snapshot(7, List.of())))).isTrue();
-        assertThat(known.instances()).hasSize(1);
+        assertThat(view.apply(first(EventWriter.snapshot(7, List.of())))).isTrue();
+        assertThat(view.instances()).hasSize(1);
         Change removed = new Change(instance, true);
-        assertThat(known.apply(first(EventWriter.changes(9, List.of(removed, new Change(instance, false))))))
+        assertThat(view.apply(first(EventWriter.changes(9, List.of(removed, new Change(instance, false))))))
                 .isTrue();
-        assertThat(known.instances()).hasSize(1);
-        assertThat(known.apply(first(EventWriter.changes(11, List.of(removed)))))
-                .isTrue();
-        assertThat(known.instances()).isEmpty();
-        assertThat(known.index()).isEqualTo(11);
-        known.apply(first(EventWriter.changes(12, List.of(new Change(instance, false)))));
-        assertThat(known.apply(first(EventWriter.newSnapshotToFollow()))).isFalse();
-        assertThat(known.instances()).isEmpty();
+        assertThat(view.instances()).hasSize(1);
+        assertThat(view.apply(first(EventWriter.changes(11, List.of(removed))))).isTrue();
+        assertThat(view.instances()).isEmpty();
+        assertThat(view.index()).isEqualTo(11);
+        view.apply(first(EventWriter.changes(12, List.of(new Change(instance, false)))));
+        assertThat(view.apply(first(EventWriter.newSnapshotToFollow()))).isFalse();
+        assertThat(view.instances()).isEmpty();
     }
 
     @Test
     void corruptEventsParseOrThrowBadMessage() {
         SplittableRandom random = new SplittableRandom(SEED);
-        byte[] whole = first(EventWriter.snapshot(7, List.of(everything())));
+        byte[] valid = first(EventWriter.snapshot(7, List.of(fullInstance())));
         int rejected = 0;
         for (int round = 0; round < 20_000; round++) {
             byte[] damaged =
-                    random.nextInt(4) == 0 ? Arrays.copyOf(whole, random.nextInt(whole.length)) : whole.clone();
+                    random.nextInt(4) == 0 ? Arrays.copyOf(valid, random.nextInt(valid.length)) : valid.clone();
             for (int count = random.nextInt(4); count > 0 && damaged.length > 0; count--) {
                 damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
             }

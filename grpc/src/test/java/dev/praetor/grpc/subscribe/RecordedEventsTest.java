@@ -109,10 +109,9 @@ final class RecordedEventsTest {
     void invalidSubscriptionIsRejectedWithConsulsMessage(String name) {
         List<Recording.Message> messages = Recording.read(name).messages();
         assertThat(messages).isNotEmpty();
-        for (int place = 0; place < messages.size(); place += 2) {
-            Status error =
-                    Topics.validate(SubscribeRequest.read(messages.get(place).bytes()));
-            Map<?, ?> trailers = messages.get(place + 1).body();
+        for (int i = 0; i < messages.size(); i += 2) {
+            Status error = Topics.validate(SubscribeRequest.read(messages.get(i).bytes()));
+            Map<?, ?> trailers = messages.get(i + 1).body();
             assertThat(error).isNotNull();
             assertThat(error.message()).isEqualTo(trailers.get("grpc-message"));
             assertThat(error.code().number()).hasToString((String) trailers.get("grpc-status"));

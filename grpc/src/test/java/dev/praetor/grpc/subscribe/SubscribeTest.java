@@ -98,22 +98,22 @@ final class SubscribeTest {
         return JsonReader.decode(text.getBytes(StandardCharsets.UTF_8), codec, JsonMode.LENIENT);
     }
 
-    private void register(String machine, String id, String name, int port) {
+    private void register(String nodeName, String id, String name, int port) {
         RegisterRequest request = json(RegisterRequestCodec.INSTANCE, """
             {"Node": "%s", "Address": "10.0.0.1", "Service": {"ID": "%s", "Service": "%s", "Port": %d},
              "Token": "%s"}\
-            """.formatted(machine, id, name, port, ROOT));
+            """.formatted(nodeName, id, name, port, ROOT));
         call(CatalogMethods.REGISTER, request);
     }
 
-    private void deregister(String machine, String id) {
+    private void deregister(String nodeName, String id) {
         DeregisterRequest request = json(DeregisterRequestCodec.INSTANCE, """
             {"Node": "%s", "ServiceID": "%s", "Token": "%s"}\
-            """.formatted(machine, id, ROOT));
+            """.formatted(nodeName, id, ROOT));
         call(CatalogMethods.DEREGISTER, request);
     }
 
-    private GrpcClient.Call follow(String service, String token, long index, String datacenter) {
+    private GrpcClient.Call subscribe(String service, String token, long index, String datacenter) {
         MessageWriter request = new MessageWriter()
                 .number(1, Topics.HEALTH)
                 .string(3, token)
@@ -123,12 +123,12 @@ final class SubscribeTest {
         return client.call("subscribe.StateChangeSubscription/Subscribe", request.toByteArray());
     }
 
-    private GrpcClient.Call follow(String service) {
-        return follow(service, ROOT, 0, "dc1");
+    private GrpcClient.Call subscribe(String service) {
+        return subscribe(service, ROOT, 0, "dc1");
     }
 
     private static List<String> next(GrpcClient.Call call) {
-        return DecodedEvent.read(call.message()).what();
+        return DecodedEvent.read(call.message()).descriptions();
     }
 
     /** Returns the index of a non-streaming read of the service. */
@@ -146,7 +146,7 @@ final class SubscribeTest {
     @Test
     void sendsSnapshotThenChanges() {
         register("n2", "web", "web", 81);
-        GrpcClient.Call call = follow("web");
+        GrpcClient.Call call = subscribe("web");
         assertThat(next(call)).containsExactly("+n1/web:80");
         assertThat(next(call)).containsExactly("+n2/web:81");
         assertThat(DecodedEvent.read(call.message()))
@@ -163,8 +163,8 @@ final class SubscribeTest {
 
     @Test
     void renamedInstanceMovesBetweenServices() {
-        GrpcClient.Call old = follow("web");
-        GrpcClient.Call other = follow("web2");
+        GrpcClient.Call old = subscribe("web");
+        GrpcClient.Call other = subscribe("web2");
         assertThat(next(old)).containsExactly("+n1/web:80");
         assertThat(next(old)).containsExactly("end of snapshot");
         assertThat(DecodedEvent.read(other.message()).index()).isPositive();
@@ -176,7 +176,7 @@ final class SubscribeTest {
     @Test
     void changesOfOneWriteAreBatched() {
         register("n1", "web-b", "web", 81);
-        GrpcClient.Call call = follow("web");
+        GrpcClient.Call call = subscribe("web");
         next(call);
         next(call);
         next(call);
@@ -189,7 +189,7 @@ final class SubscribeTest {
     @Test
     void resumingClientGetsNewSnapshot() {
         long index = index("web");
-        GrpcClient.Call call = follow("web", ROOT, index, "");
+        GrpcClient.Call call = subscribe("web", ROOT, index, "");
         assertThat(DecodedEvent.read(call.message())).isEqualTo(new DecodedEvent(0, List.of("new snapshot")));
         assertThat(DecodedEvent.read(call.message())).isEqualTo(new DecodedEvent(index, List.of("+n1/web:80")));
         assertThat(next(call)).containsExactly("end of snapshot");
@@ -214,13 +214,13 @@ final class SubscribeTest {
         register("n2", "web", "web", 81);
         ACLPolicy policy = policy("service \"web\" { policy = \"read\" } node \"n2\" { policy = \"read\" }");
         ACLToken token = token(policy);
-        GrpcClient.Call call = follow("web", token.secretId(), 0, "");
+        GrpcClient.Call call = subscribe("web", token.secretId(), 0, "");
         assertThat(next(call)).containsExactly("+n2/web:81");
         assertThat(next(call)).containsExactly("end of snapshot");
         register("n1", "web", "web", 79);
         register("n2", "web", "web", 82);
         assertThat(next(call)).containsExactly("+n2/web:82");
-        assertThat(next(follow("web", "", 0, ""))).containsExactly("end of snapshot");
+        assertThat(next(subscribe("web", "", 0, ""))).containsExactly("end of snapshot");
 
         call(
                 AclMethods.POLICY_SET,
@@ -233,14 +233,14 @@ final class SubscribeTest {
         Status end = call.end();
         assertThat(end.getCode()).isEqualTo(Status.Code.ABORTED);
         assertThat(end.getDescription()).isEqualTo("subscription closed by server, ACL change occurred");
-        GrpcClient.Call again = follow("web", token.secretId(), 0, "");
-        assertThat(next(again)).containsExactly("+n1/web:79");
-        assertThat(next(again)).containsExactly("+n2/web:82");
-        assertThat(next(again)).containsExactly("end of snapshot");
+        GrpcClient.Call resubscribed = subscribe("web", token.secretId(), 0, "");
+        assertThat(next(resubscribed)).containsExactly("+n1/web:79");
+        assertThat(next(resubscribed)).containsExactly("+n2/web:82");
+        assertThat(next(resubscribed)).containsExactly("end of snapshot");
 
         call(AclMethods.TOKEN_DELETE, new ACLTokenDeleteRequest(token.accessorId(), "", AS_ROOT));
-        assertFails(again, Status.Code.UNAUTHENTICATED, "ACL not found");
-        assertFails(follow("web", token.secretId(), 0, ""), Status.Code.UNAUTHENTICATED, "ACL not found");
+        assertFails(resubscribed, Status.Code.UNAUTHENTICATED, "ACL not found");
+        assertFails(subscribe("web", token.secretId(), 0, ""), Status.Code.UNAUTHENTICATED, "ACL not found");
     }
 
     private static void assertFails(GrpcClient.Call call, Status.Code code, String text) {
@@ -251,16 +251,16 @@ final class SubscribeTest {
 
     @Test
     void rejectsUnknownDatacenter() {
-        assertFails(follow("web", ROOT, 0, "dc2"), Status.Code.NOT_FOUND, "No path to datacenter");
+        assertFails(subscribe("web", ROOT, 0, "dc2"), Status.Code.NOT_FOUND, "No path to datacenter");
     }
 
     @Test
     void rejectsOverlongNames() {
         String name = "x".repeat(Subscribe.MAX_NAME_LENGTH + 1);
         String limit = " name is too long: 1025 characters, the limit is 1024";
-        assertFails(follow(name), Status.Code.INVALID_ARGUMENT, "service" + limit);
-        assertFails(follow("web", ROOT, 0, name), Status.Code.INVALID_ARGUMENT, "datacenter" + limit);
-        assertThat(next(follow(name.substring(1)))).containsExactly("end of snapshot");
+        assertFails(subscribe(name), Status.Code.INVALID_ARGUMENT, "service" + limit);
+        assertFails(subscribe("web", ROOT, 0, name), Status.Code.INVALID_ARGUMENT, "datacenter" + limit);
+        assertThat(next(subscribe(name.substring(1)))).containsExactly("end of snapshot");
     }
 
     @Test
@@ -286,7 +286,7 @@ final class SubscribeTest {
         ByteArrayOutputStream archive = new ByteArrayOutputStream();
         value(node.snapshots().save(save)).archive().writeTo(archive);
         register("n2", "web", "web", 81);
-        GrpcClient.Call call = follow("web");
+        GrpcClient.Call call = subscribe("web");
         assertThat(next(call)).containsExactly("+n1/web:80");
         assertThat(next(call)).containsExactly("+n2/web:81");
         assertThat(next(call)).containsExactly("end of snapshot");
@@ -294,22 +294,22 @@ final class SubscribeTest {
                 .restore(new SnapshotRequest("", ROOT, false, 1), new ByteArrayInputStream(archive.toByteArray())));
         assertFails(
                 call, Status.Code.ABORTED, "subscription closed by server, client must reset state and resubscribe");
-        GrpcClient.Call again = follow("web");
-        assertThat(next(again)).containsExactly("+n1/web:80");
-        assertThat(next(again)).containsExactly("end of snapshot");
+        GrpcClient.Call resubscribed = subscribe("web");
+        assertThat(next(resubscribed)).containsExactly("+n1/web:80");
+        assertThat(next(resubscribed)).containsExactly("end of snapshot");
     }
 
     @Test
     void cancellationReleasesTheWatch() {
-        GrpcClient.Call call = follow("web");
-        GrpcClient.Call other = follow("web");
+        GrpcClient.Call call = subscribe("web");
+        GrpcClient.Call other = subscribe("web");
         next(call);
         next(other);
         await().until(() -> node.watches().metrics().waiters() == 1);
         call.cancel();
         other.cancel();
         await().until(() -> node.watches().metrics().waiters() == 0);
-        assertThat(next(follow("web"))).containsExactly("+n1/web:80");
+        assertThat(next(subscribe("web"))).containsExactly("+n1/web:80");
     }
 
     @Test

@@ -58,7 +58,7 @@ public final class GrpcClient implements AutoCloseable {
         }
     }
 
-    private static final class AsBytes implements MethodDescriptor.Marshaller<byte[]> {
+    private static final class BytesMarshaller implements MethodDescriptor.Marshaller<byte[]> {
 
         @Override
         public InputStream stream(byte[] message) {
@@ -86,8 +86,8 @@ public final class GrpcClient implements AutoCloseable {
      * @param messages the number of response messages to request
      */
     public Call call(String method, byte[] request, Metadata metadata, int messages) {
-        AsBytes asBytes = new AsBytes();
-        MethodDescriptor<byte[], byte[]> descriptor = MethodDescriptor.newBuilder(asBytes, asBytes)
+        BytesMarshaller marshaller = new BytesMarshaller();
+        MethodDescriptor<byte[], byte[]> descriptor = MethodDescriptor.newBuilder(marshaller, marshaller)
                 .setType(MethodType.SERVER_STREAMING)
                 .setFullMethodName(method)
                 .build();
@@ -102,9 +102,9 @@ public final class GrpcClient implements AutoCloseable {
 
     /** Starts a bidirectional streaming call. */
     public Call openStream(String method) {
-        AsBytes asBytes = new AsBytes();
+        BytesMarshaller marshaller = new BytesMarshaller();
         ClientCall<byte[], byte[]> delegate = channel.newCall(
-                MethodDescriptor.newBuilder(asBytes, asBytes)
+                MethodDescriptor.newBuilder(marshaller, marshaller)
                         .setType(MethodType.BIDI_STREAMING)
                         .setFullMethodName(method)
                         .build(),

@@ -52,21 +52,21 @@ final class AclAgent implements AutoCloseable {
     record Token(String accessor, String secret, String policy) {}
 
     /** A response. The body is empty for an endless stream. */
-    record Answer(int status, boolean filtered, String body) {}
+    record Response(int status, boolean filtered, String body) {}
 
     private AclAgent(TestAgent agent) {
         this.agent = agent;
-        forgetOwnToken();
+        clearDefaultToken();
     }
 
     /** Clears the default token, which the agent has at startup for the readiness check and again after a reload. */
-    void forgetOwnToken() {
+    void clearDefaultToken() {
         setToken("default", "");
     }
 
     /** Sets an agent token, or clears it if the secret is empty. */
-    void setToken(String use, String secret) {
-        put("/v1/agent/token/" + use, "{\"Token\": \"" + secret + "\"}");
+    void setToken(String kind, String secret) {
+        put("/v1/agent/token/" + kind, "{\"Token\": \"" + secret + "\"}");
     }
 
     /** Sets the rules of the anonymous token. */
@@ -89,7 +89,7 @@ final class AclAgent implements AutoCloseable {
 
     /** Sends a PUT with the management token, asserts success and returns the body. */
     String put(String path, String body) {
-        Answer response = send("PUT", path, body, MANAGEMENT, true);
+        Response response = send("PUT", path, body, MANAGEMENT, true);
         assertThat(response.status()).as("%s: %s", path, response.body()).isEqualTo(200);
         return response.body();
     }
@@ -113,7 +113,7 @@ final class AclAgent implements AutoCloseable {
             // It may have been deleted since.
             send("DELETE", "/v1/query/" + before, "", MANAGEMENT, true);
         }
-        Answer response = send(
+        Response response = send(
                 "POST",
                 "/v1/query",
                 "{\"Name\": \"" + name + "\", \"Token\": \"" + token + "\", \"Service\": {\"Service\": \"web\"}}",
@@ -128,7 +128,7 @@ final class AclAgent implements AutoCloseable {
     /** Recreates the only intention between two services and returns its ID. */
     String intention(String source, String destination) {
         send("DELETE", "/v1/config/service-intentions/" + destination, "", MANAGEMENT, true);
-        Answer response = send(
+        Response response = send(
                 "POST",
                 "/v1/connect/intentions",
                 "{\"SourceName\": \"" + source + "\", \"DestinationName\": \"" + destination
@@ -165,9 +165,9 @@ final class AclAgent implements AutoCloseable {
      * Sends a request.
      *
      * @param secret the token, or empty for an anonymous request
-     * @param ends false if a successful response is an endless stream
+     * @param finite false if a successful response is an endless stream
      */
-    Answer send(String method, String path, String body, String secret, boolean ends) {
+    Response send(String method, String path, String body, String secret, boolean finite) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(agent.url() + path))
                 .method(method, HttpRequest.BodyPublishers.ofString(body));
         if (!secret.isEmpty()) {
@@ -177,13 +177,13 @@ final class AclAgent implements AutoCloseable {
             HttpResponse<InputStream> response =
                     client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
             try (InputStream content = response.body()) {
-                boolean whole = ends || response.statusCode() != 200;
-                return new Answer(
+                boolean readBody = finite || response.statusCode() != 200;
+                return new Response(
                         response.statusCode(),
                         response.headers()
                                 .firstValue("X-Consul-Results-Filtered-By-ACLs")
                                 .isPresent(),
-                        whole ? new String(content.readAllBytes(), StandardCharsets.UTF_8) : "");
+                        readBody ? new String(content.readAllBytes(), StandardCharsets.UTF_8) : "");
             }
         } catch (IOException failure) {
             throw new UncheckedIOException(method + " " + path, failure);

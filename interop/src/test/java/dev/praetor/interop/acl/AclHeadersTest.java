@@ -19,14 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the ACL-related response headers, which must not leak hidden data. */
 class AclHeadersTest {
 
-    private static final String NOBODY = "bbbbbbbb-0000-4000-8000-000000000002";
+    private static final String UNPRIVILEGED = "bbbbbbbb-0000-4000-8000-000000000002";
 
     private static TestAgent agent;
 
     @BeforeAll
     static void start(@TempDir Path directory) {
         agent = DefaultDenyAgents.server(directory);
-        DefaultDenyAgents.giveToken(agent, NOBODY, "key \"x\" { policy = \"read\" }");
+        DefaultDenyAgents.createToken(agent, UNPRIVILEGED, "key \"x\" { policy = \"read\" }");
     }
 
     @AfterAll
@@ -58,8 +58,8 @@ class AclHeadersTest {
     }
 
     private static void assertFiltered(String path, String filter) {
-        HttpResponse<String> response =
-                agent.get(path + "?token=" + NOBODY + "&filter=" + URLEncoder.encode(filter, StandardCharsets.UTF_8));
+        HttpResponse<String> response = agent.get(
+                path + "?token=" + UNPRIVILEGED + "&filter=" + URLEncoder.encode(filter, StandardCharsets.UTF_8));
         assertThat(response.body()).doesNotContain("db");
         assertThat(response.headers().firstValue("X-Consul-Results-Filtered-By-ACLs"))
                 .as(filter)

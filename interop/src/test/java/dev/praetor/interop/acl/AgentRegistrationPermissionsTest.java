@@ -2,7 +2,7 @@ package dev.praetor.interop.acl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.interop.acl.AclAgent.Answer;
+import dev.praetor.interop.acl.AclAgent.Response;
 import dev.praetor.interop.acl.AclAgent.Token;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,7 +40,7 @@ class AgentRegistrationPermissionsTest {
         return agent.token("service \"" + service + "\" { policy = \"write\" }");
     }
 
-    private static Answer register(String name, String id, String checkId) {
+    private static Response register(String name, String id, String checkId) {
         String body = """
             {"Name": "%s", "ID": "%s", "Check": {"CheckID": "%s", "TTL": "1h", "Status": "passing"}}\
             """.formatted(name, id, checkId);

@@ -39,12 +39,12 @@ final class ClientAgentAclTest {
 
     @Test
     void consulServerTokensApplyOnPraetorClient() throws IOException {
-        assertTokensApply(RealConsul.needed(), null);
+        assertTokensApply(RealConsul.require(), null);
     }
 
     @Test
     void praetorServerTokensApplyOnConsulClient() throws IOException {
-        assertTokensApply(null, RealConsul.needed());
+        assertTokensApply(null, RealConsul.require());
     }
 
     /** The agent token has the permissions that the manual recommends. */
@@ -53,8 +53,8 @@ final class ClientAgentAclTest {
         Path data = Files.createDirectories(directory.resolve("client"));
         try (TestAgent server = DefaultDenyAgents.server(directory);
                 TestAgent client = DefaultDenyAgents.client(null, directory, data, server)) {
-            DefaultDenyAgents.giveToken(server, WEB, "service \"web\" { policy = \"write\" }");
-            DefaultDenyAgents.giveToken(server, AGENT, """
+            DefaultDenyAgents.createToken(server, WEB, "service \"web\" { policy = \"write\" }");
+            DefaultDenyAgents.createToken(server, AGENT, """
                 node "client" { policy = "write" }
                 service_prefix "" { policy = "read" }
                 """);
@@ -75,11 +75,12 @@ final class ClientAgentAclTest {
         }
     }
 
-    private void assertTokensApply(@Nullable RealConsul ofServer, @Nullable RealConsul ofClient) throws IOException {
+    private void assertTokensApply(@Nullable RealConsul serverConsul, @Nullable RealConsul clientConsul)
+            throws IOException {
         Path data = Files.createDirectories(directory.resolve("client"));
-        try (TestAgent server = DefaultDenyAgents.server(ofServer, directory);
-                TestAgent client = DefaultDenyAgents.client(ofClient, directory, data, server)) {
-            DefaultDenyAgents.giveToken(server, WEB, """
+        try (TestAgent server = DefaultDenyAgents.server(serverConsul, directory);
+                TestAgent client = DefaultDenyAgents.client(clientConsul, directory, data, server)) {
+            DefaultDenyAgents.createToken(server, WEB, """
                 service "web" { policy = "write" }
                 key_prefix "web/" { policy = "read" }
                 """);
@@ -100,8 +101,8 @@ final class ClientAgentAclTest {
             assertThat(client.get("/v1/agent/services" + AS_WEB).body()).contains("\"web\"");
             assertThat(client.get("/v1/agent/services").body().strip()).isEqualTo("{}");
 
-            endsWithItsToken(server, client);
-            if (ofServer == null && ofClient == null) {
+            assertDeletedTokenExpires(server, client);
+            if (serverConsul == null && clientConsul == null) {
                 for (TestAgent agent : List.of(server, client)) {
                     assertThat(agent.log()).contains("[DEBUG]").doesNotContain(DefaultDenyAgents.ROOT, WEB);
                 }
@@ -112,7 +113,7 @@ final class ClientAgentAclTest {
     /**
      * The client's cached token stays valid while no server responds, and expires once a server reports it as deleted.
      */
-    private static void endsWithItsToken(TestAgent server, TestAgent client) {
+    private static void assertDeletedTokenExpires(TestAgent server, TestAgent client) {
         String accessor = server.get("/v1/acl/token/self" + AS_WEB)
                 .body()
                 .replaceAll("(?s).*\"AccessorID\": ?\"([^\"]+)\".*", "$1");

@@ -51,7 +51,7 @@ class DnsPermissionsTest {
 
     @TestFactory
     Stream<DynamicTest> accessLevelsMatchConsul() throws IOException {
-        return rows(RealConsul.needed());
+        return rows(RealConsul.require());
     }
 
     private Stream<DynamicTest> rows(@Nullable RealConsul consul) throws IOException {
@@ -69,27 +69,27 @@ class DnsPermissionsTest {
 
     private void check(PermissionRow row) throws IOException {
         agent.setToken("dns", AclAgent.MANAGEMENT);
-        String whole = call(row);
+        String fullResult = query(row);
         if (row.isOpen()) {
             agent.setToken("dns", "");
             agent.grantAnonymous("");
-            assertThat(call(row)).isEqualTo(whole).isEqualTo(ANSWERED);
+            assertThat(query(row)).isEqualTo(fullResult).isEqualTo(ANSWERED);
             return;
         }
-        assertThat(whole).isNotEqualTo(row.without());
+        assertThat(fullResult).isNotEqualTo(row.deniedOutcome());
         for (Grant grant : row.grants()) {
-            String expected = grant.allows() ? whole : row.without();
-            String rules = grant.rules() + " " + row.further();
+            String expected = grant.allows() ? fullResult : row.deniedOutcome();
+            String rules = grant.rules() + " " + row.extraRules();
             agent.setToken("dns", agent.token(rules).secret());
-            assertThat(call(row)).as("token for DNS: %s", rules).isEqualTo(expected);
+            assertThat(query(row)).as("token for DNS: %s", rules).isEqualTo(expected);
             agent.setToken("dns", "");
             agent.grantAnonymous(rules);
-            assertThat(call(row)).as("anonymous token: %s", rules).isEqualTo(expected);
+            assertThat(query(row)).as("anonymous token: %s", rules).isEqualTo(expected);
         }
     }
 
     /** Returns {@link #ANSWERED} if the response has records, and otherwise its response code. */
-    private String call(PermissionRow row) throws IOException {
+    private String query(PermissionRow row) throws IOException {
         String[] question = row.request().split(" ", 2);
         Message answer = resolver.send(Message.newQuery(
                 Record.newRecord(Name.fromString(question[0] + "."), Type.value(question[1]), DClass.IN)));

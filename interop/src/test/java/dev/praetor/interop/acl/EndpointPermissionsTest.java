@@ -3,7 +3,7 @@ package dev.praetor.interop.acl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.praetor.interop.acl.AclAgent.Answer;
+import dev.praetor.interop.acl.AclAgent.Response;
 import dev.praetor.interop.acl.AclAgent.Token;
 import dev.praetor.interop.acl.PermissionRow.Grant;
 import dev.praetor.interop.agent.RealConsul;
@@ -37,13 +37,13 @@ class EndpointPermissionsTest {
     private static final Set<String> STREAMS = Set.of("GET /v1/agent/monitor", "GET /v1/agent/metrics/stream");
 
     /** Requests that leave nothing to restore. */
-    private static final Pattern LEAVES_ALL = Pattern.compile("GET |[A-Z]+ /v1/(acl|coordinate|event|operator)/");
+    private static final Pattern NEEDS_NO_RESET = Pattern.compile("GET |[A-Z]+ /v1/(acl|coordinate|event|operator)/");
 
     /** The prefix of Praetor-only endpoints. */
-    private static final String OWN = " /v1/praetor/";
+    private static final String PRAETOR_PREFIX = " /v1/praetor/";
 
     private static final String LEAVE = "PUT /v1/agent/leave";
-    private static final Set<String> LEAVING_OUT = Set.of("hidden", "silent");
+    private static final Set<String> FILTERED_OUTCOMES = Set.of("hidden", "silent");
     private static final Pattern OPERATION_ERROR =
             Pattern.compile("\"What\": ?\"(Permission denied(?:[^\"\\\\]|\\\\.)*)\"");
 
@@ -77,7 +77,7 @@ class EndpointPermissionsTest {
 
     @TestFactory
     Stream<DynamicTest> accessLevelsMatchConsul() {
-        return rows(RealConsul.needed());
+        return rows(RealConsul.require());
     }
 
     private Stream<DynamicTest> rows(@Nullable RealConsul consul) {
@@ -97,15 +97,15 @@ class EndpointPermissionsTest {
                 "/v1/coordinate/update",
                 "{\"Node\": \"n2\", \"Coord\": {\"Vec\": [0,0,0,0,0,0,0,0], \"Error\": 1.5, \"Height\": 0.00001}}");
         agent.put("/v1/event/fire/deploy", "");
-        prepare();
+        resetData();
         return PermissionRow.of("endpoint-rights.txt").stream()
-                .filter(row -> consul == null || !row.subject().contains(OWN))
+                .filter(row -> consul == null || !row.subject().contains(PRAETOR_PREFIX))
                 .map(row -> row.test(consul, this::check));
     }
 
     /** Restores the data that earlier rows may have changed. */
-    private void prepare() {
-        agent.forgetOwnToken();
+    private void resetData() {
+        agent.clearDefaultToken();
         agent.put("/v1/catalog/deregister", "{\"Node\": \"n1\"}");
         agent.put("/v1/catalog/deregister", "{\"Node\": \"n3\"}");
         agent.put("/v1/kv/k/1", "");
@@ -135,33 +135,35 @@ class EndpointPermissionsTest {
 
     private void check(PermissionRow row) {
         if (changed) {
-            prepare();
+            resetData();
         }
         if (row.isOpen()) {
-            Answer whole = call(row, AclAgent.MANAGEMENT);
+            Response fullResponse = call(row, AclAgent.MANAGEMENT);
             assertThat(call(row, agent.token("").secret()).status())
-                    .as(whole.body())
-                    .isEqualTo(whole.status());
+                    .as(fullResponse.body())
+                    .isEqualTo(fullResponse.status());
             return;
         }
-        if (LEAVING_OUT.contains(row.without())) {
+        if (FILTERED_OUTCOMES.contains(row.deniedOutcome())) {
             Awaitility.await()
                     .pollDelay(Duration.ZERO)
                     .until(() -> outcome(row, AclAgent.MANAGEMENT).isEmpty());
         }
-        if (LEAVING_OUT.contains(row.without())
-                || row.further().isEmpty() && !row.without().equals("masked")) {
-            assertThat(outcome(row, "")).as("without a token").isIn(expectedForAnonymous(row), nameless(row));
+        if (FILTERED_OUTCOMES.contains(row.deniedOutcome())
+                || row.extraRules().isEmpty() && !row.deniedOutcome().equals("masked")) {
+            assertThat(outcome(row, ""))
+                    .as("without a token")
+                    .isIn(expectedForAnonymous(row), errorWithoutAccessor(row));
         }
         for (Grant grant : row.grants()) {
             if (changed) {
-                prepare();
+                resetData();
             }
-            Token token = agent.token(grant.rules() + " " + row.further());
+            Token token = agent.token(grant.rules() + " " + row.extraRules());
             assertThat(outcome(row, token.secret()))
                     .as(grant.rules())
-                    .isIn(grant.allows() ? List.of("") : List.of(expected(row, token), nameless(row)));
-            changed = grant.allows() && !LEAVES_ALL.matcher(row.subject()).lookingAt();
+                    .isIn(grant.allows() ? List.of("") : List.of(expected(row, token), errorWithoutAccessor(row)));
+            changed = grant.allows() && !NEEDS_NO_RESET.matcher(row.subject()).lookingAt();
             if (changed && row.subject().equals(LEAVE)) {
                 return;
             }
@@ -169,35 +171,36 @@ class EndpointPermissionsTest {
     }
 
     private static String expected(PermissionRow row, Token token) {
-        return row.without().equals("refused")
-                ? "Permission denied: token with AccessorID '" + token.accessor() + "' lacks permission " + lacking(row)
-                : row.without();
+        return row.deniedOutcome().equals("refused")
+                ? "Permission denied: token with AccessorID '" + token.accessor() + "' lacks permission "
+                        + missingPermission(row)
+                : row.deniedOutcome();
     }
 
     /** Responses to anonymous requests are not flagged as filtered. */
     private static String expectedForAnonymous(PermissionRow row) {
-        return switch (row.without()) {
+        return switch (row.deniedOutcome()) {
             case "refused" ->
-                "Permission denied: anonymous token lacks permission " + lacking(row)
+                "Permission denied: anonymous token lacks permission " + missingPermission(row)
                         + ". The anonymous token is used implicitly when a request does not specify a token.";
             case "hidden" -> "silent";
-            default -> row.without();
+            default -> row.deniedOutcome();
         };
     }
 
     /** The error that Consul's catalog-overview returns for every token. */
-    private static String nameless(PermissionRow row) {
-        return "Permission denied: token with AccessorID '' lacks permission " + lacking(row);
+    private static String errorWithoutAccessor(PermissionRow row) {
+        return "Permission denied: token with AccessorID '' lacks permission " + missingPermission(row);
     }
 
-    private static String lacking(PermissionRow row) {
+    private static String missingPermission(PermissionRow row) {
         return "'" + row.resource() + ":" + row.access() + "'"
-                + (row.lost().isEmpty() ? "" : " on \"" + row.lost() + "\"");
+                + (row.deniedName().isEmpty() ? "" : " on \"" + row.deniedName() + "\"");
     }
 
     /** Returns an empty string if the request fully succeeds, and otherwise the error or the kind of filtering. */
     private String outcome(PermissionRow row, String secret) {
-        Answer response = call(row, secret);
+        Response response = call(row, secret);
         Matcher error = OPERATION_ERROR.matcher(response.body());
         if (error.find()) {
             return error.group(1).replace("\\\"", "\"");
@@ -209,21 +212,22 @@ class EndpointPermissionsTest {
                 default -> response.body();
             };
         }
-        if (row.without().equals("masked") && response.body().contains("\\u003chidden\\u003e")) {
+        if (row.deniedOutcome().equals("masked") && response.body().contains("\\u003chidden\\u003e")) {
             return "masked";
         }
-        boolean shown = !LEAVING_OUT.contains(row.without()) || response.body().contains("\"" + row.lost() + "\"");
-        if (shown && row.subject().contains("/v1/praetor/search")) {
+        boolean visible = !FILTERED_OUTCOMES.contains(row.deniedOutcome())
+                || response.body().contains("\"" + row.deniedName() + "\"");
+        if (visible && row.subject().contains("/v1/praetor/search")) {
             // A search is flagged as filtered whenever the rules could hide something.
             return "";
         }
         if (response.filtered()) {
-            return shown ? "shown, but something else is hidden: " + response.body() : "hidden";
+            return visible ? "shown, but something else is hidden: " + response.body() : "hidden";
         }
-        return shown ? "" : "silent";
+        return visible ? "" : "silent";
     }
 
-    private Answer call(PermissionRow row, String secret) {
+    private Response call(PermissionRow row, String secret) {
         String[] endpoint = row.subject().split(" ", 2);
         String request = row.request();
         for (Map.Entry<String, String> variable : variables.entrySet()) {

@@ -22,20 +22,20 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
  * @param request the request to send
  * @param rule the resource and its name, if any, or {@code open}
  * @param access the minimum sufficient access level
- * @param without the outcome with less access
+ * @param deniedOutcome the outcome with less access
  * @param named the name that is filtered out or appears in the error, if it differs from the rule's
- * @param later whether Praetor does not implement the row yet
- * @param further additional required rules
+ * @param pending whether Praetor does not implement the row yet
+ * @param extraRules additional required rules
  */
 record PermissionRow(
         String subject,
         String request,
         String rule,
         String access,
-        String without,
+        String deniedOutcome,
         String named,
-        boolean later,
-        String further) {
+        boolean pending,
+        String extraRules) {
 
     private static final String OPEN = "open";
     private static final String LATER = "later ";
@@ -65,17 +65,17 @@ record PermissionRow(
             return new PermissionRow(
                     cells[0], cells.length == 2 ? "" : cells[1], cells[cells.length - 1], "", "", "", false, "");
         }
-        boolean later = cells[4].startsWith(LATER);
-        String[] without = (cells[4].substring(later ? LATER.length() : 0) + " ").split(" ", 2);
-        String further = cells.length > 5 ? cells[5] : "";
+        boolean pending = cells[4].startsWith(LATER);
+        String[] without = (cells[4].substring(pending ? LATER.length() : 0) + " ").split(" ", 2);
+        String extraRules = cells.length > 5 ? cells[5] : "";
         return new PermissionRow(
-                cells[0], cells[1], cells[2], cells[3], without[0], without[1].strip(), later, further);
+                cells[0], cells[1], cells[2], cells[3], without[0], without[1].strip(), pending, extraRules);
     }
 
     /** Returns a test of the row. A row marked as later must still fail on Praetor. */
     DynamicTest test(@Nullable RealConsul consul, ThrowingConsumer<PermissionRow> check) {
         return DynamicTest.dynamicTest(subject + " " + request + " by " + rule + ":" + access, () -> {
-            if (later && consul == null) {
+            if (pending && consul == null) {
                 assertThatThrownBy(() -> check.accept(this))
                         .as("the row holds now: it is no longer for later")
                         .isInstanceOf(AssertionError.class);
@@ -100,7 +100,7 @@ record PermissionRow(
     }
 
     /** Returns the name that is filtered out or appears in the error when permission is missing, or an empty string. */
-    String lost() {
+    String deniedName() {
         return named.isEmpty() ? name() : named;
     }
 
@@ -109,34 +109,34 @@ record PermissionRow(
         List<Grant> grants = new ArrayList<>();
         for (String level : levels()) {
             boolean allows = Objects.requireNonNull(LEVELS.get(level)) >= Objects.requireNonNull(LEVELS.get(access));
-            grants.add(new Grant(exact(level), allows));
+            grants.add(new Grant(exactRule(level), allows));
             if (!name().isEmpty()) {
-                grants.add(new Grant(beginning(level), allows));
+                grants.add(new Grant(prefixRule(level), allows));
             }
         }
         if (!name().isEmpty()) {
-            grants.add(new Grant(beginning("write") + " " + exact("deny"), false));
-            grants.add(new Grant(beginning("deny") + " " + exact("write"), true));
+            grants.add(new Grant(prefixRule("write") + " " + exactRule("deny"), false));
+            grants.add(new Grant(prefixRule("deny") + " " + exactRule("write"), true));
         }
         return grants;
     }
 
     private List<String> levels() {
-        if (without.equals("masked")) {
+        if (deniedOutcome.equals("masked")) {
             return List.of("read", "write");
         }
         return resource().equals("key") ? List.of("deny", "read", "list", "write") : List.of("deny", "read", "write");
     }
 
     /** Returns the row's own rule at the given access level. */
-    private String exact(String level) {
+    private String exactRule(String level) {
         if (name().isEmpty() && !rule.endsWith("_prefix")) {
             return rule + " = \"" + level + "\"";
         }
         return named(rule.split(" ", 2)[0], name(), level);
     }
 
-    private String beginning(String level) {
+    private String prefixRule(String level) {
         return named(resource() + "_prefix", name().substring(0, 1), level);
     }
 

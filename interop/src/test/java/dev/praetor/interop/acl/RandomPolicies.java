@@ -13,16 +13,16 @@ final class RandomPolicies {
     private static final List<String> LEVELS = List.of("read", "write", "deny", "list");
 
     private final Random random;
-    private final List<String> nameless;
+    private final List<String> unnamedResources;
 
     /**
      * Creates a generator.
      *
-     * @param nameless the resources that take no name
+     * @param unnamedResources the resources that take no name
      */
-    RandomPolicies(Random random, List<String> nameless) {
+    RandomPolicies(Random random, List<String> unnamedResources) {
         this.random = random;
-        this.nameless = nameless;
+        this.unnamedResources = unnamedResources;
     }
 
     /** Returns the rules of up to three policies. */
@@ -33,7 +33,7 @@ final class RandomPolicies {
             for (int blocks = random.nextInt(20); blocks > 0; blocks--) {
                 rules.append(block());
             }
-            for (String resource : nameless) {
+            for (String resource : unnamedResources) {
                 if (random.nextInt(4) == 0) {
                     rules.append(resource).append(" = \"").append(level(3)).append("\"\n");
                 }
@@ -52,8 +52,8 @@ final class RandomPolicies {
                 .formatted(resource, random.nextBoolean() ? "_prefix" : "", name(), policy, intentions);
     }
 
-    private String level(int of) {
-        return LEVELS.get(random.nextInt(of));
+    private String level(int bound) {
+        return LEVELS.get(random.nextInt(bound));
     }
 
     /** Returns a name that is likely to match a rule. */

@@ -52,20 +52,20 @@ final class SameDecisionsTest {
     private Path directory;
 
     /** An authorization check for a named resource or a key prefix. */
-    private record Question(Resource resource, String access, String name) {
+    private record AccessCheck(Resource resource, String access, String name) {
 
         private static final String WRITE_TREE = "write-prefix";
 
-        static Question random(Random random, RandomPolicies policies, boolean knowsPeering) {
+        static AccessCheck random(Random random, RandomPolicies policies, boolean supportsPeering) {
             List<Resource> resources = new ArrayList<>(List.of(Resource.values()));
-            if (!knowsPeering) {
+            if (!supportsPeering) {
                 resources.remove(Resource.PEERING);
             }
             Resource resource = resources.get(random.nextInt(resources.size()));
             List<String> accesses =
                     resource == Resource.KEY ? List.of("read", "list", "write", WRITE_TREE) : List.of("read", "write");
             String name = resource == Resource.INTENTION && random.nextInt(4) == 0 ? "*" : policies.name();
-            return new Question(resource, accesses.get(random.nextInt(accesses.size())), name);
+            return new AccessCheck(resource, accesses.get(random.nextInt(accesses.size())), name);
         }
 
         boolean isAllowedBy(Authorizer permissions) {
@@ -88,31 +88,32 @@ final class SameDecisionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"deny", "allow"})
-    void decisionsMatchConsul(String byDefault) throws RulesException {
-        RealConsul executable = RealConsul.needed();
-        boolean knowsPeering = executable.minorRelease() >= 13;
+    void decisionsMatchConsul(String defaultPolicy) throws RulesException {
+        RealConsul executable = RealConsul.require();
+        boolean supportsPeering = executable.minorRelease() >= 13;
         RandomPolicies policies = new RandomPolicies(
                 random,
-                knowsPeering
+                supportsPeering
                         ? List.of("acl", "keyring", "mesh", "operator", "peering")
                         : List.of("acl", "keyring", "mesh", "operator"));
-        try (TestAgent consul = TestAgent.start(executable, directory, List.of("-dev", "-hcl", settings(byDefault)))) {
+        try (TestAgent consul =
+                TestAgent.start(executable, directory, List.of("-dev", "-hcl", settings(defaultPolicy)))) {
             for (int token = 0; token < TOKENS; token++) {
                 List<String> texts = policies.next();
                 List<RuleSet> rules = new ArrayList<>();
                 for (String text : texts) {
                     rules.add(RuleSet.parse(text));
                 }
-                Authorizer permissions = Authorizer.of(rules, byDefault.equals("allow"));
+                Authorizer permissions = Authorizer.of(rules, defaultPolicy.equals("allow"));
                 String secret = create(consul, token, texts);
                 for (int round = 0; round < ROUNDS; round++) {
-                    compare(consul, secret, permissions, texts, requests(policies, knowsPeering));
+                    compare(consul, secret, permissions, texts, requests(policies, supportsPeering));
                 }
             }
         }
     }
 
-    private static String settings(String byDefault) {
+    private static String settings(String defaultPolicy) {
         return """
             disable_update_check = true
             acl {
@@ -120,7 +121,7 @@ final class SameDecisionsTest {
               default_policy = "%s"
               tokens { master = "%s" default = "%s" agent = "%s" }
             }
-            """.formatted(byDefault, MANAGEMENT, MANAGEMENT, MANAGEMENT);
+            """.formatted(defaultPolicy, MANAGEMENT, MANAGEMENT, MANAGEMENT);
     }
 
     /** Stores the policies and returns the secret of a token that has them. */
@@ -141,17 +142,17 @@ final class SameDecisionsTest {
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     }
 
-    private List<Question> requests(RandomPolicies policies, boolean knowsPeering) {
-        List<Question> requests = new ArrayList<>();
+    private List<AccessCheck> requests(RandomPolicies policies, boolean supportsPeering) {
+        List<AccessCheck> requests = new ArrayList<>();
         for (int request = 0; request < REQUESTS; request++) {
-            requests.add(Question.random(random, policies, knowsPeering));
+            requests.add(AccessCheck.random(random, policies, supportsPeering));
         }
         return requests;
     }
 
     private void compare(
-            TestAgent consul, String secret, Authorizer permissions, List<String> strings, List<Question> requests) {
-        List<Boolean> responses = call(consul, secret, requests);
+            TestAgent consul, String secret, Authorizer permissions, List<String> strings, List<AccessCheck> requests) {
+        List<Boolean> responses = authorize(consul, secret, requests);
         assertThat(responses).hasSameSizeAs(requests);
         for (int index = 0; index < requests.size(); index++) {
             assertThat(requests.get(index).isAllowedBy(permissions))
@@ -160,8 +161,8 @@ final class SameDecisionsTest {
         }
     }
 
-    private List<Boolean> call(TestAgent consul, String secret, List<Question> requests) {
-        String body = requests.stream().map(Question::json).collect(Collectors.joining(", ", "[", "]"));
+    private List<Boolean> authorize(TestAgent consul, String secret, List<AccessCheck> requests) {
+        String body = requests.stream().map(AccessCheck::json).collect(Collectors.joining(", ", "[", "]"));
         HttpRequest request = HttpRequest.newBuilder(URI.create(consul.url() + "/v1/internal/acl/authorize"))
                 .header("X-Consul-Token", secret)
                 .POST(HttpRequest.BodyPublishers.ofString(body))

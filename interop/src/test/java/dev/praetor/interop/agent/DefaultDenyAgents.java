@@ -62,16 +62,16 @@ public final class DefaultDenyAgents {
     }
 
     /** Creates a token with the given secret and rules. */
-    public static void giveToken(TestAgent server, String secret, String rules) {
+    public static void createToken(TestAgent server, String secret, String rules) {
         String text = rules.strip().replace("\"", "\\\"").replace("\n", " ");
-        succeeds(server, "/v1/acl/policy", "{\"Name\": \"of-" + secret + "\", \"Rules\": \"" + text + "\"}");
-        succeeds(
+        assertPutSucceeds(server, "/v1/acl/policy", "{\"Name\": \"of-" + secret + "\", \"Rules\": \"" + text + "\"}");
+        assertPutSucceeds(
                 server,
                 "/v1/acl/token",
                 "{\"SecretID\": \"" + secret + "\", \"Policies\": [{\"Name\": \"of-" + secret + "\"}]}");
     }
 
-    private static void succeeds(TestAgent agent, String path, String body) {
+    private static void assertPutSucceeds(TestAgent agent, String path, String body) {
         assertThat(agent.put(path + AS_ROOT, body).statusCode()).as(path).isEqualTo(200);
     }
 }

@@ -9,22 +9,22 @@ public final class Executable {
     private Executable() {}
 
     public static String path() {
-        String named = System.getProperty("praetor.executable");
-        return named == null ? root().resolve("praetor").toString() : named;
+        String configured = System.getProperty("praetor.executable");
+        return configured == null ? root().resolve("praetor").toString() : configured;
     }
 
     /**
      * Returns the root of the checkout: the nearest directory at or above the working directory that has the launcher.
      */
     public static Path root() {
-        Path here = Path.of("").toAbsolutePath();
-        while (!Files.isExecutable(here.resolve("praetor"))) {
-            here = here.getParent();
-            if (here == null) {
+        Path directory = Path.of("").toAbsolutePath();
+        while (!Files.isExecutable(directory.resolve("praetor"))) {
+            directory = directory.getParent();
+            if (directory == null) {
                 throw new IllegalStateException(
                         "no launcher at or above " + Path.of("").toAbsolutePath());
             }
         }
-        return here;
+        return directory;
     }
 }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** Runs external programs. A missing program fails the test in CI and skips it elsewhere. */
 public final class ExternalProgram {
 
-    private static final Duration LIMIT = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private ExternalProgram() {}
 
@@ -36,43 +36,43 @@ public final class ExternalProgram {
 
     /** Runs a command that must succeed within three minutes, and returns its combined output. */
     public static String run(Path directory, Map<String, String> environment, String... command) {
-        return runToExit(LIMIT, directory, environment, List.of(command)).succeeded();
+        return runToExit(TIMEOUT, directory, environment, List.of(command)).assertSuccess();
     }
 
     /**
      * The result of a command.
      *
      * @param status the exit status
-     * @param printed standard output and standard error
+     * @param output standard output and standard error
      */
-    public record Ended(List<String> command, int status, String printed) {
+    public record Result(List<String> command, int status, String output) {
 
         /** Asserts that the command succeeded and returns its output. */
-        public String succeeded() {
-            assertThat(status).as("%s printed:%n%s", command, printed).isZero();
-            return printed;
+        public String assertSuccess() {
+            assertThat(status).as("%s printed:%n%s", command, output).isZero();
+            return output;
         }
     }
 
     /** Runs a command that must exit within the limit, with any status. */
-    public static Ended runToExit(
-            Duration limit, Path directory, Map<String, String> environment, List<String> command) {
+    public static Result runToExit(
+            Duration timeout, Path directory, Map<String, String> environment, List<String> command) {
         try {
             ProcessBuilder builder =
                     new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
             builder.environment().putAll(environment);
             Path output = Files.createTempFile(directory, "output", ".txt");
             Process process = builder.redirectOutput(output.toFile()).start();
-            boolean ended = process.waitFor(limit.toSeconds(), TimeUnit.SECONDS);
-            if (!ended) {
+            boolean exited = process.waitFor(timeout.toSeconds(), TimeUnit.SECONDS);
+            if (!exited) {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);
                 process.destroyForcibly().waitFor();
             }
             String printed = Files.readString(output, StandardCharsets.UTF_8);
-            assertThat(ended)
+            assertThat(exited)
                     .as("%s ended in time; it printed:%n%s", command, printed)
                     .isTrue();
-            return new Ended(command, process.exitValue(), printed);
+            return new Result(command, process.exitValue(), printed);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         } catch (InterruptedException interrupted) {

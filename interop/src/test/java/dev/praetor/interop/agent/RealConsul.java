@@ -16,21 +16,21 @@ import java.util.regex.Pattern;
 public record RealConsul(String executable, int minorRelease) {
 
     private static final Pattern RELEASE = Pattern.compile("v(\\d+)\\.(\\d+)\\.");
-    private static final int OLDEST = 10;
+    private static final int MIN_MINOR_RELEASE = 10;
 
     /** Returns the binary, or skips the test if there is none. */
-    public static RealConsul needed() {
+    public static RealConsul require() {
         String executable = System.getenv("CONSUL_BINARY");
         if (executable == null) {
-            return skipped("no CONSUL_BINARY names the executable of a real Consul");
+            return skip("no CONSUL_BINARY names the executable of a real Consul");
         }
         int minorRelease = minorRelease(executable);
-        return minorRelease < OLDEST
-                ? skipped("a Consul before 1.10 lacks settings that are used here")
+        return minorRelease < MIN_MINOR_RELEASE
+                ? skip("a Consul before 1.10 lacks settings that are used here")
                 : new RealConsul(executable, minorRelease);
     }
 
-    private static RealConsul skipped(String reason) {
+    private static RealConsul skip(String reason) {
         System.err.println("SKIPPED: " + reason);
         return abort(reason);
     }

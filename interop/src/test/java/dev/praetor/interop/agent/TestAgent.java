@@ -20,7 +20,7 @@ import org.awaitility.core.ConditionTimeoutException;
 /** An agent process on free loopback ports. Closing it kills the process. Owned by the test thread. */
 public final class TestAgent implements AutoCloseable {
 
-    private static final Duration START_LIMIT = Duration.ofSeconds(60);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
 
@@ -118,7 +118,7 @@ public final class TestAgent implements AutoCloseable {
     public void awaitLeader() {
         try {
             Awaitility.await()
-                    .atMost(START_LIMIT)
+                    .atMost(START_TIMEOUT)
                     .pollInterval(Duration.ofMillis(20))
                     .ignoreExceptions()
                     .until(() -> !process.isAlive()

@@ -70,7 +70,7 @@ final class DependencyRulesTest {
             .whereLayer("envoy")
             .mayOnlyAccessLayers("model", "base")
             .whereLayer("mesh")
-            .mayOnlyAccessLayers("envoy", "grpc", "server", "rpc", "protocol", "state", "model", "base")
+            .mayOnlyAccessLayers("envoy", "grpc", "server", "consensus", "rpc", "protocol", "state", "model", "base")
             .whereLayer("agent")
             .mayOnlyAccessLayers(
                     "mesh",

@@ -31,13 +31,13 @@ final class HideSecrets extends ArchCondition<JavaClass> {
                 .anyMatch(field -> field.getRawType().isEquivalentTo(String.class)
                         && !field.getModifiers().contains(JavaModifier.STATIC)
                         && SECRET.matcher(field.getName()).matches());
-        if (secret && showsAll(item)) {
+        if (secret && hasGeneratedToString(item)) {
             events.add(SimpleConditionEvent.violated(
                     item, item.getName() + " holds a secret and has no toString that leaves it out"));
         }
     }
 
-    private static boolean showsAll(JavaClass item) {
+    private static boolean hasGeneratedToString(JavaClass item) {
         for (MethodModel method : parse(item).methods()) {
             if (method.methodName().equalsString("toString")
                     && method.methodTypeSymbol().parameterCount() == 0

@@ -26,7 +26,7 @@ import java.util.random.RandomGenerator;
 final class PackageRulesTest {
 
     @ArchTest
-    static final ArchRule memberlistTouchesNoSocket = noClasses()
+    static final ArchRule memberlistUsesNoSockets = noClasses()
             .that()
             .resideInAnyPackage("dev.praetor.gossip.swim..", "dev.praetor.gossip.codec..")
             .should()
@@ -40,7 +40,7 @@ final class PackageRulesTest {
             .because("the simulation runs all of it in virtual time");
 
     @ArchTest
-    static final ArchRule stateDoesNoInputOrOutput = noClasses()
+    static final ArchRule stateDoesNoIo = noClasses()
             .that()
             .resideInAPackage("dev.praetor.state..")
             .and()
@@ -51,7 +51,7 @@ final class PackageRulesTest {
             .because("the state machine is pure: the same log gives the same state on every server");
 
     @ArchTest
-    static final ArchRule snapshotsGoThroughStreamsThatTheCallerOpened = noClasses()
+    static final ArchRule snapshotsUseOnlyCallerStreams = noClasses()
             .that()
             .resideInAPackage("dev.praetor.state.snapshot..")
             .should()
@@ -83,7 +83,7 @@ final class PackageRulesTest {
             .because("commands carry every time");
 
     @ArchTest
-    static final ArchRule stateDrawsNoRandomNumbers = noClasses()
+    static final ArchRule stateUsesNoRandomness = noClasses()
             .that()
             .resideInAPackage("dev.praetor.state..")
             .should()
@@ -169,7 +169,7 @@ final class PackageRulesTest {
             .because("what a library has to say goes to SLF4J");
 
     @ArchTest
-    static final ArchRule loggersAreSlf4js = noClasses()
+    static final ArchRule loggingUsesSlf4j = noClasses()
             .should()
             .dependOnClassesThat(
                     resideInAnyPackage("java.util.logging..", "org.apache.log4j..", "org.apache.logging.."))

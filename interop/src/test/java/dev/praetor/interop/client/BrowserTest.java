@@ -30,7 +30,7 @@ import org.xml.sax.SAXException;
 @Tag("slow")
 class BrowserTest {
 
-    private static final long LIMIT_MINUTES = 10;
+    private static final long TIMEOUT_MINUTES = 10;
     private static final Path TESTS = Executable.root().resolve("interop/browser");
     private static final Path RESULTS = Executable.root().resolve("interop/target/browser");
 
@@ -46,39 +46,41 @@ class BrowserTest {
         Path report = RESULTS.resolve("report.xml");
         Files.deleteIfExists(report);
         ExternalProgram.run(RESULTS, Map.of(), "npm", "ci", "--prefix", TESTS.toString());
-        String printed = runTests();
-        assertThat(report).as("the report of a run that printed:%n%s", printed).exists();
+        String output = runTests();
+        assertThat(report).as("the report of a run that printed:%n%s", output).exists();
         NodeList tests = DocumentBuilderFactory.newDefaultInstance()
                 .newDocumentBuilder()
                 .parse(report.toFile())
                 .getElementsByTagName("testcase");
-        assertThat(tests.getLength()).as(printed).isPositive();
+        assertThat(tests.getLength()).as(output).isPositive();
         return IntStream.range(0, tests.getLength())
                 .mapToObj(tests::item)
                 .map(Element.class::cast)
-                .map(BrowserTest::shown);
+                .map(BrowserTest::toDynamicTest);
     }
 
     /** Returns the output of the run. The exit status adds nothing to the report. */
     private static String runTests() throws IOException, InterruptedException {
-        Path printed = RESULTS.resolve("printed.txt");
+        Path output = RESULTS.resolve("printed.txt");
         ProcessBuilder builder = new ProcessBuilder("npx", "playwright", "test", "--forbid-only")
                 .directory(TESTS.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(printed.toFile());
+                .redirectOutput(output.toFile());
         builder.environment().put("PRAETOR_EXECUTABLE", Executable.path());
         Process process = builder.start();
-        boolean ended = process.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES);
-        if (!ended) {
+        boolean exited = process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
+        if (!exited) {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
         }
-        String text = Files.readString(printed);
-        assertThat(ended).as("the tests ended in time; they printed:%n%s", text).isTrue();
+        String text = Files.readString(output);
+        assertThat(exited)
+                .as("the tests ended in time; they printed:%n%s", text)
+                .isTrue();
         return text;
     }
 
-    private static DynamicTest shown(Element test) {
+    private static DynamicTest toDynamicTest(Element test) {
         return DynamicTest.dynamicTest(test.getAttribute("classname") + ": " + test.getAttribute("name"), () -> {
             assertThat(test.getElementsByTagName("skipped").getLength())
                     .as("Playwright skipped this test")

@@ -8,6 +8,6 @@ import org.junit.jupiter.api.Tag;
 final class ClientApiWithConsulTest extends ClientApiContract {
     @Override
     String executable() {
-        return RealConsul.needed().executable();
+        return RealConsul.require().executable();
     }
 }

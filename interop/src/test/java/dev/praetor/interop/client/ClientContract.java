@@ -47,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Contract tests for the Java client, run against a live agent. */
 abstract class ClientContract {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     record Pool(int size, Duration timeout) {}
 
@@ -188,10 +188,10 @@ abstract class ClientContract {
                 Registration web = client.services()
                         .register(Service.named("web").port(agent.httpPort()).check(Check.http("/v1/status/leader")))) {
             restartEmpty();
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .ignoreExceptions()
                     .until(() -> client.services().instances("worker").size() == 1);
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> client.services().instances("web").size() == 1);
             assertThat(client.services().instances("worker").get(0).id()).isEqualTo(registered.id());
             assertThat(client.services().instances("web").get(0).id()).isEqualTo(web.id());
@@ -211,12 +211,12 @@ abstract class ClientContract {
             assertThat(database.current()).isEqualTo(new Database("localhost", 1));
             int port = agent.httpPort();
             agent = launch(directory, List.of("-dev", "-http-port", Integer.toString(port)));
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .ignoreExceptions()
                     .until(() ->
                             client.services().instances("worker").get(0).id().equals(worker.id()));
             client.keys().put("my/database/port", "2");
-            await().atMost(PATIENCE).until(() -> database.current().port() == 2);
+            await().atMost(TIMEOUT).until(() -> database.current().port() == 2);
         }
         early.close();
     }
@@ -232,31 +232,31 @@ abstract class ClientContract {
         byte[] archive = http.send(HttpRequest.newBuilder(snapshot).build(), HttpResponse.BodyHandlers.ofByteArray())
                 .body();
         client.keys().put("colour", "red");
-        await().atMost(PATIENCE).until(() -> colour.current().orElseThrow().equals("red"));
+        await().atMost(TIMEOUT).until(() -> colour.current().orElseThrow().equals("red"));
         HttpRequest restore = HttpRequest.newBuilder(snapshot)
                 .PUT(HttpRequest.BodyPublishers.ofByteArray(archive))
                 .build();
         assertThat(http.send(restore, HttpResponse.BodyHandlers.ofString()).statusCode())
                 .isEqualTo(200);
         // Consul's index goes backwards on restore. A query with the old index blocks for its full one-minute wait.
-        await().atMost(PATIENCE.multipliedBy(2))
+        await().atMost(TIMEOUT.multipliedBy(2))
                 .until(() -> colour.current().orElseThrow().equals("blue"));
         client.keys().put("colour", "green");
-        await().atMost(PATIENCE).until(() -> colour.current().orElseThrow().equals("green"));
+        await().atMost(TIMEOUT).until(() -> colour.current().orElseThrow().equals("green"));
     }
 
     @Test
     void instanceThatTurnsCriticalIsNotPicked() {
         AtomicBoolean healthy = new AtomicBoolean(true);
         Service worker = Service.named("worker").port(80);
-        Check moody = Check.heartbeat(healthy::get).every(Duration.ofSeconds(1));
-        try (Registration one = client.services().register(worker.id("one").check(moody));
+        Check toggledCheck = Check.heartbeat(healthy::get).every(Duration.ofSeconds(1));
+        try (Registration one = client.services().register(worker.id("one").check(toggledCheck));
                 Registration other = client.services().register(worker.id("other"));
                 Balancer balancer = client.services().balancer("worker", Balancing.ROUND_ROBIN)) {
             assertThat(List.of(balancer.next().id(), balancer.next().id()))
                     .containsExactlyInAnyOrder(one.id(), other.id());
             healthy.set(false);
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() ->
                             Stream.generate(() -> balancer.next().id()).limit(2).allMatch("other"::equals));
         }
@@ -275,13 +275,13 @@ abstract class ClientContract {
                 .isEqualTo(new Database("db1", 1));
         assertThat(client.services().balancer("orders", Balancing.RANDOM).next().id())
                 .isEqualTo(orders.id());
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> directory
                                 .resolve("known/praetor-last-known.json")
                                 .toFile()
                                 .length()
                         > 100);
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> Files.readString(directory.resolve("known/praetor-last-known.json"))
                         .contains("orders"));
         agent.kill();

@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Test;
 /** Checks that a closed channel stops querying the agent. */
 final class ClientGrpcShutdownTest {
 
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int TIMEOUT_MILLIS = 60_000;
 
     private static final String INSTANCE = "[{\"Service\": {\"ID\": \"a\", \"Address\": \"127.0.0.1\", \"Port\": 1}}]";
 
     private static BufferedReader reader(Socket connection) throws IOException {
-        connection.setSoTimeout(PATIENCE_MILLIS);
+        connection.setSoTimeout(TIMEOUT_MILLIS);
         return new BufferedReader(new InputStreamReader(connection.getInputStream(), StandardCharsets.US_ASCII));
     }
 
@@ -44,7 +44,7 @@ final class ClientGrpcShutdownTest {
                 PraetorClient client = PraetorClient.builder()
                         .addresses("127.0.0.1:" + agent.getLocalPort())
                         .build()) {
-            agent.setSoTimeout(PATIENCE_MILLIS);
+            agent.setSoTimeout(TIMEOUT_MILLIS);
             PraetorResolver resolver = new PraetorResolver(client);
             NameResolverRegistry.getDefaultRegistry().register(resolver);
             ManagedChannel channel = NettyChannelBuilder.forTarget(

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests gRPC channels that discover their servers through the Java client. */
 final class ClientGrpcTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Service ORDERS = Service.named("orders");
 
     @TempDir
@@ -78,70 +78,70 @@ final class ClientGrpcTest {
     }
 
     /** Starts a server and registers it with the agent. */
-    private Registration begin(String name, Service service) throws IOException {
+    private Registration startServer(String name, Service service) throws IOException {
         GrpcEcho server = new GrpcEcho(name);
         servers.add(server);
         return client.services().register(service.id(name).port(server.port()));
     }
 
     private static Set<String> respondingInstances(Channel channel) {
-        return Stream.generate(() -> GrpcEcho.who(channel)).limit(6).collect(Collectors.toSet());
+        return Stream.generate(() -> GrpcEcho.serverName(channel)).limit(6).collect(Collectors.toSet());
     }
 
-    private void awaitAnswersOf(String... names) {
-        await().atMost(PATIENCE)
+    private void awaitResponsesFrom(String... names) {
+        await().atMost(TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> respondingInstances(channel).equals(Set.of(names)));
     }
 
     private void awaitUnavailable(String message) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThatExceptionOfType(StatusRuntimeException.class)
-                        .isThrownBy(() -> GrpcEcho.who(channel))
+                        .isThrownBy(() -> GrpcEcho.serverName(channel))
                         .satisfies(rejection ->
                                 assertThat(rejection.getStatus().getCode()).isEqualTo(Status.Code.UNAVAILABLE))
                         .withMessageContaining(message));
     }
 
     @Test
-    void channelFollowsInstancesThatComeAndGo() throws IOException {
+    void channelTracksAddedAndRemovedInstances() throws IOException {
         open("praetor:///orders");
         awaitUnavailable("No healthy instance of orders");
-        Registration one = begin("one", ORDERS);
-        awaitAnswersOf("one");
-        Registration other = begin("other", ORDERS);
-        awaitAnswersOf("one", "other");
+        Registration one = startServer("one", ORDERS);
+        awaitResponsesFrom("one");
+        Registration other = startServer("other", ORDERS);
+        awaitResponsesFrom("one", "other");
         one.close();
-        awaitAnswersOf("other");
+        awaitResponsesFrom("other");
         other.close();
         servers.forEach(GrpcEcho::close);
         awaitUnavailable("No healthy instance of orders");
-        begin("late", ORDERS);
-        awaitAnswersOf("late");
+        startServer("late", ORDERS);
+        awaitResponsesFrom("late");
     }
 
     @Test
     void targetSelectsInstancesByTagAndFilter() throws IOException {
-        begin("one", ORDERS.tag("v1").meta("zone", "a"));
-        begin("two", ORDERS.tag("v2").meta("zone", "a"));
-        begin("three", ORDERS.tag("v2").meta("zone", "b"));
+        startServer("one", ORDERS.tag("v1").meta("zone", "a"));
+        startServer("two", ORDERS.tag("v2").meta("zone", "a"));
+        startServer("three", ORDERS.tag("v2").meta("zone", "b"));
         open("praetor:///orders?tag=v2&filter=Service.Meta.zone%20%3D%3D%20a");
-        awaitAnswersOf("two");
+        awaitResponsesFrom("two");
     }
 
     @Test
-    void instanceMayHaveAHostNameForAnAddress() throws IOException {
-        begin("one", ORDERS.address("localhost"));
+    void instanceAddressMayBeAHostName() throws IOException {
+        startServer("one", ORDERS.address("localhost"));
         open("praetor:///orders");
-        awaitAnswersOf("one");
+        awaitResponsesFrom("one");
     }
 
     @Test
     @DisplayName("praetor://dc2/orders is the service in the datacenter dc2")
     void authorityOfATargetIsADatacenter() throws IOException {
-        begin("one", ORDERS);
+        startServer("one", ORDERS);
         open("praetor://dc1/orders");
-        awaitAnswersOf("one");
+        awaitResponsesFrom("one");
         channel.shutdownNow();
         open("praetor://dc2/orders");
         awaitUnavailable("No path to datacenter");
@@ -154,8 +154,8 @@ final class ClientGrpcTest {
         open("praetor:///orders");
         awaitUnavailable("No healthy instance of orders");
         agent = TestAgent.launch(Executable.path(), directory, List.of("-dev", "-http-port", Integer.toString(port)));
-        begin("one", ORDERS);
-        awaitAnswersOf("one");
+        startServer("one", ORDERS);
+        awaitResponsesFrom("one");
     }
 
     @ParameterizedTest

@@ -55,7 +55,7 @@ final class ClientProcessTest {
         agent.close();
     }
 
-    private static Process started(String service) throws IOException {
+    private static Process startApplication(String service) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(
                         ProcessHandle.current().info().command().orElseThrow(),
                         "-cp",
@@ -73,7 +73,7 @@ final class ClientProcessTest {
     @Test
     @DisplayName("untilShutdown() in a plain main deregisters on SIGTERM")
     void untilShutdownDeregistersOnSigterm() throws IOException, InterruptedException {
-        Process application = started("polite");
+        Process application = startApplication("polite");
         application.destroy();
         application.waitFor();
         assertThat(agent.get("/v1/catalog/service/polite").body()).isEqualTo("[]");
@@ -93,10 +93,10 @@ final class ClientProcessTest {
 
     @Test
     @DisplayName("After kill -9 the instance leaves those that are passing, and the catalog within two minutes")
-    void instanceOfAKilledProcessIsFoundNoMoreAndLeavesTheCatalog() throws IOException {
+    void killedProcessTurnsCriticalAndIsDeregistered() throws IOException {
         // This test waits for the real deregistration timeout.
         Profile.require("fault");
-        started("killed").destroyForcibly();
+        startApplication("killed").destroyForcibly();
         awaitEmpty("/v1/health/service/killed?passing", "1m");
         assertThat(agent.get("/v1/catalog/service/killed").body()).contains("killed");
         awaitEmpty("/v1/catalog/service/killed?", "2m");

@@ -31,7 +31,7 @@ final class ClientSnippetsTest {
             "acl { enabled = true, tokens { initial_management = \"" + SecuredAgent.ROOT_TOKEN + "\" } }";
 
     /** Declarations and setup that the examples assume. */
-    private static final String AROUND = """
+    private static final String PREAMBLE = """
         import dev.praetor.client.*;
         import dev.praetor.client.grpc.*;
         import io.grpc.ManagedChannel;
@@ -81,15 +81,15 @@ final class ClientSnippetsTest {
     private Path directory;
 
     /**
-     * @param begins whether the example is in the class-level Javadoc
+     * @param classLevel whether the example is in the class-level Javadoc
      */
-    private record Example(String name, String code, boolean begins) {}
+    private record Example(String name, String code, boolean classLevel) {}
 
     @Test
     void examplesCompileAndRun() throws IOException, InterruptedException, URISyntaxException {
         List<Example> examples = examples();
         List<String> first =
-                examples.stream().filter(Example::begins).map(Example::name).toList();
+                examples.stream().filter(Example::classLevel).map(Example::name).toList();
         assertThat(first)
                 .doesNotHaveDuplicates()
                 .contains("PraetorClient", "Keys", "Services", "Configuration", "Locks", "PraetorResolver");
@@ -121,9 +121,9 @@ final class ClientSnippetsTest {
             builder.environment().putAll(agent.environment());
             builder.environment().put("CONSUL_HTTP_TOKEN", SecuredAgent.ROOT_TOKEN);
             Process process = builder.start();
-            String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(process.waitFor()).as(printed).isZero();
-            assertThat(printed)
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertThat(process.waitFor()).as(output).isZero();
+            assertThat(output)
                     .contains(first.stream().map(name -> "ran " + name).toList());
         }
     }
@@ -145,7 +145,7 @@ final class ClientSnippetsTest {
                     .append(method)
                     .append("() throws Exception {\n");
             methods.append(example.code).append("}\n");
-            if (example.begins) {
+            if (example.classLevel) {
                 calls.append("        run(\"")
                         .append(example.name)
                         .append("\", Examples::")
@@ -153,7 +153,7 @@ final class ClientSnippetsTest {
                         .append(");\n");
             }
         }
-        return AROUND + calls + "        System.exit(0);\n    }\n" + methods + "}\n";
+        return PREAMBLE + calls + "        System.exit(0);\n    }\n" + methods + "}\n";
     }
 
     private static List<Example> examples() throws IOException {
@@ -163,7 +163,7 @@ final class ClientSnippetsTest {
                 "sdk/client-grpc/src/main/java/dev/praetor/client/grpc")) {
             try (Stream<Path> files = Files.list(Executable.root().resolve(sources))) {
                 for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                    examples.addAll(ofClass(file));
+                    examples.addAll(examplesIn(file));
                 }
             }
         }
@@ -175,7 +175,7 @@ final class ClientSnippetsTest {
         return examples;
     }
 
-    private static List<Example> ofClass(Path file) throws IOException {
+    private static List<Example> examplesIn(Path file) throws IOException {
         String name = file.getFileName().toString().replace(".java", "");
         String text = Files.readString(file);
         List<Example> examples = new ArrayList<>();
@@ -183,7 +183,7 @@ final class ClientSnippetsTest {
         for (int at = text.indexOf(BEGIN); at >= 0; at = text.indexOf(BEGIN, at + 1)) {
             examples.add(new Example(name, code(text.substring(at + BEGIN.length())), at < declaration));
         }
-        assertThat(declaration < 0 || examples.stream().anyMatch(Example::begins))
+        assertThat(declaration < 0 || examples.stream().anyMatch(Example::classLevel))
                 .as(name + " begins with an example")
                 .isTrue();
         return examples;

@@ -23,7 +23,7 @@ final class ClientTransportsTest {
     @TempDir
     private Path directory;
 
-    private static void writesAndReads(PraetorClient.Builder builder) {
+    private static void assertWritesAndReads(PraetorClient.Builder builder) {
         try (PraetorClient client = builder.build()) {
             client.keys().put("colour", "blue");
             assertThat(client.keys().watch("colour").current()).contains("blue");
@@ -36,7 +36,7 @@ final class ClientTransportsTest {
         String socket = "unix://" + directory.resolve("http.sock");
         String addresses = "addresses { http = \"127.0.0.1 " + socket + "\" }";
         try (TestAgent agent = TestAgent.start(directory, List.of("-dev", "-hcl", addresses))) {
-            writesAndReads(PraetorClient.builder().addresses(socket));
+            assertWritesAndReads(PraetorClient.builder().addresses(socket));
             assertThat(agent.get("/v1/kv/colour?raw").body()).isEqualTo("blue");
         }
     }
@@ -64,7 +64,7 @@ final class ClientTransportsTest {
                         directory.resolve("dc1-server-consul-0.pem"),
                         directory.resolve("dc1-server-consul-0-key.pem"));
         try (TestAgent agent = TestAgent.start(directory, List.of("-dev", "-hcl", settings))) {
-            writesAndReads(PraetorClient.builder()
+            assertWritesAndReads(PraetorClient.builder()
                     .addresses("https://127.0.0.1:" + port)
                     .tls(
                             directory.resolve("consul-agent-ca.pem"),
@@ -108,7 +108,7 @@ final class ClientTransportsTest {
                 }
             }
             """);
-        Path home = OlderJavaTest.homesOfJava17().stream().findFirst().orElse(Path.of(System.getProperty("java.home")));
+        Path home = OlderJavaTest.java17Homes().stream().findFirst().orElse(Path.of(System.getProperty("java.home")));
         List<String> command = new ArrayList<>(List.of(
                 home.resolve("bin/java").toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -130,7 +130,7 @@ final class ClientTransportsTest {
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .start();
-        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(printed).isZero();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
     }
 }

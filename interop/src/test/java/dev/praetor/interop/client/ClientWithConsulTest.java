@@ -12,6 +12,6 @@ final class ClientWithConsulTest extends ClientContract {
 
     @Override
     TestAgent launch(Path directory, List<String> flags) {
-        return TestAgent.launch(RealConsul.needed().executable(), directory, flags);
+        return TestAgent.launch(RealConsul.require().executable(), directory, flags);
     }
 }

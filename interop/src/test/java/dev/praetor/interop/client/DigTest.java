@@ -73,8 +73,8 @@ class DigTest {
 
     @Test
     void returnsSrvRecordsWithAddresses() {
-        String printed = dig("_web._tcp.service.consul", "SRV");
-        assertThat(printed)
+        String output = dig("_web._tcp.service.consul", "SRV");
+        assertThat(output)
                 .contains("status: NOERROR", "flags: qr aa rd", "ANSWER: 2, AUTHORITY: 0, ADDITIONAL: 3")
                 .containsPattern("SRV\\s+1 1 8080 alpha\\.node\\.dc1\\.consul\\.")
                 .containsPattern("SRV\\s+1 1 8081 0a090002\\.addr\\.dc1\\.consul\\.")

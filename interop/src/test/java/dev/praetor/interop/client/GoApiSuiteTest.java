@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class GoApiSuiteTest {
 
-    private static final long LIMIT_MINUTES = 15;
+    private static final long TIMEOUT_MINUTES = 15;
 
     /** The script's exit status when the installed Go is too old. */
     private static final int NO_GO = 3;
@@ -36,21 +36,23 @@ class GoApiSuiteTest {
         Profile.require("go-api-suite");
         ExternalProgram.require("go");
         ExternalProgram.require("bash");
-        Path printed = directory.resolve("printed");
+        Path outputFile = directory.resolve("printed");
         ProcessBuilder builder = new ProcessBuilder(
                         Executable.root().resolve("interop/go-api-suite/run").toString())
                 .redirectErrorStream(true)
-                .redirectOutput(printed.toFile());
+                .redirectOutput(outputFile.toFile());
         builder.environment().put("CONSUL", Executable.path());
         builder.environment().putAll(AgentEnvironment.SHORT_LIVED);
         Process process = builder.start();
-        boolean ended = process.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES);
-        if (!ended) {
+        boolean exited = process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
+        if (!exited) {
             process.destroy();
         }
-        String report = Files.readString(printed);
+        String report = Files.readString(outputFile);
         System.err.println(report);
-        assertThat(ended).as("the suite ended in time; it printed:%n%s", report).isTrue();
+        assertThat(exited)
+                .as("the suite ended in time; it printed:%n%s", report)
+                .isTrue();
         Prerequisites.requireInstalled(process.exitValue() != NO_GO, "go");
         assertThat(process.exitValue()).as(report).isZero();
     }

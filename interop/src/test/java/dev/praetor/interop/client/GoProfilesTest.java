@@ -45,7 +45,7 @@ class GoProfilesTest {
         "profile?seconds=1, Type: cpu, Duration: 1s"
     })
     void readsProfiles(String profile, String type, String content) {
-        String printed = ExternalProgram.run(
+        String output = ExternalProgram.run(
                 directory,
                 Map.of("PPROF_TMPDIR", directory.toString()),
                 "go",
@@ -55,6 +55,6 @@ class GoProfilesTest {
                 "-nodecount=500",
                 "-nodefraction=0",
                 agent.url() + "/debug/pprof/" + profile);
-        assertThat(printed).contains(type, content);
+        assertThat(output).contains(type, content);
     }
 }

@@ -42,7 +42,7 @@ final class GrpcEcho implements AutoCloseable {
     }
 
     /** Makes a call on the channel and returns the name of the server that handled it. */
-    static String who(Channel channel) {
+    static String serverName(Channel channel) {
         return ClientCalls.blockingUnaryCall(channel, WHO, CallOptions.DEFAULT, "");
     }
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class HaproxyTest {
 
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     Path directory;
@@ -54,7 +54,7 @@ class HaproxyTest {
         return Integer.toString(server.getAddress().getPort());
     }
 
-    private Path configuration(int dns, int front) throws IOException {
+    private Path configuration(int dns, int frontendPort) throws IOException {
         return Files.writeString(directory.resolve("haproxy.cfg"), """
             global
               maxconn 100
@@ -78,7 +78,7 @@ class HaproxyTest {
             backend back
               balance roundrobin
               server-template web 5 _web._tcp.service.consul resolvers praetor resolve-prefer ipv4 init-addr none
-            """.formatted(dns, front));
+            """.formatted(dns, frontendPort));
     }
 
     private static void register(TestAgent agent, HttpServer server) {
@@ -127,21 +127,21 @@ class HaproxyTest {
      * Waits until eight consecutive requests reach exactly these servers. HAProxy returns {@code 503} if it has no
      * backend.
      */
-    private void awaitServers(int front, Set<String> expected) {
-        await().atMost(LIMIT)
+    private void awaitServers(int frontendPort, Set<String> expected) {
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(50))
                 .ignoreExceptions()
                 .untilAsserted(() -> {
                     Set<String> reached = new HashSet<>();
                     for (int i = 0; i < 8; i++) {
-                        reached.add(call(front));
+                        reached.add(call(frontendPort));
                     }
                     assertThat(reached).isEqualTo(expected);
                 });
     }
 
-    private String call(int front) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + front + "/"))
+    private String call(int frontendPort) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + frontendPort + "/"))
                 .build();
         HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
         return response.statusCode() == 200 ? response.body() : Integer.toString(response.statusCode());

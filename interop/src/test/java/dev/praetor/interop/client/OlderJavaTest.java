@@ -29,7 +29,7 @@ final class OlderJavaTest {
 
     @Test
     void testServerWorksOnJava17(@TempDir Path directory) throws IOException {
-        List<Path> homes = homesOfJava17();
+        List<Path> homes = java17Homes();
         if (homes.isEmpty()) {
             System.err.println("SKIPPED, there is no JDK 17 in " + INSTALLED);
         }
@@ -38,19 +38,19 @@ final class OlderJavaTest {
         String classPath = Stream.of(PraetorClient.class, PraetorServer.class, Extension.class, API.class)
                 .map(OlderJavaTest::jar)
                 .collect(Collectors.joining(File.pathSeparator));
-        String printed = ExternalProgram.run(
+        String output = ExternalProgram.run(
                 directory,
                 Map.of("PRAETOR_JAVA_HOME", System.getProperty("java.home")),
                 homes.getFirst().resolve("bin/java").toString(),
                 "-cp",
                 classPath,
                 "Outside.java");
-        assertThat(printed.lines()).containsExactly("blue", "1", "0", "blue");
+        assertThat(output.lines()).containsExactly("blue", "1", "0", "blue");
     }
 
-    static String jar(Class<?> of) {
+    static String jar(Class<?> type) {
         try {
-            return Path.of(of.getProtectionDomain()
+            return Path.of(type.getProtectionDomain()
                             .getCodeSource()
                             .getLocation()
                             .toURI())
@@ -60,7 +60,7 @@ final class OlderJavaTest {
         }
     }
 
-    static List<Path> homesOfJava17() throws IOException {
+    static List<Path> java17Homes() throws IOException {
         if (!Files.isDirectory(INSTALLED)) {
             return List.of();
         }

@@ -49,15 +49,15 @@ class PatroniTest {
     void primaryDnsNameFollowsSwitchoverAndFailover() throws Exception {
         ExternalProgram.require("patroni");
         ExternalProgram.require("dig");
-        Path programs = programs();
+        Path binDirectory = postgresBinDirectory();
         List<Integer> ports = Ports.free(5);
         int dns = ports.getFirst();
         try (TestAgent agent = TestAgent.start(directory, List.of("-dev", "-dns-port", Integer.toString(dns)))) {
             Node first = new Node("first", ports.get(1), ports.get(2));
             Node second = new Node("second", ports.get(3), ports.get(4));
-            start(first, agent, programs);
+            start(first, agent, binDirectory);
             withRetries().until(() -> status(first, "primary") == 200);
-            start(second, agent, programs);
+            start(second, agent, binDirectory);
             withRetries()
                     .until(() -> portsOf("master", dns).equals(first.text())
                             && portsOf("replica", dns).equals(second.text()));
@@ -81,7 +81,7 @@ class PatroniTest {
         }
     }
 
-    private static Path programs() throws IOException {
+    private static Path postgresBinDirectory() throws IOException {
         Path installed = Path.of("/usr/lib/postgresql");
         Optional<Path> found = Optional.empty();
         if (Files.isDirectory(installed)) {
@@ -95,7 +95,7 @@ class PatroniTest {
         return found.get();
     }
 
-    private void start(Node node, TestAgent agent, Path programs) throws IOException {
+    private void start(Node node, TestAgent agent, Path binDirectory) throws IOException {
         Path home = Files.createDirectory(directory.resolve(node.name()));
         Path configuration = Files.writeString(directory.resolve(node.name() + ".yml"), """
             scope: batman
@@ -115,7 +115,7 @@ class PatroniTest {
               pg_hba: ["host all all 127.0.0.0/8 trust", "host replication all 127.0.0.0/8 trust"]
               authentication: {superuser: {username: postgres}, replication: {username: copier}}
             """.formatted(
-                        node.name(), node.port(), node.control(), agent.httpPort(), home, programs));
+                        node.name(), node.port(), node.control(), agent.httpPort(), home, binDirectory));
         List<String> command = new ArrayList<>();
         if (System.getProperty("user.name").equals("root")) {
             // PostgreSQL refuses to run as root.

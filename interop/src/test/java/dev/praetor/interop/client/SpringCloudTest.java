@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SpringCloudTest {
 
     private static final Path APPLICATION = Executable.root().resolve("interop/spring/target/application.jar");
-    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @TempDir
     Path directory;
@@ -52,8 +52,8 @@ class SpringCloudTest {
             try {
                 awaitBody(agent.url() + "/v1/health/service/orders?passing", "\"orders-" + ports.get(0) + "\"");
                 awaitBody(agent.url() + "/v1/health/service/payments?passing", "\"payments-" + ports.get(1) + "\"");
-                readsAndRefreshesItsConfiguration(agent, ports.get(0));
-                findsAndCallsItsPeer(ports.get(0), ports.get(1));
+                assertConfigurationRefreshes(agent, ports.get(0));
+                assertCallsPeer(ports.get(0), ports.get(1));
                 orders.destroy();
                 awaitBody(agent.url() + "/v1/catalog/service/orders", "[]");
                 payments.destroyForcibly();
@@ -65,7 +65,7 @@ class SpringCloudTest {
         }
     }
 
-    private void readsAndRefreshesItsConfiguration(TestAgent agent, int orders) {
+    private void assertConfigurationRefreshes(TestAgent agent, int orders) {
         String greeting = "http://127.0.0.1:" + orders + "/greeting";
         assertThat(get(greeting)).isEqualTo("hello from all");
         agent.put("/v1/kv/config/orders/greeting/text", "hello from orders");
@@ -74,7 +74,7 @@ class SpringCloudTest {
         awaitBody(greeting, "and again");
     }
 
-    private void findsAndCallsItsPeer(int orders, int payments) {
+    private void assertCallsPeer(int orders, int payments) {
         String base = "http://127.0.0.1:" + orders;
         awaitBody(base + "/instances/payments", "127.0.0.1:" + payments + " interop");
         assertThat(get(base + "/call/payments")).isEqualTo("payments");
@@ -104,7 +104,7 @@ class SpringCloudTest {
 
     private void awaitBody(String url, String part) {
         Awaitility.await()
-                .atMost(LIMIT)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(100))
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(get(url)).as(this::logs).contains(part));

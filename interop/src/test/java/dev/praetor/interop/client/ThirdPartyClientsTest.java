@@ -70,11 +70,11 @@ class ThirdPartyClientsTest {
         ExternalProgram.require("go");
         ExternalProgram.copy("go", directory);
 
-        String printed = ExternalProgram.run(directory, agent.environment(), "go", "run", ".");
+        String output = ExternalProgram.run(directory, agent.environment(), "go", "run", ".");
 
         String changes =
                 IntStream.rangeClosed(0, 50).mapToObj(n -> "change " + n + "\n").collect(Collectors.joining());
-        assertThat(printed).endsWith(changes);
+        assertThat(output).endsWith(changes);
     }
 
     @Test
@@ -108,14 +108,14 @@ class ThirdPartyClientsTest {
 
     @Test
     void npmClientUsesKeysWatchesLocksAndServices() {
-        npmClientSucceeds(agent.environment());
+        assertNpmClientSucceeds(agent.environment());
     }
 
     @Test
     void npmClientWorksWithATokenUnderDefaultDeny() {
         String secret = "aaaaaaaa-0000-4000-8000-000000000002";
         try (TestAgent denying = DefaultDenyAgents.server(directory)) {
-            DefaultDenyAgents.giveToken(denying, secret, """
+            DefaultDenyAgents.createToken(denying, secret, """
                 key_prefix "interop/node/" { policy = "write" }
                 service "interop-node" { policy = "write" }
                 session_prefix "" { policy = "write" }
@@ -123,11 +123,11 @@ class ThirdPartyClientsTest {
                 """);
             Map<String, String> environment = new HashMap<>(denying.environment());
             environment.put("CONSUL_HTTP_TOKEN", secret);
-            npmClientSucceeds(environment);
+            assertNpmClientSucceeds(environment);
         }
     }
 
-    private void npmClientSucceeds(Map<String, String> environment) {
+    private void assertNpmClientSucceeds(Map<String, String> environment) {
         ExternalProgram.require("node");
         ExternalProgram.require("npm");
         ExternalProgram.copy("node", directory);

@@ -30,16 +30,16 @@ import java.util.stream.Stream;
 record Block(int line, String language, String note, List<String> lines) {
 
     private static final Pattern FENCE = Pattern.compile("\\s*```(\\w*)\\s*(.*)");
-    private static final Pattern UNSEEN = Pattern.compile("\\s*<!-- run((?: on=[\\w,]+)?): (.*) -->");
+    private static final Pattern HIDDEN_COMMAND = Pattern.compile("\\s*<!-- run((?: on=[\\w,]+)?): (.*) -->");
 
     /** Parses the blocks of a page, in order. */
     static List<Block> of(String page) {
         List<Block> blocks = new ArrayList<>();
         List<String> lines = page.lines().toList();
         for (int at = 0; at < lines.size(); at++) {
-            Matcher unseen = UNSEEN.matcher(lines.get(at));
-            if (unseen.matches()) {
-                blocks.add(new Block(at, "console", unseen.group(1).strip(), List.of("$ " + unseen.group(2))));
+            Matcher hidden = HIDDEN_COMMAND.matcher(lines.get(at));
+            if (hidden.matches()) {
+                blocks.add(new Block(at, "console", hidden.group(1).strip(), List.of("$ " + hidden.group(2))));
             }
             Matcher opening = FENCE.matcher(lines.get(at));
             if (!opening.matches()) {
@@ -60,7 +60,7 @@ record Block(int line, String language, String note, List<String> lines) {
         return blocks;
     }
 
-    boolean isRun() {
+    boolean isRunnable() {
         return language.equals("console") && !note.startsWith("unrun=");
     }
 
@@ -96,11 +96,11 @@ record Block(int line, String language, String note, List<String> lines) {
             while (at < lines.size() && isUnfinished(text)) {
                 text.append('\n').append(lines.get(at++));
             }
-            List<String> shown = new ArrayList<>();
+            List<String> expectedOutput = new ArrayList<>();
             while (at < lines.size() && !lines.get(at).startsWith("$ ")) {
-                shown.add(lines.get(at++));
+                expectedOutput.add(lines.get(at++));
             }
-            commands.add(new Command(line + 1 + start, text.toString(), String.join("\n", shown)));
+            commands.add(new Command(line + 1 + start, text.toString(), String.join("\n", expectedOutput)));
         }
         return commands;
     }
@@ -119,7 +119,7 @@ record Block(int line, String language, String note, List<String> lines) {
      * A command in a page.
      *
      * @param line the 1-based line number
-     * @param shown the output that the page shows, or empty
+     * @param expectedOutput the output that the page shows, or empty
      */
-    record Command(int line, String text, String shown) {}
+    record Command(int line, String text, String expectedOutput) {}
 }

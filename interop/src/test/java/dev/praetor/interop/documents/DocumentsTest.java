@@ -41,14 +41,14 @@ final class DocumentsTest {
             throws IOException, InterruptedException {
         if (page.equals(MESH)) {
             // The page's shell has this directory on its PATH.
-            Path programs = Files.createDirectories(directory.resolve("bin"));
-            Files.createSymbolicLink(programs.resolve("envoy"), envoy());
+            Path binDirectory = Files.createDirectories(directory.resolve("bin"));
+            Files.createSymbolicLink(binDirectory.resolve("envoy"), envoy());
         }
         PageRun.check(
                 page,
                 Files.readString(Executable.root().resolve(page)),
                 directory,
-                ExpectedOutput::matchesButForNumbers);
+                ExpectedOutput::matchesIgnoringNumbers);
     }
 
     private static Path envoy() {

@@ -15,10 +15,10 @@ final class ExpectedOutput {
     private ExpectedOutput() {}
 
     /** Returns whether the fragments between the {@code …} markers appear in the output in order. */
-    static boolean matches(String shown, String printed) {
-        String output = withoutSpace(printed);
+    static boolean matches(String documented, String actual) {
+        String output = withoutSpace(actual);
         int from = 0;
-        for (String part : shown.split("…", -1)) {
+        for (String part : documented.split("…", -1)) {
             String expected = withoutSpace(part);
             int found = output.indexOf(expected, from);
             if (found < 0) {
@@ -30,8 +30,8 @@ final class ExpectedOutput {
     }
 
     /** Like {@link #matches}, but ignores numbers and UUIDs, which differ between runs. */
-    static boolean matchesButForNumbers(String shown, String printed) {
-        return matches(withoutNumbers(shown), withoutNumbers(printed));
+    static boolean matchesIgnoringNumbers(String documented, String actual) {
+        return matches(withoutNumbers(documented), withoutNumbers(actual));
     }
 
     private static String withoutNumbers(String text) {

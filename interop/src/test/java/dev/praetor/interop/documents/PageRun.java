@@ -41,9 +41,9 @@ final class PageRun {
         for (int at = 0; at < commands.size(); at++) {
             Block.Command command = commands.get(at);
             Terminal.Result result = results.get(at);
-            if (result.status() != 0 || !matches.test(command.shown(), result.printed())) {
+            if (result.status() != 0 || !matches.test(command.expectedOutput(), result.output())) {
                 problems.add("%s:%d: $ %s\nexit %d, printed:\n%s\n"
-                        .formatted(name, command.line(), command.text(), result.status(), result.printed()));
+                        .formatted(name, command.line(), command.text(), result.status(), result.output()));
             }
         }
         assertThat(problems).as(() -> "\n" + String.join("\n", problems)).isEmpty();
@@ -53,11 +53,12 @@ final class PageRun {
         String write =
                 "cat >%s <<'END_OF_FILE'\n%s\nEND_OF_FILE".formatted(block.file(), String.join("\n", block.lines()));
         List<Block.Command> steps =
-                block.isRun() ? block.commands() : List.of(new Block.Command(block.line(), write, ""));
+                block.isRunnable() ? block.commands() : List.of(new Block.Command(block.line(), write, ""));
         for (String machine : block.machines()) {
             for (Block.Command step : steps) {
                 terminal.addOn(machine, step.text());
-                commands.add(new Block.Command(step.line(), "(on " + machine + ") " + step.text(), step.shown()));
+                commands.add(
+                        new Block.Command(step.line(), "(on " + machine + ") " + step.text(), step.expectedOutput()));
             }
         }
     }
@@ -66,7 +67,7 @@ final class PageRun {
         if (!block.file().isEmpty()) {
             terminal.file(block.file(), String.join("\n", block.lines()) + "\n");
         }
-        if (!block.isRun()) {
+        if (!block.isRunnable()) {
             return;
         }
         for (Block.Command command : block.commands()) {

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 final class Terminal {
 
     /** A page has up to a hundred commands; most take a tenth of a second. */
-    private static final long LIMIT_SECONDS = 480;
+    private static final long TIMEOUT_SECONDS = 480;
 
     private static final Pattern END = Pattern.compile("(?ms)^@@ (\\d+)\\n(.*?)\\n@@ (\\d+) end (\\d+)$");
 
@@ -32,9 +32,9 @@ final class Terminal {
     /**
      * The result of a command.
      *
-     * @param printed standard output and standard error combined
+     * @param output standard output and standard error combined
      */
-    record Result(int status, String printed) {}
+    record Result(int status, String output) {}
 
     private Terminal(Path directory, List<String> namespaces, String setup) {
         this.directory = directory;
@@ -48,9 +48,9 @@ final class Terminal {
      * @param directory an empty working directory for the shell
      */
     static Terminal local(Path directory) throws IOException {
-        Path programs = Files.createDirectories(directory.resolve("bin"));
-        for (Path name :
-                List.of(programs.resolve("praetor"), programs.resolve("consul"), directory.resolve("praetor"))) {
+        Path binDirectory = Files.createDirectories(directory.resolve("bin"));
+        for (Path name : List.of(
+                binDirectory.resolve("praetor"), binDirectory.resolve("consul"), directory.resolve("praetor"))) {
             Files.writeString(name, "#!/bin/sh\nexec '%s' \"$@\"\n".formatted(Executable.path()));
             Files.setPosixFilePermissions(name, PosixFilePermissions.fromString("rwxr-xr-x"));
         }
@@ -128,7 +128,7 @@ final class Terminal {
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         Process process = builder.start();
-        if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
+        if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly().waitFor();
         }
@@ -140,7 +140,7 @@ final class Terminal {
         }
         if (results.size() < commands) {
             throw new IllegalStateException(
-                    "command " + results.size() + " did not end within " + LIMIT_SECONDS + " s:\n" + all);
+                    "command " + results.size() + " did not end within " + TIMEOUT_SECONDS + " s:\n" + all);
         }
         return results;
     }

@@ -29,7 +29,7 @@ final class ExplainAccessTest {
         Path data = Files.createDirectories(directory.resolve("client"));
         try (TestAgent server = DefaultDenyAgents.server(directory);
                 TestAgent client = DefaultDenyAgents.client(null, directory, data, server)) {
-            DefaultDenyAgents.giveToken(server, READER, "key_prefix \"app/\" { policy = \"read\" }");
+            DefaultDenyAgents.createToken(server, READER, "key_prefix \"app/\" { policy = \"read\" }");
             Matcher accessor = ACCESSOR.matcher(
                     server.get("/v1/acl/token/self?token=" + READER).body());
             assertThat(accessor.find()).isTrue();

@@ -48,8 +48,8 @@ final class ExplainHealthTest {
         return Awaitility.await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(100));
     }
 
-    private static String explain(TestAgent agent, String of) {
-        return agent.get("/v1/praetor/explain/health?" + of).body();
+    private static String explain(TestAgent agent, String query) {
+        return agent.get("/v1/praetor/explain/health?" + query).body();
     }
 
     private static String since(String explanation) {
@@ -78,10 +78,10 @@ final class ExplainHealthTest {
                     .contains("Check that it is running", "See the node's serfHealth check first");
             assertThat(server.terminate()).isNotNegative();
         }
-        try (TestAgent again = server()) {
-            assertThat(since(explain(again, "node=client&id=web&stale"))).isNotNull();
-            assertThat(explain(again, "service=web")).contains(since);
-            assertThat(again.get("/v1/praetor/explain/health").statusCode()).isEqualTo(400);
+        try (TestAgent restarted = server()) {
+            assertThat(since(explain(restarted, "node=client&id=web&stale"))).isNotNull();
+            assertThat(explain(restarted, "service=web")).contains(since);
+            assertThat(restarted.get("/v1/praetor/explain/health").statusCode()).isEqualTo(400);
         }
     }
 }

@@ -37,12 +37,13 @@ final class ExplainListingTest {
         return Awaitility.await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(100));
     }
 
-    private static String explain(TestAgent agent, String of) {
-        return agent.get("/v1/praetor/explain/listing?" + of).body();
+    private static String explain(TestAgent agent, String query) {
+        return agent.get("/v1/praetor/explain/listing?" + query).body();
     }
 
     /** Runs the explanation's command in a shell that points at the agent. */
-    private static void follow(String explanation, TestAgent agent) throws IOException, InterruptedException {
+    private static void runSuggestedCommand(String explanation, TestAgent agent)
+            throws IOException, InterruptedException {
         Matcher command = COMMAND.matcher(explanation);
         assertThat(command.find()).as(explanation).isTrue();
         String line = command.group(1).replaceAll("\\\\(.)", "$1");
@@ -51,8 +52,8 @@ final class ExplainListingTest {
         shell.environment()
                 .merge("PATH", Path.of(Executable.path()).getParent().toString(), (path, root) -> root + ":" + path);
         Process process = shell.start();
-        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as("%s: %s", line, printed).isZero();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as("%s: %s", line, output).isZero();
     }
 
     private static void awaitGone(TestAgent server, String path, String name) {
@@ -71,21 +72,21 @@ final class ExplainListingTest {
             String outside = explain(client, "node=outside&id=it%27s");
             assertThat(outside)
                     .contains("until a client deregisters it", "\"DeregisterAfter\":\"1h30m0s\"", "\"By\":\"catalog\"");
-            follow(outside, server);
+            runSuggestedCommand(outside, server);
             awaitGone(server, "services", "db");
 
             client.put("/v1/agent/service/register", "{\"Name\": \"web\"}");
             await().until(() -> server.get("/v1/catalog/services").body().contains("\"web\""));
             String held = explain(client, "node=client&id=web");
             assertThat(held).contains("\"Agent\":\"alive\"", "\"By\":\"agent\"");
-            follow(held, client);
+            runSuggestedCommand(held, client);
             awaitGone(server, "services", "web");
 
             client.kill();
             await().until(() -> explain(server, "node=client").contains("force-leave"));
             String failed = explain(server, "node=client&pretty");
             assertThat(failed).contains("\"failed\"").containsPattern("\"Until\": \"2[^\"]+Z\"");
-            follow(failed.replace("\": \"", "\":\""), server);
+            runSuggestedCommand(failed.replace("\": \"", "\":\""), server);
             awaitGone(server, "nodes", "client");
             assertThat(server.get("/v1/praetor/explain/listing?node=client").statusCode())
                     .isEqualTo(404);

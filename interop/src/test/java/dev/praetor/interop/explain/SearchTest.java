@@ -30,7 +30,7 @@ final class SearchTest {
         Path data = Files.createDirectories(directory.resolve("client"));
         try (TestAgent server = DefaultDenyAgents.server(directory);
                 TestAgent client = DefaultDenyAgents.client(null, directory, data, server)) {
-            DefaultDenyAgents.giveToken(server, READER, "key_prefix \"app/\" { policy = \"read\" }");
+            DefaultDenyAgents.createToken(server, READER, "key_prefix \"app/\" { policy = \"read\" }");
             server.put("/v1/kv/app/colour" + AS_ROOT, "blue");
             server.put("/v1/kv/app/theme" + AS_ROOT, "<b>a colour & more</b>");
             server.put("/v1/kv/secret/colour" + AS_ROOT, "red");
@@ -52,12 +52,12 @@ final class SearchTest {
                 assertThat(agent.get("/v1/praetor/search" + AS_ROOT + "&q=colour&in=colours")
                                 .statusCode())
                         .isEqualTo(400);
-                shouldContinue(agent);
+                assertPaginates(agent);
             }
         }
     }
 
-    private static void shouldContinue(TestAgent agent) {
+    private static void assertPaginates(TestAgent agent) {
         String path = "/v1/praetor/search" + AS_ROOT + "&consistent&in=keys&limit=1&q=colour&after=";
         String first = agent.get(path).body();
         assertThat(first).contains("\"app/colour\"").doesNotContain("secret/colour");
@@ -71,7 +71,7 @@ final class SearchTest {
 
     @Test
     void reportsThatConsulServersCannotSearch() throws IOException {
-        RealConsul consul = RealConsul.needed();
+        RealConsul consul = RealConsul.require();
         Path data = Files.createDirectories(directory.resolve("client"));
         try (TestAgent server = DefaultDenyAgents.server(consul, directory);
                 TestAgent client = DefaultDenyAgents.client(null, directory, data, server)) {

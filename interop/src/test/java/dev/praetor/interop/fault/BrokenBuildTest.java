@@ -43,7 +43,7 @@ final class BrokenBuildTest {
             disk.lieAboutSyncs();
             try (Workload workload = Workload.start(cluster, new SplittableRandom(SEED))) {
                 // Kill before the next snapshot, which would be lost entirely and prevent the restart.
-                allow(Duration.ofSeconds(3));
+                sleep(Duration.ofSeconds(3));
                 server.kill();
                 assertThat(disk.losePower()).isPositive();
                 disk.stopLyingAboutSyncs();
@@ -75,7 +75,7 @@ final class BrokenBuildTest {
                         .until(() -> workload.tally().total() > before + 300);
                 isolateLeader(cluster);
                 // The followers elect a new leader. The old leader keeps acknowledging writes until it notices.
-                allow(Duration.ofSeconds(8));
+                sleep(Duration.ofSeconds(8));
                 cluster.heal();
                 cluster.awaitWritable(Duration.ofSeconds(90));
             }
@@ -99,7 +99,7 @@ final class BrokenBuildTest {
         return checkResult;
     }
 
-    private static void allow(Duration time) throws InterruptedException {
+    private static void sleep(Duration time) throws InterruptedException {
         boolean counted = new CountDownLatch(1).await(time.toNanos(), TimeUnit.NANOSECONDS);
         assertThat(counted).isFalse();
     }

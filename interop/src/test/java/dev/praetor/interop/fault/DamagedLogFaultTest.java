@@ -35,12 +35,14 @@ final class DamagedLogFaultTest {
         long deadline = System.nanoTime() + Settings.time(0.05).toNanos();
         SplittableRandom random = new SplittableRandom(Settings.seed());
         int refused = 0;
-        int whole = 0;
+        int intact = 0;
         try (Cluster cluster = Cluster.start(Layout.of(1, false, 0, false), directory)) {
             ServerProcess server = cluster.servers().getFirst();
-            try (HttpConnection line = cluster.line(server)) {
+            try (HttpConnection connection = cluster.connect(server)) {
                 for (int key = 0; key < KEYS; key++) {
-                    assertThat(line.put("/v1/kv/damaged/" + key, "value-" + key).ok())
+                    assertThat(connection
+                                    .put("/v1/kv/damaged/" + key, "value-" + key)
+                                    .ok())
                             .isTrue();
                 }
             }
@@ -49,8 +51,8 @@ final class DamagedLogFaultTest {
                 LogFiles.Saved saved = LogFiles.of(server.data()).flip(random);
                 int logged = server.log().length();
                 server.start();
-                if (startsOrEnds(cluster, server)) {
-                    whole++;
+                if (awaitStartOrExit(cluster, server)) {
+                    intact++;
                     assertThat(count(cluster, server))
                             .as("keys after damage of %s, seed %d", saved.file(), Settings.seed())
                             .isEqualTo(KEYS);
@@ -61,7 +63,7 @@ final class DamagedLogFaultTest {
                             .as("seed %d", Settings.seed())
                             .contains(saved.file().getFileName().toString());
                 }
-                saved.putBack();
+                saved.restore();
             } while (System.nanoTime() < deadline);
             server.start();
             cluster.awaitWritable(Duration.ofSeconds(60));
@@ -69,31 +71,31 @@ final class DamagedLogFaultTest {
         }
         System.err.printf(
                 "=== damaged log, seed %d === refused to start %d, started with everything %d%n",
-                Settings.seed(), refused, whole);
+                Settings.seed(), refused, intact);
     }
 
     /** Returns true once the server is serving requests, or false if it exits. */
-    private static boolean startsOrEnds(Cluster cluster, ServerProcess server) {
-        try (HttpConnection line = cluster.line(server)) {
+    private static boolean awaitStartOrExit(Cluster cluster, ServerProcess server) {
+        try (HttpConnection connection = cluster.connect(server)) {
             Awaitility.await()
                     .atMost(Duration.ofSeconds(60))
                     .pollInterval(Duration.ofMillis(20))
-                    .until(() -> !server.isAlive() || leads(line));
+                    .until(() -> !server.isAlive() || isServing(connection));
         }
         return server.isAlive();
     }
 
-    private static boolean leads(HttpConnection line) {
+    private static boolean isServing(HttpConnection connection) {
         try {
-            return line.get("/v1/kv/damaged/0?consistent").status() < 500;
+            return connection.get("/v1/kv/damaged/0?consistent").status() < 500;
         } catch (IOException notYet) {
             return false;
         }
     }
 
     private static int count(Cluster cluster, ServerProcess server) throws IOException {
-        try (HttpConnection line = cluster.line(server)) {
-            String body = line.get("/v1/kv/damaged/?recurse&consistent").body();
+        try (HttpConnection connection = cluster.connect(server)) {
+            String body = connection.get("/v1/kv/damaged/?recurse&consistent").body();
             return body.split("\"Value\"", -1).length - 1;
         }
     }

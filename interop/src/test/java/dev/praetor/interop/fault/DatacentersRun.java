@@ -93,7 +93,7 @@ final class DatacentersRun {
                 } while (System.nanoTime() - faultStartNanos < time.toNanos());
                 one.stop();
                 two.stop();
-                Result result = new Result(List.of(one.evaluate(), two.evaluate()), violations, sites.lost());
+                Result result = new Result(List.of(one.evaluate(), two.evaluate()), violations, sites.packetLoss());
                 report(result);
                 return result;
             }
@@ -104,19 +104,18 @@ final class DatacentersRun {
      * @param faulted the datacenter whose leader is also killed
      */
     private void cutAndHeal(TwoDatacenters sites, Site faulted, Site healthy) throws IOException {
-        List<ClientRoute> routes =
-                List.of(ClientRoute.straight(sites.primary()), ClientRoute.straight(sites.secondary()));
+        List<ClientRoute> routes = List.of(ClientRoute.direct(sites.primary()), ClientRoute.direct(sites.secondary()));
         try (SharedWork shared = SharedWork.start(routes, random.split())) {
             awaitWrites(faulted, healthy);
             StableLeader stableLeader = StableLeader.now(healthy.cluster(), healthy.workload());
             sites.cut();
             print("the line is cut");
             awaitWrites(faulted, healthy);
-            Nemesis kill = Nemeses.fitting(faulted.cluster()).stream()
+            Nemesis kill = Nemeses.applicableTo(faulted.cluster()).stream()
                     .filter(nemesis -> nemesis.name().equals("kill leader"))
                     .findFirst()
                     .orElseThrow();
-            kill.strike(
+            kill.inject(
                     faulted.cluster(),
                     new FaultContext(random.split(), message -> print(faulted.name() + ": " + message)));
             print(faulted.name() + ": writes everywhere after "
@@ -152,9 +151,9 @@ final class DatacentersRun {
         for (int elections = 0; ; elections++) {
             LeaderTerm term = LeaderTerm.now(sites.secondary());
             try {
-                return awaitReplicasOfOneLeader(sites);
+                return awaitReplicasWithinOneTerm(sites);
             } catch (ConditionTimeoutException late) {
-                if (elections == MAX_ELECTIONS || term.lasts()) {
+                if (elections == MAX_ELECTIONS || term.isCurrent()) {
                     throw late;
                 }
                 print("the leader that copies was replaced");
@@ -162,16 +161,16 @@ final class DatacentersRun {
         }
     }
 
-    private SharedObjects awaitReplicasOfOneLeader(TwoDatacenters sites) {
+    private SharedObjects awaitReplicasWithinOneTerm(TwoDatacenters sites) {
         AtomicReference<SharedObjects> originals = new AtomicReference<>();
         Awaitility.await("the copies are equal to their originals")
                 .atMost(REPLICATION_TIMEOUT)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(() -> {
-                    assertThat(SharedObjects.listed(sites.secondary()))
-                            .isEqualTo(SharedObjects.listed(sites.primary()));
-                    originals.set(SharedObjects.whole(sites.primary()));
-                    assertThat(SharedObjects.whole(sites.secondary())).isEqualTo(originals.get());
+                    assertThat(SharedObjects.readLists(sites.secondary()))
+                            .isEqualTo(SharedObjects.readLists(sites.primary()));
+                    originals.set(SharedObjects.readAll(sites.primary()));
+                    assertThat(SharedObjects.readAll(sites.secondary())).isEqualTo(originals.get());
                 });
         print("the copies are equal to their originals");
         return originals.get();

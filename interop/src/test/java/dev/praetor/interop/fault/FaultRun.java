@@ -42,14 +42,14 @@ record FaultRun(String title, Layout layout, Duration time, long seed, Predicate
         try (Cluster cluster = Cluster.start(layout, directory);
                 Workload workload = Workload.start(cluster, random.split())) {
             List<Nemesis> kinds =
-                    Nemeses.fitting(cluster).stream().filter(wanted).toList();
-            List<Nemesis> next = new ArrayList<>();
+                    Nemeses.applicableTo(cluster).stream().filter(wanted).toList();
+            List<Nemesis> remaining = new ArrayList<>();
             do {
-                if (next.isEmpty()) {
-                    next.addAll(kinds);
+                if (remaining.isEmpty()) {
+                    remaining.addAll(kinds);
                 }
-                Nemesis nemesis = next.remove(random.nextInt(next.size()));
-                nemesis.strike(cluster, new FaultContext(random.split(), what -> print(started, what)));
+                Nemesis nemesis = remaining.remove(random.nextInt(remaining.size()));
+                nemesis.inject(cluster, new FaultContext(random.split(), message -> print(started, message)));
                 cluster.heal();
                 Duration recovery = cluster.awaitWritable(RECOVERY_LIMIT);
                 print(started, nemesis.name() + " is over, writes everywhere after " + recovery.toMillis() + " ms");
@@ -62,8 +62,8 @@ record FaultRun(String title, Layout layout, Duration time, long seed, Predicate
         }
     }
 
-    private static void print(long started, String what) {
-        System.err.printf(Locale.ROOT, "%7.2f s  %s%n", (System.nanoTime() - started) / 1e9, what);
+    private static void print(long started, String message) {
+        System.err.printf(Locale.ROOT, "%7.2f s  %s%n", (System.nanoTime() - started) / 1e9, message);
     }
 
     private void report(CheckResult checkResult, Tally faults, List<Duration> recoveries) {

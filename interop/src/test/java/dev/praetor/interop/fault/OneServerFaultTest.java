@@ -24,15 +24,19 @@ final class OneServerFaultTest {
     @Test
     void nothingAcknowledgedIsLostAndConsistentReadsAreLinearizable() throws IOException {
         Profile.require("fault");
-        evaluate(new FaultRun(
-                "one server", Layout.of(1, false, 0, true), Settings.time(0.15), Settings.seed(), Settings::wants));
+        runAndVerify(new FaultRun(
+                "one server",
+                Layout.of(1, false, 0, true),
+                Settings.time(0.15),
+                Settings.seed(),
+                Settings::isSelected));
     }
 
     @Test
     void fullDiskStopsTheServerWithoutDataLoss() throws IOException {
         Profile.require("fault");
         Settings.require(Cluster.networkUnavailableReason());
-        evaluate(new FaultRun(
+        runAndVerify(new FaultRun(
                 "one server on a small disk",
                 Layout.of(1, true, DISK_MEGABYTES, false),
                 Settings.time(0.05),
@@ -40,7 +44,7 @@ final class OneServerFaultTest {
                 nemesis -> nemesis.name().matches("filled disk.*|kill leader|torn.*")));
     }
 
-    private void evaluate(FaultRun run) throws IOException {
+    private void runAndVerify(FaultRun run) throws IOException {
         FaultRun.Result result = run.run(directory);
         assertThat(result.checkResult().violations())
                 .as(result.checkResult().report())

@@ -16,12 +16,12 @@ final class Settings {
     private Settings() {}
 
     /** Skips the test and prints the reason, unless the reason is empty. */
-    static void require(String rejection) {
-        Prerequisites.assume(rejection.isEmpty(), rejection);
+    static void require(String skipReason) {
+        Prerequisites.assume(skipReason.isEmpty(), skipReason);
     }
 
     /** Returns whether the fault's name matches {@code -Dpraetor.fault.kinds=REGEX}. All faults match by default. */
-    static boolean wants(Nemesis nemesis) {
+    static boolean isSelected(Nemesis nemesis) {
         return nemesis.name().matches(System.getProperty("praetor.fault.kinds", ".*"));
     }
 

@@ -37,26 +37,26 @@ final class SeveralServersFaultTest {
     @Test
     void threeServersOnLoopbackAddresses() throws IOException {
         Profile.require("fault");
-        evaluate(new FaultRun(
+        runAndVerify(new FaultRun(
                 "three servers on 127.x.y.z",
                 Layout.of(3, false, 0, true),
                 Settings.time(0.1),
                 Settings.seed(),
-                Settings::wants));
+                Settings::isSelected));
     }
 
     private void run(String title, int servers, double share) throws IOException {
         Profile.require("fault");
         Settings.require(Cluster.networkUnavailableReason());
-        evaluate(new FaultRun(
+        runAndVerify(new FaultRun(
                 title,
                 Layout.of(servers, true, DISK_MEGABYTES, true),
                 Settings.time(share),
                 Settings.seed(),
-                Settings::wants));
+                Settings::isSelected));
     }
 
-    private void evaluate(FaultRun run) throws IOException {
+    private void runAndVerify(FaultRun run) throws IOException {
         FaultRun.Result result = run.run(directory);
         assertThat(result.checkResult().violations())
                 .as(result.checkResult().report())

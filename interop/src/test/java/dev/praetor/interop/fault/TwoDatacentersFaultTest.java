@@ -24,7 +24,7 @@ final class TwoDatacentersFaultTest {
     @Test
     void datacentersServeDuringAPartitionAndConvergeAfterwards() throws IOException {
         Profile.require("fault");
-        Settings.require(TwoDatacenters.rejection(directory));
+        Settings.require(TwoDatacenters.unavailableReason(directory));
         DatacentersRun.Result result = new DatacentersRun(Settings.time(0.05), Settings.seed()).run(directory);
         assertThat(result.violations()).isEmpty();
         for (CheckResult checkResult : result.checkResults()) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class Agent implements AutoCloseable {
 
     private static final long START_NANOS = 40_000_000_000L;
-    private static final int GONE_SECONDS = 20;
+    private static final int EXIT_TIMEOUT_SECONDS = 20;
 
     private final Path executable;
     private final Path directory;
@@ -34,7 +34,7 @@ final class Agent implements AutoCloseable {
     void start(boolean ready) throws IOException, InterruptedException {
         Files.writeString(settings.file(), Json.write(settings.values()));
         List<String> command = new ArrayList<>(List.of(executable.toString(), "agent"));
-        if (!settings.keeps()) {
+        if (!settings.persistent()) {
             command.add("-dev");
         }
         command.addAll(List.of("-config-file", settings.file().toString()));
@@ -72,10 +72,10 @@ final class Agent implements AutoCloseable {
     }
 
     private boolean isReady() {
-        String only = settings.name().equals(Agents.FIRST) ? "" : "?filter=Node==%22" + settings.name() + "%22";
+        String filter = settings.name().equals(Agents.FIRST) ? "" : "?filter=Node==%22" + settings.name() + "%22";
         try {
-            String nodes =
-                    send("GET", "/v1/catalog/nodes" + only, permissions(), null).text();
+            String nodes = send("GET", "/v1/catalog/nodes" + filter, authHeaders(), null)
+                    .text();
             boolean listed = nodes.contains("wan_ipv4")
                     || settings.values().containsKey("acl")
                             && settings.token() == null
@@ -87,13 +87,13 @@ final class Agent implements AutoCloseable {
         }
     }
 
-    RawHttp.Answer send(String method, String target, Map<String, String> headers, byte @Nullable [] body)
+    RawHttp.Response send(String method, String target, Map<String, String> headers, byte @Nullable [] body)
             throws IOException {
         return RawHttp.send(port("http"), method, target, headers, body);
     }
 
     /** Returns headers with the scenario's management token, if it configures one. */
-    Map<String, String> permissions() {
+    Map<String, String> authHeaders() {
         String token = settings.token();
         return token == null ? Map.of() : Map.of("X-Consul-Token", token);
     }
@@ -117,7 +117,7 @@ final class Agent implements AutoCloseable {
         if (running != null) {
             running.destroyForcibly()
                     .onExit()
-                    .orTimeout(GONE_SECONDS, TimeUnit.SECONDS)
+                    .orTimeout(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .join();
         }
     }

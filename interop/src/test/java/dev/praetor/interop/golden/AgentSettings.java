@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  * The configuration of an agent in a scenario.
  *
  * @param ports the ports by name, such as {@code http}
- * @param keeps whether data survives a restart; such an agent runs without {@code -dev} but with the same fast timings
+ * @param persistent whether data survives a restart; such an agent runs without {@code -dev} but with the same fast timings
  * @param values the contents of the configuration file
  * @param file the path of the configuration file
  */
 record AgentSettings(
-        String name, Map<String, Integer> ports, boolean keeps, Map<String, @Nullable Object> values, Path file) {
+        String name, Map<String, Integer> ports, boolean persistent, Map<String, @Nullable Object> values, Path file) {
 
     static final List<String> PORTS = List.of("http", "dns", "server", "serf_lan", "serf_wan", "grpc", "grpc_tls");
 
@@ -26,12 +26,13 @@ record AgentSettings(
      * Builds the settings for an agent.
      *
      * @param number the number of agents created earlier in the scenario
-     * @param own the scenario's overrides
+     * @param overrides the scenario's overrides
      * @param directory the directory for the configuration file
      */
-    static AgentSettings of(String name, int number, Map<String, Integer> ports, @Nullable Object own, Path directory) {
-        Map<String, @Nullable Object> given = own == null ? Map.of() : Paths.map(own);
-        boolean keeps = !name.equals(Agents.FIRST) && given.containsKey("data_dir");
+    static AgentSettings of(
+            String name, int number, Map<String, Integer> ports, @Nullable Object overrides, Path directory) {
+        Map<String, @Nullable Object> overrideMap = overrides == null ? Map.of() : Paths.map(overrides);
+        boolean persistent = !name.equals(Agents.FIRST) && overrideMap.containsKey("data_dir");
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
         values.put("node_name", name);
         values.put("node_id", "11111111-2222-3333-4444-" + (FIRST_ID + number));
@@ -39,21 +40,21 @@ record AgentSettings(
         values.put("client_addr", "127.0.0.1");
         values.put("ports", new LinkedHashMap<>(ports));
         values.put("log_level", "warn");
-        if (keeps) {
-            values.putAll(quick());
+        if (persistent) {
+            values.putAll(devSettings());
         }
-        given.forEach(
+        overrideMap.forEach(
                 (key, value) -> values.merge(key, String.valueOf(value).isEmpty() ? "" : value, AgentSettings::merged));
         if (Boolean.FALSE.equals(values.get("server"))) {
             values.remove("bootstrap");
             Paths.map(values.get("ports")).remove("grpc_tls");
         }
         String file = name.equals(Agents.FIRST) ? "agent.json" : name + ".json";
-        return new AgentSettings(name, ports, keeps, values, directory.resolve(file));
+        return new AgentSettings(name, ports, persistent, values, directory.resolve(file));
     }
 
     /** Returns the {@code -dev} settings that the scenarios rely on. */
-    private static Map<String, @Nullable Object> quick() {
+    private static Map<String, @Nullable Object> devSettings() {
         Map<String, @Nullable Object> gossip = new LinkedHashMap<>(Map.of(
                 "gossip_interval", "100ms",
                 "probe_interval", "100ms",
@@ -70,12 +71,12 @@ record AgentSettings(
         return values;
     }
 
-    private static @Nullable Object merged(@Nullable Object base, @Nullable Object over) {
-        if (!(base instanceof Map<?, ?>) || !(over instanceof Map<?, ?>)) {
-            return over;
+    private static @Nullable Object merged(@Nullable Object base, @Nullable Object override) {
+        if (!(base instanceof Map<?, ?>) || !(override instanceof Map<?, ?>)) {
+            return override;
         }
         Map<String, @Nullable Object> both = new LinkedHashMap<>(Paths.map(base));
-        both.putAll(Paths.map(over));
+        both.putAll(Paths.map(override));
         return both;
     }
 

@@ -48,7 +48,7 @@ final class Agents implements AutoCloseable {
             ports.forEach(
                     (port, number) -> variables.ports().put(name.equals(FIRST) ? port : name + "_" + port, number));
             AgentSettings settings =
-                    AgentSettings.of(name, agents.size(), ports, variables.fill(configuration), directory);
+                    AgentSettings.of(name, agents.size(), ports, variables.expand(configuration), directory);
             if (prometheus) {
                 settings.values().putIfAbsent("telemetry", Map.of("prometheus_retention_time", "60s"));
             }

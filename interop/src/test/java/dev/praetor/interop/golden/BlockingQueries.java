@@ -42,7 +42,7 @@ final class BlockingQueries {
     }
 
     private static double parked(Agent agent) throws IOException {
-        String metrics = agent.send("GET", "/v1/agent/metrics?format=prometheus", agent.permissions(), null)
+        String metrics = agent.send("GET", "/v1/agent/metrics?format=prometheus", agent.authHeaders(), null)
                 .text();
         Matcher gauge = GAUGE.matcher(metrics);
         if (!gauge.find()) {

@@ -63,11 +63,11 @@ final class CommandStep {
         if (step.get("sort") != null) {
             output = Arrays.stream(output.split("\n", -1)).sorted().collect(Collectors.joining("\n"));
         }
-        Map<String, @Nullable Object> got = new LinkedHashMap<>();
-        got.put("exit", BigDecimal.valueOf(process.exitValue()).stripTrailingZeros());
-        got.put("stdout", output);
-        got.put("stderr", error);
-        return got;
+        Map<String, @Nullable Object> actual = new LinkedHashMap<>();
+        actual.put("exit", BigDecimal.valueOf(process.exitValue()).stripTrailingZeros());
+        actual.put("stdout", output);
+        actual.put("stderr", error);
+        return actual;
     }
 
     private static CompletableFuture<String> read(Process process, boolean output) {

@@ -62,18 +62,18 @@ final class DnsStep {
         boolean stream = Boolean.TRUE.equals(step.get("tcp")) || type == Type.ANY || type == Type.AXFR;
         InetSocketAddress server =
                 new InetSocketAddress("127.0.0.1", agents.of(step).port("dns"));
-        Message answer = new Message(stream ? overTcp(server, query.toWire()) : overUdp(server, query.toWire()));
-        Map<String, @Nullable Object> got = new LinkedHashMap<>();
-        got.put("rcode", Rcode.string(answer.getRcode()));
-        got.put("flags", flags(answer.getHeader()));
+        Message response = new Message(stream ? overTcp(server, query.toWire()) : overUdp(server, query.toWire()));
+        Map<String, @Nullable Object> actual = new LinkedHashMap<>();
+        actual.put("rcode", Rcode.string(response.getRcode()));
+        actual.put("flags", flags(response.getHeader()));
         boolean ordered = Boolean.TRUE.equals(step.get("ordered"));
-        addSection(got, answer, "answer", Section.ANSWER, options, !ordered);
-        addSection(got, answer, "authority", Section.AUTHORITY, options, false);
-        addSection(got, answer, "additional", Section.ADDITIONAL, options, !ordered);
+        addSection(actual, response, "answer", Section.ANSWER, options, !ordered);
+        addSection(actual, response, "authority", Section.AUTHORITY, options, false);
+        addSection(actual, response, "additional", Section.ADDITIONAL, options, !ordered);
         if (Boolean.TRUE.equals(step.get("count"))) {
-            got.replaceAll((part, value) -> value instanceof List<?> records ? number(records.size()) : value);
+            actual.replaceAll((part, value) -> value instanceof List<?> records ? number(records.size()) : value);
         }
-        return got;
+        return actual;
     }
 
     /** Returns the number in the form that the JSON parser produces. */
@@ -102,7 +102,7 @@ final class DnsStep {
                 case "CH" -> recordClass = DClass.CH;
                 // These need no action: -c precedes the class, AD is always set, and the rest only affect output.
                 case "-c", "+adflag", "+ignore", "+noanswer", "+noadditional" -> {}
-                default -> other(option, header, edns);
+                default -> applyOption(option, header, edns);
             }
         }
         query.addRecord(Record.newRecord(name, type, recordClass), Section.QUESTION);
@@ -112,7 +112,7 @@ final class DnsStep {
         return query;
     }
 
-    private static void other(String option, Header header, List<EDNSOption> edns) throws UnknownHostException {
+    private static void applyOption(String option, Header header, List<EDNSOption> edns) throws UnknownHostException {
         String value = option.substring(option.indexOf('=') + 1);
         if (option.startsWith("+opcode=")) {
             header.setOpcode(Opcode.value(value));
@@ -139,9 +139,9 @@ final class DnsStep {
             socket.connect(server);
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.send(new DatagramPacket(query, query.length));
-            DatagramPacket answer = new DatagramPacket(new byte[MAX_LENGTH], MAX_LENGTH);
-            socket.receive(answer);
-            return Arrays.copyOf(answer.getData(), answer.getLength());
+            DatagramPacket response = new DatagramPacket(new byte[MAX_LENGTH], MAX_LENGTH);
+            socket.receive(response);
+            return Arrays.copyOf(response.getData(), response.getLength());
         }
     }
 
@@ -153,9 +153,9 @@ final class DnsStep {
             out.writeShort(query.length);
             out.write(query);
             DataInputStream in = new DataInputStream(socket.getInputStream());
-            byte[] answer = new byte[in.readUnsignedShort()];
-            in.readFully(answer);
-            return answer;
+            byte[] response = new byte[in.readUnsignedShort()];
+            in.readFully(response);
+            return response;
         }
     }
 
@@ -170,8 +170,8 @@ final class DnsStep {
     }
 
     private void addSection(
-            Map<String, @Nullable Object> got,
-            Message answer,
+            Map<String, @Nullable Object> actual,
+            Message response,
             String name,
             int section,
             List<String> options,
@@ -180,7 +180,7 @@ final class DnsStep {
             return;
         }
         List<@Nullable Object> records = new ArrayList<>();
-        for (Record record : answer.getSection(section)) {
+        for (Record record : response.getSection(section)) {
             if (record.getType() != Type.OPT) {
                 records.add(masks.text(text(record)));
             }
@@ -189,7 +189,7 @@ final class DnsStep {
             records.sort((one, other) -> String.valueOf(one).compareTo(String.valueOf(other)));
         }
         if (!records.isEmpty()) {
-            got.put(name, records);
+            actual.put(name, records);
         }
     }
 
@@ -204,7 +204,7 @@ final class DnsStep {
     private static String data(Record record) {
         return switch (record) {
             case SOARecord authority -> authority.rdataToString().replaceFirst("^(\\S+ \\S+) \\d+", "$1 <serial>");
-            case AAAARecord address -> shortest(address.getAddress().getAddress());
+            case AAAARecord address -> formatIpv6(address.getAddress().getAddress());
             case TXTRecord strings ->
                 strings.getStringsAsByteArrays().stream().map(DnsStep::quoted).collect(Collectors.joining(" "));
             default -> record.rdataToString();
@@ -225,7 +225,7 @@ final class DnsStep {
     }
 
     /** Formats an IPv6 address with its longest run of zeros compressed (RFC 5952). */
-    private static String shortest(byte[] address) {
+    private static String formatIpv6(byte[] address) {
         if (address.length == 4) {
             return "::ffff:" + (address[0] & 0xFF) + "." + (address[1] & 0xFF) + "." + (address[2] & 0xFF) + "."
                     + (address[3] & 0xFF);

@@ -28,8 +28,8 @@ final class HelpShape {
         String rest = text.substring(usage.end());
         Matcher subcommands = SUBCOMMANDS.matcher(rest);
         List<String> commands = subcommands.find() ? sorted(SUBCOMMAND, rest.substring(subcommands.end())) : List.of();
-        return text.substring(0, usage.start()) + "Usage: consul" + usage.group(1) + part("flags", sorted(FLAG, rest))
-                + part("subcommands", commands) + "\n";
+        return text.substring(0, usage.start()) + "Usage: consul" + usage.group(1)
+                + section("flags", sorted(FLAG, rest)) + section("subcommands", commands) + "\n";
     }
 
     private static List<String> sorted(Pattern pattern, String text) {
@@ -40,7 +40,7 @@ final class HelpShape {
                 .toList();
     }
 
-    private static String part(String name, List<String> words) {
+    private static String section(String name, List<String> words) {
         return words.isEmpty() ? "" : "\n<" + name + ": " + String.join(" ", words) + ">";
     }
 }

@@ -50,23 +50,23 @@ final class HttpStep {
 
     Map<String, @Nullable Object> run(Map<String, @Nullable Object> step) throws IOException {
         String[] request = ((String) Objects.requireNonNull(step.get("http"))).split(" ", 2);
-        RawHttp.Answer response = agents.of(step).send(request[0], request[1], headers(step), body(request[0], step));
-        Map<String, @Nullable Object> got = new LinkedHashMap<>();
-        got.put(
+        RawHttp.Response response = agents.of(step).send(request[0], request[1], headers(step), body(request[0], step));
+        Map<String, @Nullable Object> actual = new LinkedHashMap<>();
+        actual.put(
                 "status",
                 response.hungUp()
                         ? "hung up"
                         : BigDecimal.valueOf(response.status()).stripTrailingZeros());
-        got.put("headers", keptHeaders(request[1], response));
+        actual.put("headers", keptHeaders(request[1], response));
         byte[] body = response.body();
         if ("gzip".equals(response.headers().get("Content-Encoding"))) {
             body = new GZIPInputStream(new ByteArrayInputStream(body)).readAllBytes();
         }
-        addBody(got, step, request[1], body);
+        addBody(actual, step, request[1], body);
         if (Boolean.TRUE.equals(step.get("headers_only"))) {
-            got.keySet().removeAll(List.of("json", "text", "base64"));
+            actual.keySet().removeAll(List.of("json", "text", "base64"));
         }
-        return got;
+        return actual;
     }
 
     static Map<String, String> headers(Map<String, @Nullable Object> step) {
@@ -90,7 +90,7 @@ final class HttpStep {
         return method.equals("PUT") || method.equals("POST") ? new byte[0] : null;
     }
 
-    private static Map<String, @Nullable Object> keptHeaders(String target, RawHttp.Answer response) {
+    private static Map<String, @Nullable Object> keptHeaders(String target, RawHttp.Response response) {
         Map<String, @Nullable Object> kept = new LinkedHashMap<>();
         for (String name : KEPT_HEADERS) {
             String value = response.headers().get(name);
@@ -116,7 +116,7 @@ final class HttpStep {
     }
 
     private void addBody(
-            Map<String, @Nullable Object> got, Map<String, @Nullable Object> step, String target, byte[] body) {
+            Map<String, @Nullable Object> actual, Map<String, @Nullable Object> step, String target, byte[] body) {
         String text;
         try {
             text = StandardCharsets.UTF_8
@@ -124,12 +124,12 @@ final class HttpStep {
                     .decode(ByteBuffer.wrap(body))
                     .toString();
         } catch (CharacterCodingException e) {
-            got.put("base64", Base64.getEncoder().encodeToString(body));
+            actual.put("base64", Base64.getEncoder().encodeToString(body));
             return;
         }
         try {
             if (!Boolean.TRUE.equals(step.get("raw"))) {
-                got.put("json", json(step, target, Json.parse(text)));
+                actual.put("json", json(step, target, Json.parse(text)));
                 return;
             }
         } catch (Json.Malformed e) {
@@ -144,27 +144,27 @@ final class HttpStep {
                 masked = masked.replaceAll(pattern, Masks.MASKED);
             }
         }
-        got.put("text", masked);
+        actual.put("text", masked);
     }
 
     private @Nullable Object json(Map<String, @Nullable Object> step, String target, @Nullable Object value) {
         if (target.startsWith("/v1/agent/")) {
-            forgetVirtual(value);
+            removeVirtualAddress(value);
         }
         if (step.get("save") instanceof Map<?, ?> save) {
             save.forEach((name, path) -> agents.variables().save((String) name, Paths.get(value, (String) path)));
         }
         for (String path : strings(step.get("mask"))) {
-            Paths.blank(value, List.of(path.split("\\.")));
+            Paths.mask(value, List.of(path.split("\\.")));
         }
         Object sort = step.get("sort");
         if (sort instanceof String field && value instanceof Map<?, ?> map && map.containsKey(field)) {
-            Paths.map(value).put(field, Masks.inOrder(map.get(field)));
+            Paths.map(value).put(field, Masks.sorted(map.get(field)));
         }
         if (sort instanceof String field && value instanceof List<?> list) {
-            return masks.json(Masks.inOrder(list, field), "");
+            return masks.json(Masks.sorted(list, field), "");
         }
-        return masks.json(Boolean.TRUE.equals(sort) ? Masks.inOrder(value) : value, "");
+        return masks.json(Boolean.TRUE.equals(sort) ? Masks.sorted(value) : value, "");
     }
 
     static List<String> strings(@Nullable Object list) {
@@ -174,12 +174,12 @@ final class HttpStep {
     }
 
     /** Removes the virtual address, which the agent learns asynchronously after registration. */
-    private static void forgetVirtual(@Nullable Object value) {
+    private static void removeVirtualAddress(@Nullable Object value) {
         if (value instanceof List<?> list) {
-            list.forEach(HttpStep::forgetVirtual);
+            list.forEach(HttpStep::removeVirtualAddress);
         }
         if (value instanceof Map<?, ?> map) {
-            map.values().forEach(HttpStep::forgetVirtual);
+            map.values().forEach(HttpStep::removeVirtualAddress);
             if (map.get("TaggedAddresses") instanceof Map<?, ?> addresses
                     && addresses.remove("consul-virtual") != null
                     && addresses.isEmpty()) {

@@ -25,7 +25,7 @@ final class Json {
     }
 
     private final String text;
-    private int at;
+    private int position;
 
     private Json(String text) {
         this.text = text;
@@ -35,8 +35,8 @@ final class Json {
     static @Nullable Object parse(String text) throws Malformed {
         Json reader = new Json(text);
         Object value = reader.value();
-        reader.space();
-        if (reader.at < text.length()) {
+        reader.skipWhitespace();
+        if (reader.position < text.length()) {
             throw reader.malformed("extra data");
         }
         return value;
@@ -76,7 +76,7 @@ final class Json {
     }
 
     private @Nullable Object value() throws Malformed {
-        space();
+        skipWhitespace();
         char c = peek();
         return switch (c) {
             case '{' -> object();
@@ -91,23 +91,23 @@ final class Json {
 
     private Map<String, @Nullable Object> object() throws Malformed {
         Map<String, @Nullable Object> map = new LinkedHashMap<>();
-        at++;
-        space();
+        position++;
+        skipWhitespace();
         if (peek() == '}') {
-            at++;
+            position++;
             return map;
         }
         while (true) {
-            space();
+            skipWhitespace();
             if (peek() != '"') {
                 throw malformed("a name is expected");
             }
             String name = string();
-            space();
+            skipWhitespace();
             if (peek() != ':') {
                 throw malformed("a colon is expected");
             }
-            at++;
+            position++;
             map.put(name, value());
             if (ends('}')) {
                 return map;
@@ -117,10 +117,10 @@ final class Json {
 
     private List<@Nullable Object> list() throws Malformed {
         List<@Nullable Object> list = new ArrayList<>();
-        at++;
-        space();
+        position++;
+        skipWhitespace();
         if (peek() == ']') {
-            at++;
+            position++;
             return list;
         }
         while (true) {
@@ -132,9 +132,9 @@ final class Json {
     }
 
     private boolean ends(char close) throws Malformed {
-        space();
+        skipWhitespace();
         char c = peek();
-        at++;
+        position++;
         if (c != close && c != ',') {
             throw malformed("a comma or " + close + " is expected");
         }
@@ -143,10 +143,10 @@ final class Json {
 
     private String string() throws Malformed {
         StringBuilder out = new StringBuilder();
-        at++;
+        position++;
         while (true) {
             char c = peek();
-            at++;
+            position++;
             if (c == '"') {
                 return out.toString();
             }
@@ -159,7 +159,7 @@ final class Json {
 
     private char escape() throws Malformed {
         char c = peek();
-        at++;
+        position++;
         return switch (c) {
             case '"', '\\', '/' -> c;
             case 'n' -> '\n';
@@ -168,22 +168,23 @@ final class Json {
             case 'b' -> '\b';
             case 'f' -> '\f';
             case 'u' -> {
-                if (at + 4 > text.length() || !text.substring(at, at + 4).matches("[0-9a-fA-F]{4}")) {
+                if (position + 4 > text.length()
+                        || !text.substring(position, position + 4).matches("[0-9a-fA-F]{4}")) {
                     throw malformed("four hexadecimal digits are expected");
                 }
-                at += 4;
-                yield (char) Integer.parseInt(text.substring(at - 4, at), 16);
+                position += 4;
+                yield (char) Integer.parseInt(text.substring(position - 4, position), 16);
             }
             default -> throw malformed("no such escape");
         };
     }
 
     private BigDecimal number() throws Malformed {
-        int start = at;
-        while (at < text.length() && "+-.eE0123456789".indexOf(text.charAt(at)) >= 0) {
-            at++;
+        int start = position;
+        while (position < text.length() && "+-.eE0123456789".indexOf(text.charAt(position)) >= 0) {
+            position++;
         }
-        String token = text.substring(start, at);
+        String token = text.substring(start, position);
         if (!token.matches("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?")) {
             throw malformed("a value is expected");
         }
@@ -193,27 +194,27 @@ final class Json {
     }
 
     private @Nullable Object literal(String word, @Nullable Object value) throws Malformed {
-        if (!text.startsWith(word, at)) {
+        if (!text.startsWith(word, position)) {
             throw malformed("a value is expected");
         }
-        at += word.length();
+        position += word.length();
         return value;
     }
 
     private char peek() throws Malformed {
-        if (at >= text.length()) {
+        if (position >= text.length()) {
             throw malformed("the text ends early");
         }
-        return text.charAt(at);
+        return text.charAt(position);
     }
 
-    private void space() {
-        while (at < text.length() && " \t\r\n".indexOf(text.charAt(at)) >= 0) {
-            at++;
+    private void skipWhitespace() {
+        while (position < text.length() && " \t\r\n".indexOf(text.charAt(position)) >= 0) {
+            position++;
         }
     }
 
     private Malformed malformed(String what) {
-        return new Malformed(what + " at " + at);
+        return new Malformed(what + " at " + position);
     }
 }

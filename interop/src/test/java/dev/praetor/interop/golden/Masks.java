@@ -110,7 +110,7 @@ final class Masks {
      * Sorts a list by the JSON encoding of its items, ignoring times, UUIDs and placeholders, and comparing number
      * fields numerically. Other values are returned unchanged.
      */
-    static @Nullable Object inOrder(@Nullable Object value) {
+    static @Nullable Object sorted(@Nullable Object value) {
         if (!(value instanceof List<?> list)) {
             return value;
         }
@@ -122,7 +122,7 @@ final class Masks {
     }
 
     /** Sorts a list by the value at a path in each item. Items without that path come first. */
-    static List<@Nullable Object> inOrder(List<?> list, String path) {
+    static List<@Nullable Object> sorted(List<?> list, String path) {
         List<@Nullable Object> sorted = new ArrayList<>(list);
         sorted.sort(Comparator.comparing(item -> {
             try {

@@ -27,16 +27,16 @@ final class Paths {
     }
 
     /** Masks the value at the path, if present. */
-    static void blank(@Nullable Object value, List<String> path) {
+    static void mask(@Nullable Object value, List<String> path) {
         if (value instanceof List<?>) {
-            blankItems(list(value), path);
+            maskItems(list(value), path);
         }
         if (value instanceof Map<?, ?>) {
-            blankFields(map(value), path);
+            maskFields(map(value), path);
         }
     }
 
-    private static void blankItems(List<@Nullable Object> list, List<String> path) {
+    private static void maskItems(List<@Nullable Object> list, List<String> path) {
         String position = path.getFirst();
         if (!position.equals("*") && !position.matches("\\d+")) {
             return;
@@ -47,21 +47,21 @@ final class Paths {
                 continue;
             }
             if (path.size() > 1) {
-                blank(list.get(i), path.subList(1, path.size()));
+                mask(list.get(i), path.subList(1, path.size()));
                 continue;
             }
             list.set(i, Masks.MASKED);
         }
     }
 
-    private static void blankFields(Map<String, @Nullable Object> map, List<String> path) {
+    private static void maskFields(Map<String, @Nullable Object> map, List<String> path) {
         String name = path.getFirst();
         for (String key : List.copyOf(map.keySet())) {
             if (!name.equals("*") && !name.equals(key)) {
                 continue;
             }
             if (path.size() > 1) {
-                blank(map.get(key), path.subList(1, path.size()));
+                mask(map.get(key), path.subList(1, path.size()));
                 continue;
             }
             map.put(key, Masks.MASKED);

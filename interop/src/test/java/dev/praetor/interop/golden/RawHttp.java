@@ -27,7 +27,7 @@ final class RawHttp {
      * A response. Header names are case-insensitive, and the first of repeated headers wins. Status 0 means that the
      * server closed the connection.
      */
-    record Answer(int status, Map<String, String> headers, byte[] body) {
+    record Response(int status, Map<String, String> headers, byte[] body) {
         boolean hungUp() {
             return status == 0;
         }
@@ -39,7 +39,7 @@ final class RawHttp {
 
     private RawHttp() {}
 
-    static Answer send(int port, String method, String target, Map<String, String> headers, byte @Nullable [] body)
+    static Response send(int port, String method, String target, Map<String, String> headers, byte @Nullable [] body)
             throws IOException {
         if (!target.chars().allMatch(c -> c > 0x20 && c < 0x7f)) {
             throw new IOException("no request can carry the target " + target);
@@ -68,19 +68,19 @@ final class RawHttp {
                 socket.getOutputStream().flush();
                 return read(method, new BufferedInputStream(socket.getInputStream()));
             } catch (SocketException e) {
-                return new Answer(0, Map.of(), new byte[0]);
+                return new Response(0, Map.of(), new byte[0]);
             }
         }
     }
 
-    private static Answer read(String method, InputStream in) throws IOException {
-        String statusLine = line(in);
+    private static Response read(String method, InputStream in) throws IOException {
+        String statusLine = readLine(in);
         if (statusLine.isEmpty()) {
-            return new Answer(0, Map.of(), new byte[0]);
+            return new Response(0, Map.of(), new byte[0]);
         }
         int status = Integer.parseInt(statusLine.split(" ", -1)[1]);
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        for (String line = line(in); !line.isEmpty(); line = line(in)) {
+        for (String line = readLine(in); !line.isEmpty(); line = readLine(in)) {
             headers.putIfAbsent(
                     line.substring(0, line.indexOf(':')).strip(),
                     line.substring(line.indexOf(':') + 1).strip());
@@ -89,32 +89,33 @@ final class RawHttp {
             return read(method, in);
         }
         if (method.equals("HEAD") || status == 204 || status == 304) {
-            return new Answer(status, headers, new byte[0]);
+            return new Response(status, headers, new byte[0]);
         }
         String encoding = headers.getOrDefault("Transfer-Encoding", "");
         if (encoding.toLowerCase(Locale.ROOT).equals("chunked")) {
-            return new Answer(status, headers, chunks(in));
+            return new Response(status, headers, readChunks(in));
         }
         String length = headers.get("Content-Length");
-        return new Answer(status, headers, length == null ? in.readAllBytes() : exactly(in, Integer.parseInt(length)));
+        return new Response(
+                status, headers, length == null ? in.readAllBytes() : readExactly(in, Integer.parseInt(length)));
     }
 
-    private static byte[] chunks(InputStream in) throws IOException {
+    private static byte[] readChunks(InputStream in) throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         while (true) {
-            int size = Integer.parseInt(line(in).replaceFirst(";.*", "").strip(), 16);
-            body.writeBytes(exactly(in, size));
+            int size = Integer.parseInt(readLine(in).replaceFirst(";.*", "").strip(), 16);
+            body.writeBytes(readExactly(in, size));
             if (size == 0) {
-                while (!line(in).isEmpty()) {
+                while (!readLine(in).isEmpty()) {
                     // Skip the trailers.
                 }
                 return body.toByteArray();
             }
-            line(in);
+            readLine(in);
         }
     }
 
-    private static byte[] exactly(InputStream in, int length) throws IOException {
+    private static byte[] readExactly(InputStream in, int length) throws IOException {
         byte[] bytes = in.readNBytes(length);
         if (bytes.length < length) {
             throw new EOFException("the body ends after " + bytes.length + " of " + length + " bytes");
@@ -122,7 +123,7 @@ final class RawHttp {
         return bytes;
     }
 
-    private static String line(InputStream in) throws IOException {
+    private static String readLine(InputStream in) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int b = in.read(); b >= 0 && b != '\n'; b = in.read()) {
             line.write(b);

@@ -31,7 +31,7 @@ final class Replay {
         }
     }
 
-    private static final int SHOWN_CHARACTERS = 600;
+    private static final int MAX_EXCERPT_LENGTH = 600;
 
     private final Agents agents;
     private final ListedSteps listed;
@@ -55,7 +55,7 @@ final class Replay {
             Map<String, @Nullable Object> step = steps.get(number);
             String key = transcript.name() + "[" + number + "]";
             awaitListed(key, step);
-            Map<String, @Nullable Object> got = response(withShortWaitIfFutile(key, step));
+            Map<String, @Nullable Object> got = execute(shortenExpectedTimeout(key, step));
             boolean failed = got != null && (got.containsKey("never") || got.containsKey("broken"));
             if (got == null || !step.containsKey("expect") && !failed) {
                 continue;
@@ -66,7 +66,7 @@ final class Replay {
     }
 
     /** Shortens a wait that is expected to time out, since some recordings allow minutes. */
-    private Map<String, @Nullable Object> withShortWaitIfFutile(String key, Map<String, @Nullable Object> step) {
+    private Map<String, @Nullable Object> shortenExpectedTimeout(String key, Map<String, @Nullable Object> step) {
         ListedSteps.Divergence known = listed.divergence(key);
         if (known == null || !known.result().equals("timeout")) {
             return step;
@@ -86,15 +86,15 @@ final class Replay {
             Map<String, @Nullable Object> waiting = new LinkedHashMap<>(step);
             waiting.put("until", step.get("http"));
             waiting.put("contains", text);
-            response(waiting);
+            execute(waiting);
         }
     }
 
-    private @Nullable Map<String, @Nullable Object> response(Map<String, @Nullable Object> step)
+    private @Nullable Map<String, @Nullable Object> execute(Map<String, @Nullable Object> step)
             throws InterruptedException {
         Map<String, @Nullable Object> filled = new LinkedHashMap<>();
         step.forEach((name, value) -> filled.put(
-                name, name.equals("expect") ? value : agents.variables().fill(value)));
+                name, name.equals("expect") ? value : agents.variables().expand(value)));
         try {
             if (filled.get("pause") instanceof BigDecimal seconds) {
                 Thread.sleep((long) (seconds.doubleValue() * 1000));
@@ -105,7 +105,7 @@ final class Replay {
                 return null;
             }
             if (filled.get("stop") instanceof String name) {
-                awaitMeasured(filled, name);
+                awaitWanCoordinate(filled, name);
                 agents.stop(name);
                 return null;
             }
@@ -123,9 +123,9 @@ final class Replay {
             }
             throw new IllegalArgumentException("no such step: " + step);
         } catch (IOException | RuntimeException e) {
-            Map<String, @Nullable Object> broken = new LinkedHashMap<>();
-            broken.put("broken", e.toString());
-            return broken;
+            Map<String, @Nullable Object> failure = new LinkedHashMap<>();
+            failure.put("broken", e.toString());
+            return failure;
         }
     }
 
@@ -140,7 +140,7 @@ final class Replay {
         FutureTask<Map<String, @Nullable Object>> response = new FutureTask<>(() -> httpStep.run(step));
         Thread.startVirtualThread(response);
         queries.awaitParked(response);
-        response(Paths.map(meanwhile));
+        execute(Paths.map(meanwhile));
         try {
             return response.get();
         } catch (ExecutionException e) {
@@ -157,12 +157,12 @@ final class Replay {
         long end = System.nanoTime() + (long) (Objects.requireNonNull(seconds).doubleValue() * 1e9);
         Map<String, String> headers = step.containsKey("headers")
                 ? HttpStep.headers(step)
-                : agents.of(step).permissions();
-        while (holds(agents.of(step), request, headers, expected) != contains) {
+                : agents.of(step).authHeaders();
+        while (responseContains(agents.of(step), request, headers, expected) != contains) {
             if (System.nanoTime() > end) {
-                Map<String, @Nullable Object> never = new LinkedHashMap<>();
-                never.put("never", expected);
-                return never;
+                Map<String, @Nullable Object> timeout = new LinkedHashMap<>();
+                timeout.put("never", expected);
+                return timeout;
             }
             Thread.sleep(50);
         }
@@ -173,7 +173,7 @@ final class Replay {
      * Waits until the first agent has a WAN coordinate for the server, as it did during recording, because the
      * coordinate stays listed after the server stops. On a busy machine this takes several probes.
      */
-    private void awaitMeasured(Map<String, @Nullable Object> step, String name)
+    private void awaitWanCoordinate(Map<String, @Nullable Object> step, String name)
             throws IOException, InterruptedException {
         Map<String, @Nullable Object> members = new LinkedHashMap<>(step);
         members.put("until", "GET /v1/agent/members?wan=1");
@@ -187,7 +187,8 @@ final class Replay {
         }
     }
 
-    private static boolean holds(Agent agent, String[] request, Map<String, String> headers, String expected) {
+    private static boolean responseContains(
+            Agent agent, String[] request, Map<String, String> headers, String expected) {
         byte[] body = request[0].equals("PUT") || request[0].equals("POST") ? new byte[0] : null;
         try {
             String text =
@@ -226,8 +227,8 @@ final class Replay {
                 expected == null ? new LinkedHashMap<>() : new LinkedHashMap<>(Paths.map(expected));
         if (Boolean.TRUE.equals(step.get("sort")) && want.containsKey("json") && got.containsKey("json")) {
             // Sort again: both were first sorted with unmasked indexes, which differ between implementations.
-            want.put("json", Masks.inOrder(want.get("json")));
-            got.put("json", Masks.inOrder(got.get("json")));
+            want.put("json", Masks.sorted(want.get("json")));
+            got.put("json", Masks.sorted(got.get("json")));
         }
         Object wantedHeaders = want.get("headers");
         if (got.get("headers") instanceof Map<?, ?> headers
@@ -251,12 +252,12 @@ final class Replay {
             same++;
         }
         int from = Math.max(0, same - 200);
-        return "    " + part + ": want " + shown(want, from) + "\n    " + " ".repeat(part.length()) + "   got "
-                + shown(got, from);
+        return "    " + part + ": want " + excerpt(want, from) + "\n    " + " ".repeat(part.length()) + "   got "
+                + excerpt(got, from);
     }
 
-    private static String shown(String text, int from) {
+    private static String excerpt(String text, int from) {
         String tail = (from > 0 ? "…" : "") + text.substring(from);
-        return tail.length() <= SHOWN_CHARACTERS ? tail : tail.substring(0, SHOWN_CHARACTERS) + "…";
+        return tail.length() <= MAX_EXCERPT_LENGTH ? tail : tail.substring(0, MAX_EXCERPT_LENGTH) + "…";
     }
 }

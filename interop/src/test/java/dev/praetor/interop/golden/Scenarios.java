@@ -205,12 +205,12 @@ record Scenarios(Path scratch, Map<String, String> environment) {
      * Returns a test for each wanted scenario, which waits for that scenario's replay. Closing the stream cancels any
      * replays that are still running.
      */
-    Stream<DynamicTest> tests(Predicate<Transcript> expected) {
-        String chosen = System.getProperty(SELECTION);
+    Stream<DynamicTest> tests(Predicate<Transcript> filter) {
+        String selection = System.getProperty(SELECTION);
         ExecutorService replays = Executors.newFixedThreadPool(PARALLELISM);
-        List<DynamicTest> tests = (chosen == null ? SCENARIOS.stream() : Arrays.stream(chosen.split(",")))
+        List<DynamicTest> tests = (selection == null ? SCENARIOS.stream() : Arrays.stream(selection.split(",")))
                 .map(Transcript::read)
-                .filter(expected)
+                .filter(filter)
                 .map(transcript -> {
                     Future<List<String>> problems = replays.submit(() -> replay(transcript));
                     return DynamicTest.dynamicTest(
@@ -231,7 +231,7 @@ record Scenarios(Path scratch, Map<String, String> environment) {
         ListedSteps listed = executable == null ? ListedSteps.forPraetor() : ListedSteps.forOtherBinary();
         Path directory = Files.createDirectory(scratch.resolve(name));
         // Under the name "consul", the output must match Consul's.
-        Path program = Files.createSymbolicLink(
+        Path binary = Files.createSymbolicLink(
                 Files.createDirectory(scratch.resolve(name + "-bin")).resolve("consul"),
                 Path.of(executable == null ? Executable.path() : executable).toAbsolutePath());
         List<String> problems = new ArrayList<>();
@@ -239,7 +239,7 @@ record Scenarios(Path scratch, Map<String, String> environment) {
         if (name.equals(WAITS_FOR_REBALANCING)) {
             variables.putAll(AgentEnvironment.SHORT_INTERVALS);
         }
-        try (Agents agents = new Agents(program, directory, variables, transcript.wakesBlockingQueries())) {
+        try (Agents agents = new Agents(binary, directory, variables, transcript.wakesBlockingQueries())) {
             agents.start(Agents.FIRST, transcript.config(), true);
             for (Replay.Outcome outcome : new Replay(agents, listed).run(transcript)) {
                 ListedSteps.Divergence known = listed.divergence(outcome.key());

@@ -42,30 +42,30 @@ final class Variables {
 
     /** Returns the value with all references in its strings expanded. Unknown names are left unchanged. */
     @Nullable
-    Object fill(@Nullable Object value) {
+    Object expand(@Nullable Object value) {
         if (value instanceof String text) {
             return REFERENCE
                     .matcher(text)
-                    .replaceAll(match -> Matcher.quoteReplacement(meaning(match.group(1), match.group())));
+                    .replaceAll(match -> Matcher.quoteReplacement(resolve(match.group(1), match.group())));
         }
         if (value instanceof List<?> list) {
-            return list.stream().map(this::fill).toList();
+            return list.stream().map(this::expand).toList();
         }
         if (value instanceof Map<?, ?> map) {
             Map<String, @Nullable Object> filled = new LinkedHashMap<>();
-            map.forEach((key, item) -> filled.put((String) key, fill(item)));
+            map.forEach((key, item) -> filled.put((String) key, expand(item)));
             return filled;
         }
         return value;
     }
 
-    private String meaning(String name, String otherwise) {
+    private String resolve(String name, String defaultValue) {
         if (saved.containsKey(name)) {
             return Objects.requireNonNull(saved.get(name));
         }
         if (ports.containsKey(name)) {
             return String.valueOf(ports.get(name));
         }
-        return name.equals("dir") ? directory : otherwise;
+        return name.equals("dir") ? directory : defaultValue;
     }
 }

@@ -33,7 +33,8 @@ final class Arm64Test {
                 "-xzf",
                 HostSystem.builtOnDebian("-linux-arm64.tar.gz").toString());
         Path root = HostSystem.debianFiles(directory, "arm64", "libc6", "libstdc++6", "libgcc-s1", "zlib1g");
-        assertThat(HostSystem.inside("arm64.sh", directory, root, program)).endsWith("blue");
+        assertThat(HostSystem.runInNamespaces("arm64.sh", directory, root, program))
+                .endsWith("blue");
         HostSystem.run(directory, "rm", "-rf", root.toString());
     }
 }

@@ -34,18 +34,18 @@ abstract class DebianContract {
         HostSystem.require("/usr/sbin/debootstrap");
         Path root = HostSystem.debian(directory, release);
 
-        Files.copy(HostSystem.created("_amd64.deb"), root.resolve("package.deb"));
+        Files.copy(HostSystem.builtPackage("_amd64.deb"), root.resolve("package.deb"));
         if (withUpgrade) {
             Files.createFile(root.resolve("with-upgrade"));
         }
-        String printed = HostSystem.within(root, "life.sh", directory);
-        assertThat(printed).endsWith("the system is as it was\n");
+        String output = HostSystem.runInRoot(root, "life.sh", directory);
+        assertThat(output).endsWith("the system is as it was\n");
         if (withUpgrade) {
-            assertThat(printed).containsPattern("kept all keys: [1-9]");
+            assertThat(output).containsPattern("kept all keys: [1-9]");
         }
 
-        Files.copy(HostSystem.created("-linux-x64.tar.gz"), root.resolve("praetor.tar.gz"));
-        assertThat(HostSystem.within(root, "archive.sh", directory)).endsWith("blue\n");
+        Files.copy(HostSystem.builtPackage("-linux-x64.tar.gz"), root.resolve("praetor.tar.gz"));
+        assertThat(HostSystem.runInRoot(root, "archive.sh", directory)).endsWith("blue\n");
         // JUnit's cleanup would warn about every symbolic link.
         HostSystem.run(directory, "rm", "-rf", root.toString());
     }

@@ -25,18 +25,18 @@ final class HostSystem {
      * namespaces.
      */
     static void require(String file) throws IOException, InterruptedException {
-        boolean able = "root".equals(System.getProperty("user.name"))
+        boolean canMount = "root".equals(System.getProperty("user.name"))
                 && new ProcessBuilder("unshare", "-mnpf", "mount", "-t", "proc", "proc", "/proc")
                                 .start()
                                 .waitFor()
                         == 0;
-        require(able, "root with permission to mount");
+        require(canMount, "root with permission to mount");
         Prerequisites.requireInstalled(Files.exists(Path.of(file)), file);
     }
 
     /** Skips the test with a notice if a prerequisite is missing. */
-    static void require(boolean present, String what) {
-        Prerequisites.assume(present, "this test needs " + what);
+    static void require(boolean present, String prerequisite) {
+        Prerequisites.assume(present, "this test needs " + prerequisite);
     }
 
     /**
@@ -60,42 +60,42 @@ final class HostSystem {
     }
 
     private static void download(Path directory, Stream<String> command) {
-        ExternalProgram.Ended ended = end(directory, command);
-        require(ended.status() == 0, "Debian's packages; " + ended.command() + " printed " + ended.printed());
+        ExternalProgram.Result result = runToExit(directory, command);
+        require(result.status() == 0, "Debian's packages; " + result.command() + " printed " + result.output());
     }
 
     /** Returns the file in {@code build/packages/target} with the given suffix. */
-    static Path created(String end) throws IOException {
-        return find(end).orElseThrow(() -> new AssertionError("no file *" + end + " in build/packages/target"));
+    static Path builtPackage(String suffix) throws IOException {
+        return find(suffix).orElseThrow(() -> new AssertionError("no file *" + suffix + " in build/packages/target"));
     }
 
     /**
-     * Like {@link #created}, but skips the test if the file is missing. The build creates these files only if Debian's
+     * Like {@link #builtPackage}, but skips the test if the file is missing. The build creates these files only if Debian's
      * packages are available.
      */
-    static Path builtOnDebian(String end) throws IOException {
-        Optional<Path> file = find(end);
-        require(file.isPresent(), "build/packages/target/*" + end);
+    static Path builtOnDebian(String suffix) throws IOException {
+        Optional<Path> file = find(suffix);
+        require(file.isPresent(), "build/packages/target/*" + suffix);
         return file.orElseThrow();
     }
 
-    private static Optional<Path> find(String end) throws IOException {
+    private static Optional<Path> find(String suffix) throws IOException {
         try (Stream<Path> files = Files.list(Executable.root().resolve("build/packages/target"))) {
-            return files.filter(file -> file.toString().endsWith(end)).findFirst();
+            return files.filter(file -> file.toString().endsWith(suffix)).findFirst();
         }
     }
 
     /** Runs a script from the test resources in temporary mount, network and PID namespaces. */
-    static String inside(String script, Path directory, Path... arguments) throws URISyntaxException {
+    static String runInNamespaces(String script, Path directory, Path... arguments) throws URISyntaxException {
         Stream<String> command =
                 Stream.of("unshare", "-mnpf", "sh", script(script).toString());
-        return end(directory, Stream.concat(command, Stream.of(arguments).map(Path::toString)))
-                .succeeded();
+        return runToExit(directory, Stream.concat(command, Stream.of(arguments).map(Path::toString)))
+                .assertSuccess();
     }
 
-    /** Like {@link #inside}, but runs the script in the system at {@code root}. */
-    static String within(Path root, String script, Path directory) throws URISyntaxException {
-        return inside("enter.sh", directory, root, script(script));
+    /** Like {@link #runInNamespaces}, but runs the script in the system at {@code root}. */
+    static String runInRoot(Path root, String script, Path directory) throws URISyntaxException {
+        return runInNamespaces("enter.sh", directory, root, script(script));
     }
 
     private static Path script(String name) throws URISyntaxException {
@@ -104,10 +104,10 @@ final class HostSystem {
     }
 
     static String run(Path directory, String... command) {
-        return end(directory, Stream.of(command)).succeeded();
+        return runToExit(directory, Stream.of(command)).assertSuccess();
     }
 
-    private static ExternalProgram.Ended end(Path directory, Stream<String> command) {
+    private static ExternalProgram.Result runToExit(Path directory, Stream<String> command) {
         return ExternalProgram.runToExit(LIMIT, directory, Map.of(), command.toList());
     }
 }

@@ -24,13 +24,13 @@ final class ImageTest {
         Profile.require("packages");
         HostSystem.require("/usr/bin/unshare");
         // Runs in temporary mount, network and PID namespaces.
-        String printed = HostSystem.inside(
+        String output = HostSystem.runInNamespaces(
                 "image.sh",
                 directory,
                 HostSystem.builtOnDebian("-image-amd64.tar"),
                 directory,
                 Executable.root().resolve("examples/containers/kubernetes.yaml"));
-        assertThat(printed)
+        assertThat(output)
                 .contains("the digests are right\n")
                 .contains("the data belongs to user 100:1000\n")
                 .containsPattern("first +127\\.0\\.0\\.1:8301 +alive +server")
@@ -53,13 +53,13 @@ final class ImageTest {
             throws IOException, InterruptedException, URISyntaxException {
         Profile.require("packages");
         HostSystem.require("/usr/sbin/runc");
-        String printed =
-                HostSystem.inside("image-runc.sh", directory, HostSystem.builtOnDebian("-image-amd64.tar"), directory);
+        String output = HostSystem.runInNamespaces(
+                "image-runc.sh", directory, HostSystem.builtOnDebian("-image-amd64.tar"), directory);
         HostSystem.run(directory, "rm", "-rf", directory.resolve("root").toString());
         HostSystem.require(
-                !printed.contains("this machine does not let runc run a container"),
-                "a machine that allows containers: " + printed);
-        assertThat(printed)
+                !output.contains("this machine does not let runc run a container"),
+                "a machine that allows containers: " + output);
+        assertThat(output)
                 .containsPattern("first +127\\.0\\.0\\.1:8301 +alive +server")
                 .contains("the volume's data belongs to user 100:1000\n")
                 .endsWith("in a new container the key is blue\n");

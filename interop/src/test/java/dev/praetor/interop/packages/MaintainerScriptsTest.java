@@ -24,6 +24,6 @@ final class MaintainerScriptsTest {
     void scenarioPasses(String scenario, @TempDir Path directory)
             throws IOException, InterruptedException, URISyntaxException {
         HostSystem.require("/usr/bin/deb-systemd-helper");
-        HostSystem.inside("maintainer-scripts.sh", directory, Executable.root(), Path.of(scenario));
+        HostSystem.runInNamespaces("maintainer-scripts.sh", directory, Executable.root(), Path.of(scenario));
     }
 }

@@ -92,7 +92,7 @@ final class AutoReloadTest {
     /** Returns the serial number of the certificate served on a port. */
     private static BigInteger serial(int port) throws IOException, GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, new TrustManager[] {new Anybody()}, null);
+        context.init(null, new TrustManager[] {new TrustAll()}, null);
         try (SSLSocket socket =
                 (SSLSocket) context.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port)) {
             return ((X509Certificate) socket.getSession().getPeerCertificates()[0]).getSerialNumber();
@@ -100,7 +100,7 @@ final class AutoReloadTest {
     }
 
     /** Trusts every certificate, because the test only inspects it and sends no data. */
-    private static final class Anybody extends X509ExtendedTrustManager {
+    private static final class TrustAll extends X509ExtendedTrustManager {
 
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}

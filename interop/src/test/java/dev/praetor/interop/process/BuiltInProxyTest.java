@@ -41,7 +41,7 @@ final class BuiltInProxyTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void enforcesIntentionsAndKeepsConnectionsAcrossARootRotation(boolean consulUpstream) throws Exception {
-        String upstreamProxy = consulUpstream ? RealConsul.needed().executable() : Executable.path();
+        String upstreamProxy = consulUpstream ? RealConsul.require().executable() : Executable.path();
         int upstreamPort = ports.get(0);
         try (TestAgent agent = TestAgent.dev(directory);
                 ServerSocket db = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {

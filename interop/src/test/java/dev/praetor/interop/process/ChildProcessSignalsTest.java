@@ -40,7 +40,7 @@ final class ChildProcessSignalsTest {
     }
 
     /** Starts a command without a terminal, as a service manager would. */
-    private static Process begin(Path output, String... arguments) throws IOException {
+    private static Process start(Path output, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of("setsid", Executable.path()));
         command.addAll(List.of(arguments));
         ProcessBuilder builder =
@@ -70,7 +70,7 @@ final class ChildProcessSignalsTest {
     @Test
     void lockForwardsSignals() throws Exception {
         Path output = directory.resolve("lock");
-        Process lock = begin(
+        Process lock = start(
                 output,
                 "lock",
                 "signals",
@@ -88,7 +88,7 @@ final class ChildProcessSignalsTest {
     @Test
     void lockOutlivesAProgramThatSignalsItsGroup() throws Exception {
         Path output = directory.resolve("zero");
-        Process lock = begin(output, "lock", "-verbose", "zero", "kill 0; sleep 60");
+        Process lock = start(output, "lock", "-verbose", "zero", "kill 0; sleep 60");
         assertThat(lock.waitFor(60, TimeUnit.SECONDS)).isTrue();
         assertThat(Files.readString(output)).contains("signal: terminated", "Cleanup succeeded\n");
     }
@@ -96,7 +96,7 @@ final class ChildProcessSignalsTest {
     @Test
     void watchForwardsSignals() throws Exception {
         Path output = directory.resolve("watch");
-        Process watch = begin(
+        Process watch = start(
                 output,
                 "watch",
                 "-type=nodes",

@@ -77,7 +77,7 @@ final class ClientAgentTest {
 
     @Test
     void worksWithAConsulServer() throws IOException {
-        RealConsul consul = RealConsul.needed();
+        RealConsul consul = RealConsul.require();
         try (TestAgent server =
                         TestAgent.start(consul, directory, List.of("-dev", "-node", "server", "-encrypt", KEY));
                 TestAgent client = client(server)) {

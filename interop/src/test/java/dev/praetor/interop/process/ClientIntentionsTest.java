@@ -43,15 +43,15 @@ final class ClientIntentionsTest {
         List<String> flags =
                 List.of("-node", "client", "-data-dir", data.toString(), "-retry-join", server.lanAddress());
         return pair == Pair.CONSUL_AND_OURS
-                ? TestAgent.start(RealConsul.needed(), directory, flags)
+                ? TestAgent.start(RealConsul.require(), directory, flags)
                 : TestAgent.start(Executable.path(), directory, flags);
     }
 
     /** Asserts that the client agent and the server return the same response. */
-    private static void isSame(TestAgent client, TestAgent server, String path) {
-        String seen = client.get(path).body();
-        assertThat(seen.replaceAll("\\s", "")).isEqualTo(server.get(path).body().replaceAll("\\s", ""));
-        assertThat(seen).as(path).contains("\"SourceName\"");
+    private static void assertSameResponse(TestAgent client, TestAgent server, String path) {
+        String body = client.get(path).body();
+        assertThat(body.replaceAll("\\s", "")).isEqualTo(server.get(path).body().replaceAll("\\s", ""));
+        assertThat(body).as(path).contains("\"SourceName\"");
     }
 
     @ParameterizedTest
@@ -59,7 +59,7 @@ final class ClientIntentionsTest {
     void clientsWriteAndReadThroughAServer(Pair pair) throws IOException {
         List<String> flags = List.of("-dev", "-node", "server");
         try (TestAgent server = pair == Pair.OURS_AND_CONSUL
-                        ? TestAgent.start(RealConsul.needed(), directory, flags)
+                        ? TestAgent.start(RealConsul.require(), directory, flags)
                         : TestAgent.start(directory, flags);
                 TestAgent client = client(pair, server)) {
             Awaitility.await()
@@ -86,7 +86,7 @@ final class ClientIntentionsTest {
                     ALL + "/" + id.group(1),
                     ALL + "/match?by=source&name=web&name=other",
                     ALL + "/match?by=destination&name=db&cached")) {
-                isSame(client, server, path);
+                assertSameResponse(client, server, path);
             }
             assertThat(client.get(ALL + "/check?source=web&destination=db").body())
                     .contains("false");

@@ -67,7 +67,7 @@ final class ClientStreamsTest {
         }
         TestAgent client = ours
                 ? TestAgent.start(Executable.path(), directory, flags)
-                : TestAgent.start(RealConsul.needed(), directory, flags);
+                : TestAgent.start(RealConsul.require(), directory, flags);
         running.add(client);
         return client;
     }
@@ -103,7 +103,7 @@ final class ClientStreamsTest {
         return response.headers().firstValue("X-Consul-Index").orElseThrow();
     }
 
-    private static void isStreamed(HttpResponse<String> response) {
+    private static void assertStreamed(HttpResponse<String> response) {
         assertThat(response.headers().firstValue("X-Consul-Query-Backend")).hasValue("streaming");
     }
 
@@ -112,11 +112,11 @@ final class ClientStreamsTest {
     void healthReadsMatchTheServerAsInstancesChange(Pair pair) throws IOException {
         List<String> flags = List.of("-dev", "-node", "server");
         TestAgent server = pair == Pair.OURS_AND_CONSUL
-                ? TestAgent.start(RealConsul.needed(), directory, flags)
+                ? TestAgent.start(RealConsul.require(), directory, flags)
                 : TestAgent.start(directory, flags);
         running.add(server);
         TestAgent client = client(pair != Pair.CONSUL_AND_OURS, server.lanAddress());
-        isStreamed(client.get(WEB + "?cached"));
+        assertStreamed(client.get(WEB + "?cached"));
         List<Runnable> changes = List.of(
                 () -> client.put(
                         "/v1/agent/service/register",
@@ -149,7 +149,7 @@ final class ClientStreamsTest {
                     CompletableFuture.supplyAsync(() -> client.get(WEB + "?wait=120s&index=" + index));
             change.run();
             HttpResponse<String> woken = blocking.join();
-            isStreamed(woken);
+            assertStreamed(woken);
             assertThat(index(woken)).isNotEqualTo(index);
             await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(instances(client.get(WEB + "?cached")))
@@ -186,11 +186,11 @@ final class ClientStreamsTest {
         register(client, "web-1");
         await().atMost(TIMEOUT).until(() -> client.get(WEB + "?cached").body().contains("web-1"));
 
-        TestAgent followed = servers.stream()
+        TestAgent streamingServer = servers.stream()
                 .filter(server -> server.log().contains("new subscription"))
                 .findFirst()
                 .orElseThrow();
-        followed.kill();
+        streamingServer.kill();
         register(client, "web-2");
         await().atMost(TIMEOUT)
                 .untilAsserted(
@@ -204,7 +204,7 @@ final class ClientStreamsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void permissionChangesApplyImmediately(boolean ours) throws IOException {
-        RealConsul consul = ours ? null : RealConsul.needed();
+        RealConsul consul = ours ? null : RealConsul.require();
         TestAgent server = DefaultDenyAgents.server(directory);
         running.add(server);
         Path data = Files.createDirectories(directory.resolve("client"));
@@ -213,7 +213,7 @@ final class ClientStreamsTest {
         server.put(
                 "/v1/catalog/register" + DefaultDenyAgents.AS_ROOT,
                 "{\"Node\": \"outside\", \"Address\": \"10.0.0.1\", \"Service\": {\"Service\": \"web\"}}");
-        DefaultDenyAgents.giveToken(
+        DefaultDenyAgents.createToken(
                 server,
                 "aaaaaaaa-0000-4000-8000-000000000002",
                 "service \"web\" { policy = \"read\" } node_prefix \"\" { policy = \"read\" }");

@@ -33,7 +33,7 @@ final class DatacentersTest {
         running.reversed().forEach(TestAgent::close);
     }
 
-    private TestAgent started(TestAgent agent) {
+    private TestAgent track(TestAgent agent) {
         running.add(agent);
         return agent;
     }
@@ -42,18 +42,18 @@ final class DatacentersTest {
         return List.of("-dev", "-datacenter", datacenter, "-node", node);
     }
 
-    private static List<String> joining(List<String> flags, TestAgent other) {
+    private static List<String> withWanJoin(List<String> flags, TestAgent other) {
         List<String> all = new ArrayList<>(flags);
         all.addAll(List.of("-retry-join-wan", other.wanAddress()));
         return all;
     }
 
-    private static String text(HttpResponse<String> response) {
+    private static String okBody(HttpResponse<String> response) {
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         return response.body();
     }
 
-    private static void knowEachOther(TestAgent one, TestAgent other) {
+    private static void awaitFederation(TestAgent one, TestAgent other) {
         for (TestAgent agent : List.of(one, other)) {
             await().atMost(TIMEOUT)
                     .until(() -> agent.get("/v1/catalog/datacenters").body().contains("dc1")
@@ -63,46 +63,47 @@ final class DatacentersTest {
 
     @Test
     void federatesWithAConsulDatacenter() {
-        RealConsul consul = RealConsul.needed();
-        TestAgent ours = started(TestAgent.start(directory, flags("dc1", "ours")));
-        TestAgent theirs = started(TestAgent.start(consul, directory, joining(flags("dc2", "theirs"), ours)));
-        knowEachOther(ours, theirs);
-        responsesFor(ours, theirs, "dc2");
-        responsesFor(theirs, ours, "dc1");
+        RealConsul consul = RealConsul.require();
+        TestAgent ours = track(TestAgent.start(directory, flags("dc1", "ours")));
+        TestAgent theirs = track(TestAgent.start(consul, directory, withWanJoin(flags("dc2", "theirs"), ours)));
+        awaitFederation(ours, theirs);
+        assertForwarding(ours, theirs, "dc2");
+        assertForwarding(theirs, ours, "dc1");
     }
 
     /** Tests writes, reads, blocking queries and prepared query failover from one agent to the other's datacenter. */
-    private static void responsesFor(TestAgent here, TestAgent present, String name) {
+    private static void assertForwarding(TestAgent local, TestAgent remote, String name) {
         String dc = "?dc=" + name;
         String key = "/v1/kv/in-" + name;
-        assertThat(text(here.put(key + dc, "one"))).startsWith("true");
-        assertThat(text(present.get(key + "?raw"))).isEqualTo("one");
-        assertThat(here.get(key + "?raw").statusCode()).isEqualTo(404);
+        assertThat(okBody(local.put(key + dc, "one"))).startsWith("true");
+        assertThat(okBody(remote.get(key + "?raw"))).isEqualTo("one");
+        assertThat(local.get(key + "?raw").statusCode()).isEqualTo(404);
 
-        String index = here.get(key + dc).headers().firstValue("X-Consul-Index").orElseThrow();
+        String index =
+                local.get(key + dc).headers().firstValue("X-Consul-Index").orElseThrow();
         CompletableFuture<HttpResponse<String>> waiting =
-                CompletableFuture.supplyAsync(() -> here.get(key + dc + "&raw&wait=60s&index=" + index));
-        present.put(key, "two");
-        assertThat(text(waiting.join())).isEqualTo("two");
+                CompletableFuture.supplyAsync(() -> local.get(key + dc + "&raw&wait=60s&index=" + index));
+        remote.put(key, "two");
+        assertThat(okBody(waiting.join())).isEqualTo("two");
 
-        present.put("/v1/agent/service/register", "{\"Name\": \"only-" + name + "\", \"Port\": 7}");
+        remote.put("/v1/agent/service/register", "{\"Name\": \"only-" + name + "\", \"Port\": 7}");
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(text(here.get("/v1/health/service/only-" + name + dc)))
+                .untilAsserted(() -> assertThat(okBody(local.get("/v1/health/service/only-" + name + dc)))
                         .contains("only-" + name));
-        here.post("/v1/query", """
+        local.post("/v1/query", """
             {"Name": "far-%s", "Service": {"Service": "only-%s", "Failover": {"NearestN": 1}}}
             """.formatted(name, name));
-        assertThat(text(here.get("/v1/query/far-" + name + "/execute")).replace(" ", ""))
+        assertThat(okBody(local.get("/v1/query/far-" + name + "/execute")).replace(" ", ""))
                 .contains("\"Datacenter\":\"" + name + "\"", "\"Failovers\":1");
     }
 
     @Test
     void consulClientAgentsWatchRemoteServices() {
-        RealConsul consul = RealConsul.needed();
-        TestAgent near = started(TestAgent.start(directory, flags("dc1", "near")));
-        TestAgent far = started(TestAgent.start(directory, joining(flags("dc2", "far"), near)));
-        knowEachOther(near, far);
-        TestAgent client = started(TestAgent.start(
+        RealConsul consul = RealConsul.require();
+        TestAgent near = track(TestAgent.start(directory, flags("dc1", "near")));
+        TestAgent far = track(TestAgent.start(directory, withWanJoin(flags("dc2", "far"), near)));
+        awaitFederation(near, far);
+        TestAgent client = track(TestAgent.start(
                 consul,
                 directory,
                 List.of(
@@ -113,11 +114,11 @@ final class DatacentersTest {
                         "-data-dir",
                         directory.resolve("client").toString())));
         String path = "/v1/health/service/web?dc=dc2";
-        assertThat(text(client.get(path + "&cached"))).isEqualTo("[]");
+        assertThat(okBody(client.get(path + "&cached"))).isEqualTo("[]");
         far.put("/v1/agent/service/register", "{\"Name\": \"web\", \"Port\": 7}");
         await().atMost(TIMEOUT)
                 .untilAsserted(
-                        () -> assertThat(text(client.get(path + "&cached"))).contains("\"Port\":7"));
+                        () -> assertThat(okBody(client.get(path + "&cached"))).contains("\"Port\":7"));
         assertThat(client.get(path + "&cached").headers().firstValue("X-Consul-Query-Backend"))
                 .hasValue("streaming");
         assertThat(client.get("/v1/health/service/web?dc=nowhere&cached").statusCode())
@@ -126,7 +127,7 @@ final class DatacentersTest {
 
     @Test
     void requestsGoToAnotherServerWhenOneIsKilled() {
-        TestAgent near = started(TestAgent.start(directory, flags("dc1", "near")));
+        TestAgent near = track(TestAgent.start(directory, flags("dc1", "near")));
         List<TestAgent> far = new ArrayList<>();
         for (int number = 1; number <= 3; number++) {
             List<String> flags = new ArrayList<>(List.of(
@@ -140,21 +141,21 @@ final class DatacentersTest {
                     "-data-dir",
                     directory.resolve("far-" + number).toString()));
             if (number == 1) {
-                flags = joining(flags, near);
+                flags = withWanJoin(flags, near);
             } else {
                 flags.addAll(List.of("-retry-join", far.getFirst().lanAddress()));
             }
-            far.add(started(TestAgent.launch(Executable.path(), directory, flags)));
+            far.add(track(TestAgent.launch(Executable.path(), directory, flags)));
         }
         far.forEach(TestAgent::awaitLeader);
         // The first server adds the servers that joined only the LAN pool to the WAN pool.
         await().atMost(TIMEOUT)
                 .until(() -> near.get("/v1/agent/members?wan=1").body().contains("far-3.dc2"));
-        assertThat(text(near.put("/v1/kv/key?dc=dc2", "kept"))).startsWith("true");
+        assertThat(okBody(near.put("/v1/kv/key?dc=dc2", "kept"))).startsWith("true");
         far.getFirst().kill();
         await().atMost(TIMEOUT)
                 .untilAsserted(() ->
-                        assertThat(text(near.get("/v1/kv/key?dc=dc2&raw"))).isEqualTo("kept"));
-        assertThat(text(near.get("/v1/catalog/datacenters"))).contains("dc2");
+                        assertThat(okBody(near.get("/v1/kv/key?dc=dc2&raw"))).isEqualTo("kept"));
+        assertThat(okBody(near.get("/v1/catalog/datacenters"))).contains("dc2");
     }
 }

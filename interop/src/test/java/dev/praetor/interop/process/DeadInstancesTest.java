@@ -40,7 +40,7 @@ final class DeadInstancesTest {
     private Path directory;
 
     @Test
-    void leaveHealthAndDnsWithinAnIntervalAndTheTimeout(TestReporter reporter) throws IOException {
+    void disappearFromHealthAndDnsWithinIntervalPlusTimeout(TestReporter reporter) throws IOException {
         int dnsPort = Ports.free(1).getFirst();
         try (FakeInstance healthy = new FakeInstance();
                 FakeInstance killed = new FakeInstance();

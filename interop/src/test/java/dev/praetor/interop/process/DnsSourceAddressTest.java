@@ -36,7 +36,7 @@ final class DnsSourceAddressTest {
     @TempDir
     private Path directory;
 
-    private ExternalProgram.Ended inOwnNetwork(String script) {
+    private ExternalProgram.Result runInNetworkNamespace(String script) {
         return ExternalProgram.runToExit(
                 Duration.ofMinutes(3),
                 directory,
@@ -47,9 +47,9 @@ final class DnsSourceAddressTest {
     @Test
     void respondsFromEachIpv6AddressOfTheHost() {
         List.of("unshare", "ip", "dig").forEach(ExternalProgram::require);
-        assumeTrue(inOwnNetwork(SETUP).status() == 0, "network namespaces with IPv6 are not available");
+        assumeTrue(runInNetworkNamespace(SETUP).status() == 0, "network namespaces with IPv6 are not available");
 
-        assertThat(inOwnNetwork(SETUP + QUERIES).printed().lines())
+        assertThat(runInNetworkNamespace(SETUP + QUERIES).output().lines())
                 .contains("first 127.0.0.1", "second 127.0.0.1", "ipv4 127.0.0.1", "added 127.0.0.1");
     }
 }

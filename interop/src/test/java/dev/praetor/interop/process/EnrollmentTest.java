@@ -115,7 +115,7 @@ final class EnrollmentTest {
     }
 
     private static String executable(String kind) {
-        return kind.equals("consul") ? RealConsul.needed().executable() : Executable.path();
+        return kind.equals("consul") ? RealConsul.require().executable() : Executable.path();
     }
 
     private static ConditionFactory await() {

@@ -29,8 +29,8 @@ final class EventLoopTest {
 
     private static final int KEYS = 10_000;
     private static final int INSTANCES = 2_000;
-    private static final int TOGETHER = 50;
-    private static final int TRIES = 50;
+    private static final int BATCH_SIZE = 50;
+    private static final int ATTEMPTS = 50;
 
     private static final long LIMIT_NANOS = 1_000_000;
 
@@ -43,12 +43,12 @@ final class EventLoopTest {
     static void fill(@TempDir Path directory) {
         agent = TestAgent.start(
                 directory, List.of("-dev", "-hcl", "telemetry { prometheus_retention_time = \"60s\" }"));
-        for (int first = 0; first < KEYS; first += TOGETHER) {
+        for (int first = 0; first < KEYS; first += BATCH_SIZE) {
             write(first, """
                 {"KV": {"Verb": "set", "Key": "many/%1$05d", "Value": "eHh4eHh4eHh4eA=="}}\
                 """);
         }
-        for (int first = 0; first < INSTANCES; first += TOGETHER) {
+        for (int first = 0; first < INSTANCES; first += BATCH_SIZE) {
             write(first, """
                 {"Service": {"Verb": "set", "Node": "interop",
                  "Service": {"ID": "s%1$d", "Service": "web", "Tags": ["a", "b"], "Port": %1$d}}}\
@@ -57,7 +57,7 @@ final class EventLoopTest {
     }
 
     private static void write(int first, String operation) {
-        String operations = IntStream.range(first, first + TOGETHER)
+        String operations = IntStream.range(first, first + BATCH_SIZE)
                 .mapToObj(operation::formatted)
                 .collect(Collectors.joining(",", "[", "]"));
         assertThat(agent.put("/v1/txn", operations).statusCode()).isEqualTo(200);
@@ -85,17 +85,17 @@ final class EventLoopTest {
                 "/v1/agent/metrics?format=prometheus",
             })
     void readsDoNotBlockTheLoop(String path) throws IOException {
-        check(200, () -> agent.get(path));
+        assertLoopNotBlocked(200, () -> agent.get(path));
     }
 
     @Test
     void longPathsDoNotBlockTheLoop() throws IOException {
-        check(404, () -> agent.get("/v1/kv/" + "a/".repeat(3_000) + "?recurse"));
+        assertLoopNotBlocked(404, () -> agent.get("/v1/kv/" + "a/".repeat(3_000) + "?recurse"));
     }
 
     @Test
     void longFiltersDoNotBlockTheLoop() throws IOException {
-        check(
+        assertLoopNotBlocked(
                 200,
                 () -> agent.get(
                         "/v1/catalog/service/web?filter=" + "ServiceID==a%20or%20".repeat(200) + "ServiceID==b"));
@@ -104,17 +104,18 @@ final class EventLoopTest {
     @Test
     void writesDoNotBlockTheLoop() throws IOException {
         String value = "x".repeat(400_000);
-        check(200, () -> agent.put("/v1/kv/large", value));
+        assertLoopNotBlocked(200, () -> agent.put("/v1/kv/large", value));
         String tags =
                 IntStream.range(0, 3_000).mapToObj(tag -> "\"t" + tag + "\"").collect(Collectors.joining(","));
-        check(200, () -> agent.put("/v1/agent/service/register", "{\"Name\": \"tagged\", \"Tags\": [" + tags + "]}"));
+        assertLoopNotBlocked(
+                200, () -> agent.put("/v1/agent/service/register", "{\"Name\": \"tagged\", \"Tags\": [" + tags + "]}"));
     }
 
-    private static void check(int status, Supplier<HttpResponse<String>> request) throws IOException {
+    private static void assertLoopNotBlocked(int status, Supplier<HttpResponse<String>> request) throws IOException {
         long min = Long.MAX_VALUE;
         int length = 0;
         long start = loopNanos();
-        for (int attempt = 0; attempt < TRIES; attempt++) {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             long before = loopNanos();
             HttpResponse<String> response = request.get();
             min = Math.min(min, loopNanos() - before);
@@ -150,7 +151,7 @@ final class EventLoopTest {
                     ? Long.parseLong(
                             Files.readString(thread.resolve("schedstat")).split(" ", 2)[0])
                     : 0;
-        } catch (NoSuchFileException ended) {
+        } catch (NoSuchFileException threadExited) {
             return 0;
         }
     }

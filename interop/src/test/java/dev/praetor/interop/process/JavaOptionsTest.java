@@ -80,7 +80,7 @@ final class JavaOptionsTest {
     private static void put(TestAgent agent, int key, String value) {
         try {
             agent.put("/v1/kv/" + key, value);
-        } catch (UncheckedIOException ended) {
+        } catch (UncheckedIOException agentExited) {
             // The agent exits in the middle of a request.
         }
     }

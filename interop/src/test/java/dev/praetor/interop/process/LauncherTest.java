@@ -60,10 +60,10 @@ final class LauncherTest {
     @ParameterizedTest
     @ValueSource(strings = {"version", "agent -server", "agent -dev", "agent"})
     void doesNotEnableCompactObjectHeaders(String arguments) throws IOException {
-        java("echo \"$@\"");
+        stubJava("echo \"$@\"");
         Files.createDirectory(home.resolve("cache"));
         Files.copy(home.resolve("runtime/release"), home.resolve("cache/jdk"));
-        assertThat(shell("\"$0\" " + arguments, launcher).succeeded())
+        assertThat(shell("\"$0\" " + arguments, launcher).assertSuccess())
                 .contains("dev.praetor.cli.Main " + arguments)
                 .doesNotContain("+UseCompactObjectHeaders");
     }
@@ -72,57 +72,58 @@ final class LauncherTest {
     @ValueSource(
             strings = {"LANG=xx_XX.UTF-8", "LANG=C.UTF-8 LC_TIME=xx_XX.UTF-8", "LANG=xx_XX.UTF-8 LC_CTYPE=C.UTF-8"})
     void decodesUtf8WhenALocaleIsNotInstalled(String variables) {
-        assertThat(shell("LC_ALL= " + variables + INSPECT, Executable.path()).printed())
+        assertThat(shell("LC_ALL= " + variables + INSPECT, Executable.path()).output())
                 .contains("open n\u00f6: no such file");
     }
 
     @Test
     void decodesUtf8WithoutTheLocaleCommand() {
         String command = "LC_ALL= LANG=xx_XX.UTF-8 JAVA_HOME=$(\"$0\" --jdk) PRAETOR_SKIP_BUILD=1 PATH=/nowhere";
-        assertThat(shell(command + INSPECT, Executable.path()).printed()).contains("open n\u00f6: no such file");
+        assertThat(shell(command + INSPECT, Executable.path()).output()).contains("open n\u00f6: no such file");
     }
 
     @Test
     void passesTheReleaseAndCommandName() throws IOException {
-        java("echo \"$@\"");
+        stubJava("echo \"$@\"");
         Files.writeString(home.resolve("lib/release"), "1.2.3 0123abcd\n");
         Path link = Files.createSymbolicLink(directory.resolve("consul"), Path.of(launcher));
-        assertThat(shell("\"$0\" version", link.toString()).succeeded())
+        assertThat(shell("\"$0\" version", link.toString()).assertSuccess())
                 .contains(" -Dpraetor.command=consul -Dpraetor.version=1.2.3 -Dpraetor.commit=0123abcd ");
     }
 
     @Test
     void makeCacheReportsAReadOnlyDirectory() throws IOException {
-        java("exit 1");
+        stubJava("exit 1");
         // Permission bits do not restrict root, but a read-only mount does.
         assumeTrue(shell("unshare -rm mount --bind -o ro home home", "sh").status() == 0, "needs mount namespaces");
-        ExternalProgram.Ended ended =
+        ExternalProgram.Result result =
                 shell("unshare -rm sh -c 'mount --bind -o ro home home && home/praetor --make-cache'", "sh");
-        assertThat(ended.status()).isEqualTo(1);
-        assertThat(ended.printed()).contains(home.toRealPath() + " is not writable");
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.output()).contains(home.toRealPath() + " is not writable");
     }
 
     @Test
     void makeCacheReportsAConcurrentRun() throws IOException {
-        java("exit 1");
+        stubJava("exit 1");
         Files.createDirectory(home.resolve("cache.new"));
-        ExternalProgram.Ended ended = shell("\"$0\" --make-cache", launcher);
-        assertThat(ended.status()).isEqualTo(1);
-        assertThat(ended.printed()).contains("another process is creating it");
+        ExternalProgram.Result result = shell("\"$0\" --make-cache", launcher);
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.output()).contains("another process is creating it");
         assertThat(home.resolve("cache.new")).isDirectory();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"--make-cache", "agent -dev"})
     void interruptStopsTheTraining(String arguments) throws IOException {
-        java("case $* in *'Main tls '*) exit ;; esac; exec sleep 600");
+        stubJava("case $* in *'Main tls '*) exit ;; esac; exec sleep 600");
         Process process = new ProcessBuilder(
                         "env", "--default-signal=INT", "sh", "-c", "exec \"$0\" " + arguments, launcher)
                 .start();
         // Two servers and their load generator.
-        List<ProcessHandle> training = await().atMost(LIMIT).until(() -> standIns(process), found -> found.size() == 3);
+        List<ProcessHandle> training =
+                await().atMost(LIMIT).until(() -> stubProcesses(process), found -> found.size() == 3);
         try {
-            shell("kill -s INT " + process.pid(), "sh").succeeded();
+            shell("kill -s INT " + process.pid(), "sh").assertSuccess();
             await().atMost(LIMIT).untilAsserted(() -> {
                 assertThat(training).noneMatch(ProcessHandle::isAlive);
                 assertThat(home.resolve("cache.new")).doesNotExist();
@@ -136,34 +137,34 @@ final class LauncherTest {
 
     @Test
     void makeCacheForDevelopmentSkipsTheServerAndClientCaches() throws IOException {
-        java(WRITE_CACHE);
-        shell("\"$0\" --make-cache dev", launcher).succeeded();
+        stubJava(WRITE_CACHE);
+        shell("\"$0\" --make-cache dev", launcher).assertSuccess();
         assertThat(home.resolve("cache").toFile().list()).containsExactlyInAnyOrder("dev.aot", "command.aot", "jdk");
     }
 
     @Test
     void makeCacheDiscardsItsResultIfTheJarsChange() throws IOException {
         Files.writeString(home.resolve("lib/praetor-cli.jar"), "old");
-        java(WRITE_CACHE + "printf new >'" + home.resolve("lib/praetor-cli.jar") + "'");
-        ExternalProgram.Ended ended = shell("\"$0\" --make-cache", launcher);
-        assertThat(ended.status()).isEqualTo(1);
-        assertThat(ended.printed()).contains("rebuilt or upgraded during the training run");
+        stubJava(WRITE_CACHE + "printf new >'" + home.resolve("lib/praetor-cli.jar") + "'");
+        ExternalProgram.Result result = shell("\"$0\" --make-cache", launcher);
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.output()).contains("rebuilt or upgraded during the training run");
         assertThat(home.resolve("cache")).doesNotExist();
         assertThat(home.resolve("cache.new")).doesNotExist();
     }
 
-    private static List<ProcessHandle> standIns(Process process) {
+    private static List<ProcessHandle> stubProcesses(Process process) {
         return process.descendants()
                 .filter(each -> each.info().commandLine().orElse("").endsWith("sleep 600"))
                 .toList();
     }
 
-    private void java(String script) throws IOException {
+    private void stubJava(String script) throws IOException {
         Path java = Files.writeString(home.resolve("runtime/bin/java"), "#!/bin/sh\n" + script + "\n");
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
     }
 
-    private ExternalProgram.Ended shell(String command, String argument) {
+    private ExternalProgram.Result shell(String command, String argument) {
         return ExternalProgram.runToExit(LIMIT, directory, Map.of(), List.of("sh", "-c", command, argument));
     }
 }

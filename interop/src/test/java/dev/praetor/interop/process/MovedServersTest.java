@@ -78,7 +78,7 @@ final class MovedServersTest {
         return server.get("/v1/operator/raft/configuration").body();
     }
 
-    private static boolean accepts(TestAgent server, String key) {
+    private static boolean acceptsWrite(TestAgent server, String key) {
         return server.put("/v1/kv/" + key, "v").body().strip().equals("true");
     }
 
@@ -103,7 +103,7 @@ final class MovedServersTest {
     @Test
     void allServersRestartAtNewAddressesAndElectALeader() {
         start(41);
-        await().atMost(LIMIT).until(() -> accepts(running.getFirst(), "before"));
+        await().atMost(LIMIT).until(() -> acceptsWrite(running.getFirst(), "before"));
         assertThat(raft(running.getFirst())).contains(addresses(41));
         running.forEach(TestAgent::kill);
         running.clear();
@@ -117,6 +117,6 @@ final class MovedServersTest {
                 .isEqualTo(200);
         running.getFirst().kill();
         TestAgent other = running.getLast();
-        await().atMost(LIMIT).ignoreExceptions().until(() -> accepts(other, "after"));
+        await().atMost(LIMIT).ignoreExceptions().until(() -> acceptsWrite(other, "after"));
     }
 }

@@ -44,11 +44,11 @@ final class RemovalTest {
         server.close();
     }
 
-    private List<String> client(String... more) throws IOException {
+    private List<String> clientFlags(String... extraFlags) throws IOException {
         Path data = Files.createDirectories(directory.resolve("client"));
         List<String> flags = new ArrayList<>(
                 List.of("-node", "client", "-data-dir", data.toString(), "-retry-join", server.lanAddress()));
-        flags.addAll(List.of(more));
+        flags.addAll(List.of(extraFlags));
         return flags;
     }
 
@@ -75,10 +75,10 @@ final class RemovalTest {
         assertThat(response.body().replace(": ", ":")).contains("\"Removed\":true", "\"By\":\"" + by + "\"");
     }
 
-    private void assertRejected(String body, int status, String... words) {
+    private void assertRejected(String body, int status, String... fragments) {
         HttpResponse<String> response = server.put("/v1/praetor/remove", body);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
-        assertThat(response.body()).contains(words);
+        assertThat(response.body()).contains(fragments);
     }
 
     private void awaitFailure() {
@@ -94,7 +94,7 @@ final class RemovalTest {
 
     @Test
     void removalFromALiveAgentSurvivesItsRestart() throws IOException {
-        try (TestAgent client = TestAgent.start(directory, client())) {
+        try (TestAgent client = TestAgent.start(directory, clientFlags())) {
             register(client);
             remove(REMOVE_WEB, "agent");
             assertThat(isInCatalog()).as("when the answer is there").isFalse();
@@ -102,7 +102,7 @@ final class RemovalTest {
             assertThat(client.get("/v1/agent/checks").body()).doesNotContain("web-1");
             client.kill();
         }
-        try (TestAgent client = TestAgent.start(directory, client())) {
+        try (TestAgent client = TestAgent.start(directory, clientFlags())) {
             awaitSync(client, "later");
             assertThat(isInCatalog()).isFalse();
             assertThat(isKnownTo(client)).isFalse();
@@ -111,7 +111,7 @@ final class RemovalTest {
 
     @Test
     void reregisteredInstanceStays() throws IOException {
-        try (TestAgent client = TestAgent.start(directory, client())) {
+        try (TestAgent client = TestAgent.start(directory, clientFlags())) {
             register(client);
             remove(REMOVE_WEB, "agent");
             // Races with the agent learning of the removal.
@@ -120,7 +120,7 @@ final class RemovalTest {
             assertThat(isInCatalog()).isTrue();
             assertThat(isKnownTo(client)).isTrue();
         }
-        try (TestAgent client = TestAgent.start(directory, client())) {
+        try (TestAgent client = TestAgent.start(directory, clientFlags())) {
             awaitSync(client, "latest");
             assertThat(isInCatalog()).isTrue();
         }
@@ -129,7 +129,7 @@ final class RemovalTest {
     @Test
     void configuredInstanceReturnsAfterAReload() throws IOException {
         Path file = Files.writeString(directory.resolve("web.hcl"), "service { id = \"web-1\" name = \"web\" }");
-        try (TestAgent client = TestAgent.start(directory, client("-config-file", file.toString()))) {
+        try (TestAgent client = TestAgent.start(directory, clientFlags("-config-file", file.toString()))) {
             await().until(this::isInCatalog);
             remove(REMOVE_WEB, "agent");
             await().until(() -> !isKnownTo(client));
@@ -144,7 +144,7 @@ final class RemovalTest {
 
     @Test
     void killedAgentIsRemovedWithItsLastInstanceAndRejoinsWithoutIt() throws IOException {
-        try (TestAgent client = TestAgent.start(directory, client())) {
+        try (TestAgent client = TestAgent.start(directory, clientFlags())) {
             register(client);
             client.put("/v1/agent/service/register", "{\"Name\": \"other\"}");
             assertRejected("{\"Node\": \"client\"}", 409, "Node \"client\" is alive", "praetor leave");
@@ -157,7 +157,7 @@ final class RemovalTest {
             assertThat(server.get("/v1/agent/members?filter=Status+==+3").body())
                     .contains("\"client\"");
         }
-        try (TestAgent client = TestAgent.start(directory, client())) {
+        try (TestAgent client = TestAgent.start(directory, clientFlags())) {
             awaitSync(client, "later");
             assertThat(isInCatalog()).isFalse();
             assertThat(client.get("/v1/agent/services").body()).doesNotContain("web-1", "other");
@@ -175,7 +175,7 @@ final class RemovalTest {
     void offlineAgentLearnsOfARemovalAfterAServerRestart() throws IOException {
         server.close();
         server = TestAgent.durable(directory);
-        try (TestAgent client = TestAgent.start(directory, client())) {
+        try (TestAgent client = TestAgent.start(directory, clientFlags())) {
             register(client);
             client.put("/v1/agent/service/register", "{\"Name\": \"other\"}");
             client.kill();
@@ -184,7 +184,7 @@ final class RemovalTest {
         remove(REMOVE_WEB, "catalog");
         server.close();
         server = TestAgent.durable(directory);
-        try (TestAgent client = TestAgent.start(directory, client())) {
+        try (TestAgent client = TestAgent.start(directory, clientFlags())) {
             awaitSync(client, "later");
             assertThat(isInCatalog()).isFalse();
             assertThat(client.get("/v1/agent/services").body())
@@ -206,7 +206,7 @@ final class RemovalTest {
         remove("{\"Node\": \"outside\", \"ServiceID\": \"web-1\"}", "catalog");
         assertThat(isInCatalog()).isFalse();
         assertThat(server.get("/v1/catalog/nodes").body()).contains("\"outside\"");
-        try (TestAgent client = TestAgent.start(directory, client())) {
+        try (TestAgent client = TestAgent.start(directory, clientFlags())) {
             assertThat(client.put("/v1/praetor/remove", "{\"Node\": \"outside\"}")
                             .body())
                     .isEqualTo("{\"Removed\":true,\"By\":\"catalog\",\"Note\":\"\"}");
@@ -216,8 +216,8 @@ final class RemovalTest {
 
     @Test
     void consulAgentRequiresManualDeregistration() throws IOException {
-        RealConsul consul = RealConsul.needed();
-        try (TestAgent client = TestAgent.start(consul, directory, client())) {
+        RealConsul consul = RealConsul.require();
+        try (TestAgent client = TestAgent.start(consul, directory, clientFlags())) {
             register(client);
             assertRejected(
                     REMOVE_WEB, 409, "runs a Consul agent", "consul services deregister -id=web-1", "\"Force\": true");
@@ -234,10 +234,10 @@ final class RemovalTest {
 
     @Test
     void consulServersRejectTheRequest() throws IOException {
-        RealConsul consul = RealConsul.needed();
+        RealConsul consul = RealConsul.require();
         server.close();
         server = TestAgent.start(consul, directory, List.of("-dev", "-node", "server"));
-        try (TestAgent client = TestAgent.start(directory, client())) {
+        try (TestAgent client = TestAgent.start(directory, clientFlags())) {
             register(client);
             HttpResponse<String> response = client.put("/v1/praetor/remove", REMOVE_WEB);
             assertThat(response.statusCode()).as(response.body()).isEqualTo(501);

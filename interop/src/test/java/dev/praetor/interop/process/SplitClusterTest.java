@@ -48,10 +48,10 @@ final class SplitClusterTest {
         return Awaitility.await().atMost(Duration.ofSeconds(90));
     }
 
-    private String command(TestAgent agent, String... words) {
-        String[] command = new String[words.length + 1];
+    private String command(TestAgent agent, String... arguments) {
+        String[] command = new String[arguments.length + 1];
         command[0] = Executable.path();
-        System.arraycopy(words, 0, command, 1, words.length);
+        System.arraycopy(arguments, 0, command, 1, arguments.length);
         return ExternalProgram.run(directory, agent.environment(), command);
     }
 
@@ -62,26 +62,26 @@ final class SplitClusterTest {
     @Test
     void isReportedEverywhereUntilItIsFixed() throws IOException {
         String join = "127.0.0.1:" + ports.get(1);
-        try (TestAgent kept = server(1, "-bootstrap")) {
-            kept.put("/v1/kv/owner", "s1");
-            assertThat(metrics(kept)).doesNotContain("raft_clusters");
+        try (TestAgent survivor = server(1, "-bootstrap")) {
+            survivor.put("/v1/kv/owner", "s1");
+            assertThat(metrics(survivor)).doesNotContain("raft_clusters");
             try (TestAgent other = server(2, "-bootstrap")) {
                 other.put("/v1/kv/owner", "s2");
                 assertThat(other.put("/v1/agent/join/" + join, "").statusCode()).isEqualTo(200);
-                assertReported(kept);
+                assertReported(survivor);
                 await().until(() -> other.log().contains("servers of different Raft clusters"));
                 other.terminate();
             }
 
             Files.move(directory.resolve("s2/consensus"), directory.resolve("s2-consensus"));
             try (TestAgent other = server(2, "-retry-join=" + join)) {
-                await().until(() -> kept.get(HEALTH).statusCode() == 200);
+                await().until(() -> survivor.get(HEALTH).statusCode() == 200);
                 await().until(() -> other.get("/v1/kv/owner?raw&stale").body().equals("s1"));
-                assertThat(kept.get(HEALTH).body()).contains("\"s2\"").doesNotContain("RaftClusters");
-                HttpResponse<String> members = kept.get("/v1/agent/members");
+                assertThat(survivor.get(HEALTH).body()).contains("\"s2\"").doesNotContain("RaftClusters");
+                HttpResponse<String> members = survivor.get("/v1/agent/members");
                 assertThat(members.headers().firstValue(HEADER)).isEmpty();
                 assertThat(members.body()).doesNotContain("praetor");
-                assertThat(metrics(kept)).contains("consul_raft_clusters 1");
+                assertThat(metrics(survivor)).contains("consul_raft_clusters 1");
             }
         }
     }

@@ -97,9 +97,9 @@ final class StartTest {
         Process process = new ProcessBuilder("env", "-i", "PATH=/nowhere", "/bin/sh", copy.toString(), "version")
                 .redirectErrorStream(true)
                 .start();
-        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).isEqualTo(1);
-        assertThat(printed).contains("no JDK 25").endsWith("praetor:   " + command + "\n");
+        assertThat(output).contains("no JDK 25").endsWith("praetor:   " + command + "\n");
     }
 
     /** Client agents and development agents use less memory with their own caches. */
@@ -131,8 +131,8 @@ final class StartTest {
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .start();
-        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(printed).isZero();
-        return printed;
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        return output;
     }
 }

@@ -39,7 +39,7 @@ final class SystemdTest {
     @TempDir
     private Path directory;
 
-    private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> notifications = new LinkedBlockingQueue<>();
     private EventLoopGroup loop;
 
     @BeforeEach
@@ -52,7 +52,7 @@ final class SystemdTest {
                 .handler(new SimpleChannelInboundHandler<DomainDatagramPacket>() {
                     @Override
                     protected void channelRead0(ChannelHandlerContext context, DomainDatagramPacket packet) {
-                        heard.add(packet.content().toString(StandardCharsets.US_ASCII));
+                        notifications.add(packet.content().toString(StandardCharsets.US_ASCII));
                     }
                 })
                 .bind(new DomainSocketAddress(
@@ -77,13 +77,13 @@ final class SystemdTest {
             assertThat(next()).isEqualTo("READY=1");
             agent.terminate();
             assertThat(next()).isEqualTo("STOPPING=1");
-            assertThat(heard).isEmpty();
+            assertThat(notifications).isEmpty();
         }
     }
 
     @Test
     void serverIsNotReadyUntilItJoins() throws IOException {
-        List<String> toJoin = List.of(
+        List<String> flags = List.of(
                 "-server",
                 "-bootstrap",
                 "-data-dir",
@@ -92,12 +92,12 @@ final class SystemdTest {
                 "127.0.0.1:1",
                 "-retry-interval",
                 "30s");
-        try (TestAgent agent = TestAgent.launch(wrapper(), directory, toJoin)) {
+        try (TestAgent agent = TestAgent.launch(wrapper(), directory, flags)) {
             agent.awaitLeader();
             Awaitility.await()
                     .atMost(Duration.ofSeconds(60))
                     .until(() -> agent.log().contains("Join cluster failed, will retry"));
-            assertThat(heard).isEmpty();
+            assertThat(notifications).isEmpty();
         }
     }
 
@@ -113,6 +113,6 @@ final class SystemdTest {
     }
 
     private String next() throws InterruptedException {
-        return heard.poll(60, TimeUnit.SECONDS);
+        return notifications.poll(60, TimeUnit.SECONDS);
     }
 }

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Where the packaged binary shows Praetor's own version and commit. */
 class VersionTest {
 
-    private static final Pattern OWN_LINE = Pattern.compile("\nPraetor (\\d+\\.\\d+\\.\\d+\\S*) \\(commit (\\S+)\\)\n");
+    private static final Pattern PRAETOR_LINE =
+            Pattern.compile("\nPraetor (\\d+\\.\\d+\\.\\d+\\S*) \\(commit (\\S+)\\)\n");
 
     @TempDir
     Path directory;
@@ -33,10 +34,10 @@ class VersionTest {
     void theCommandTheStartupLogAndTheWebUiShowTheSameBuild() throws IOException, InterruptedException {
         String pretty = output(Executable.path(), "version");
         assertThat(pretty).startsWith("Consul v1.21.4\n");
-        Matcher own = OWN_LINE.matcher(pretty);
-        assertThat(own.find()).as(pretty).isTrue();
-        String version = own.group(1);
-        String commit = own.group(2);
+        Matcher praetorLine = PRAETOR_LINE.matcher(pretty);
+        assertThat(praetorLine.find()).as(pretty).isTrue();
+        String version = praetorLine.group(1);
+        String commit = praetorLine.group(2);
         assertThat(commit)
                 .matches(Files.exists(Executable.root().resolve(".git")) ? "[0-9a-f]{8,}(-dirty)?" : "unknown");
 

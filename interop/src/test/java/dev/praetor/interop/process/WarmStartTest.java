@@ -29,14 +29,14 @@ final class WarmStartTest {
     void onlyTheOptimizingCompilerRunsBelowThePriorityOfTheServer() throws IOException {
         // With eight processors, the JVM runs several C2 compiler threads.
         try (TestAgent server = serverUnder("env PRAETOR_JAVA_OPTIONS=-XX:ActiveProcessorCount=8 nice -n 3")) {
-            int own = niceValues(server, "(java)").getFirst();
+            int baseNice = niceValues(server, "(java)").getFirst();
             Awaitility.await()
                     .atMost(LIMIT)
                     .untilAsserted(() -> assertThat(niceValues(server, "(C2 "))
                             .hasSizeGreaterThan(1)
-                            .containsOnly(Math.min(own + 10, 19)));
-            assertThat(niceValues(server, "(C1 ")).containsOnly(own);
-            assertThat(niceValues(server, "(http-")).containsOnly(own);
+                            .containsOnly(Math.min(baseNice + 10, 19)));
+            assertThat(niceValues(server, "(C1 ")).containsOnly(baseNice);
+            assertThat(niceValues(server, "(http-")).containsOnly(baseNice);
         }
     }
 
@@ -93,7 +93,7 @@ final class WarmStartTest {
     private static String stat(Path thread) {
         try {
             return Files.readString(thread.resolve("stat"));
-        } catch (IOException ended) {
+        } catch (IOException threadExited) {
             return "";
         }
     }

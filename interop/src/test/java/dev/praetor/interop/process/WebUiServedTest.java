@@ -68,26 +68,26 @@ class WebUiServedTest {
 
             Matcher script = SCRIPT.matcher(text(document));
             assertThat(script.find()).isTrue();
-            servesAScript(agent, "/ui/" + script.group(1));
+            assertServesScript(agent, "/ui/" + script.group(1));
             assertThat(get(agent, "/ui/assets/none.js").statusCode()).isEqualTo(404);
         }
     }
 
-    private static void servesAScript(TestAgent agent, String path) throws Exception {
-        HttpResponse<byte[]> plain = get(agent, path);
-        assertThat(header(plain, "Content-Type")).isEqualTo("text/javascript; charset=utf-8");
-        assertThat(header(plain, "Cache-Control")).contains("immutable");
+    private static void assertServesScript(TestAgent agent, String path) throws Exception {
+        HttpResponse<byte[]> uncompressed = get(agent, path);
+        assertThat(header(uncompressed, "Content-Type")).isEqualTo("text/javascript; charset=utf-8");
+        assertThat(header(uncompressed, "Cache-Control")).contains("immutable");
         HttpResponse<byte[]> compressed = get(agent, path, "Accept-Encoding", "gzip");
         assertThat(header(compressed, "Content-Encoding")).isEqualTo("gzip");
         assertThat(new GZIPInputStream(new ByteArrayInputStream(compressed.body())).readAllBytes())
-                .isEqualTo(plain.body());
+                .isEqualTo(uncompressed.body());
     }
 
     @Test
     void servesACustomUiAtAnotherPath() throws Exception {
-        Path folder = Files.createDirectory(directory.resolve("page"));
-        Files.writeString(folder.resolve("index.html"), "own page at {{.ContentPath}}");
-        List<String> flags = List.of("-dev", "-ui-dir", folder.toString(), "-ui-content-path", "tools/consul");
+        Path uiDirectory = Files.createDirectory(directory.resolve("page"));
+        Files.writeString(uiDirectory.resolve("index.html"), "own page at {{.ContentPath}}");
+        List<String> flags = List.of("-dev", "-ui-dir", uiDirectory.toString(), "-ui-content-path", "tools/consul");
         try (TestAgent agent = TestAgent.start(directory, flags)) {
             assertThat(header(get(agent, "/"), "Location")).isEqualTo("/tools/consul/");
             HttpResponse<byte[]> document = get(agent, "/tools/consul/dc1/services");

@@ -69,12 +69,12 @@ final class ClusterRestoreTest {
 
     /** Resets the keys and registers an instance and a session on an external node. */
     @BeforeEach
-    void describe() {
+    void resetState() {
         String first = url(cluster.servers().getFirst());
         eventually(() -> Snapshots.delete(first, "/v1/kv/?recurse").status() == 200);
         put("/v1/catalog/register", "{\"Node\": \"outside\", \"Address\": \"10.0.0.9\"}");
         put("/v1/session/create", "{\"Node\": \"outside\", \"NodeChecks\": []}");
-        web(80);
+        registerWeb(80);
         put("/v1/kv/dir/watched", "at first");
     }
 
@@ -82,21 +82,21 @@ final class ClusterRestoreTest {
     void everyWatcherSeesARestoreSentToAFollower() {
         ServerProcess follower = follower();
         byte[] archive = Snapshots.save(url(follower));
-        Map<String, String> then = bodies();
+        Map<String, String> savedBodies = bodies();
         try (Watchers watchers = Watchers.of(urls(), WATCHED)) {
-            watchers.awaitBodies(then);
+            watchers.awaitBodies(savedBodies);
             put("/v1/kv/dir/watched", "later");
             put("/v1/kv/dir/added", "later");
             put("/v1/session/create", "{\"Node\": \"outside\", \"NodeChecks\": [], \"Name\": \"later\"}");
-            web(81);
+            registerWeb(81);
             watchers.awaitBodies(bodies());
             Map<String, Watcher.Seen> before = watchers.seen();
-            Snapshots.Answer restored = Snapshots.restore(url(follower), archive);
+            Snapshots.Response restored = Snapshots.restore(url(follower), archive);
             assertThat(restored.status()).as(restored.text()).isEqualTo(200);
-            watchers.awaitBodiesAbove(before, then);
+            watchers.awaitBodiesAbove(before, savedBodies);
             put("/v1/kv/dir/watched", "after the restore");
             watchers.awaitBodies(bodies());
-            assertThat(watchers.fallen()).isEmpty();
+            assertThat(watchers.indexRegressions()).isEmpty();
         }
     }
 
@@ -115,10 +115,10 @@ final class ClusterRestoreTest {
                         .isEqualTo(keys);
             }
             assertThat(watchers.seen()).isEqualTo(before);
-            Snapshots.Answer whole = Snapshots.restore(url(follower), Snapshots.ofKeys("dir", 10));
-            assertThat(whole.status()).as(whole.text()).isEqualTo(200);
+            Snapshots.Response restored = Snapshots.restore(url(follower), Snapshots.ofKeys("dir", 10));
+            assertThat(restored.status()).as(restored.text()).isEqualTo(200);
             watchers.awaitBodiesAbove(before, bodies());
-            assertThat(watchers.fallen()).isEmpty();
+            assertThat(watchers.indexRegressions()).isEmpty();
         }
     }
 
@@ -134,13 +134,13 @@ final class ClusterRestoreTest {
             out.write(head.getBytes(StandardCharsets.US_ASCII));
             out.write(Arrays.copyOf(archive, archive.length / 2));
             out.flush();
-            eventually(() -> arriving(leader) > 0);
+            eventually(() -> incomingSnapshots(leader) > 0);
         }
-        eventually(() -> arriving(leader) == 0);
+        eventually(() -> incomingSnapshots(leader) == 0);
     }
 
     /** Returns the number of snapshots that a server is receiving. */
-    private static long arriving(ServerProcess server) throws IOException {
+    private static long incomingSnapshots(ServerProcess server) throws IOException {
         Path restores = server.data().resolve("restore");
         if (!Files.isDirectory(restores)) {
             return 0;
@@ -163,7 +163,7 @@ final class ClusterRestoreTest {
             watchers.awaitBodies(bodies());
             CompletableFuture<Void> restore =
                     CompletableFuture.runAsync(() -> Snapshots.restore(url(follower), archive));
-            eventually(() -> arriving(leader) > 0 || restore.isDone());
+            eventually(() -> incomingSnapshots(leader) > 0 || restore.isDone());
             leader.kill();
             eventually(restore::isDone);
             leader.start();
@@ -175,43 +175,43 @@ final class ClusterRestoreTest {
                 eventually(() -> get(server, "/v1/kv/?keys&stale").equals(keys));
             }
             watchers.awaitBodies(bodies());
-            assertThat(watchers.fallen()).isEmpty();
+            assertThat(watchers.indexRegressions()).isEmpty();
         }
     }
 
     @Test
     void laggingFollowerInstallsASnapshot() throws IOException {
-        ServerProcess back = follower();
+        ServerProcess lagging = follower();
         List<String> others = cluster.servers().stream()
-                .filter(server -> server != back)
+                .filter(server -> server != lagging)
                 .map(ClusterRestoreTest::url)
                 .toList();
         try (Watchers watchers = Watchers.of(others, WATCHED)) {
             watchers.awaitBodies(bodies());
-            back.kill();
+            lagging.kill();
             // The log keeps all entries since the second most recent snapshot, so force two snapshots.
             for (int round = 0; round < 2; round++) {
-                long written = raft(leader(), "commit_index");
-                bulk();
-                eventually(() -> raft(leader(), "last_snapshot_index") > written);
+                long written = raftStat(leader(), "commit_index");
+                writeBulk();
+                eventually(() -> raftStat(leader(), "last_snapshot_index") > written);
             }
             put("/v1/kv/dir/watched", "while it was down");
-            String log = back.log();
-            back.start();
-            try (Watchers late = Watchers.of(List.of(url(back)), WATCHED)) {
-                late.awaitBodies(bodies());
-                assertThat(back.log().substring(log.length())).contains("Installed remote snapshot");
+            String log = lagging.log();
+            lagging.start();
+            try (Watchers laggingWatchers = Watchers.of(List.of(url(lagging)), WATCHED)) {
+                laggingWatchers.awaitBodies(bodies());
+                assertThat(lagging.log().substring(log.length())).contains("Installed remote snapshot");
                 put("/v1/kv/dir/watched", "once it was back");
-                web(82);
-                late.awaitBodies(bodies());
+                registerWeb(82);
+                laggingWatchers.awaitBodies(bodies());
                 watchers.awaitBodies(bodies());
-                assertThat(late.fallen()).isEmpty();
-                assertThat(watchers.fallen()).isEmpty();
+                assertThat(laggingWatchers.indexRegressions()).isEmpty();
+                assertThat(watchers.indexRegressions()).isEmpty();
             }
         }
     }
 
-    private static void bulk() {
+    private static void writeBulk() {
         String url = url(leader());
         IntStream.range(0, 150)
                 .parallel()
@@ -219,14 +219,14 @@ final class ClusterRestoreTest {
                         () -> Snapshots.put(url, "/v1/kv/bulk/" + number, "x").status() == 200));
     }
 
-    private static long raft(ServerProcess server, String metric) {
+    private static long raftStat(ServerProcess server, String metric) {
         Map<String, ?> self = Snapshots.map(
                 Snapshots.json(Snapshots.get(url(server), "/v1/agent/self").body()));
         Map<String, ?> raft = Snapshots.map(Snapshots.map(self.get("Stats")).get("raft"));
         return Long.parseLong(String.valueOf(raft.get(metric)));
     }
 
-    private static void web(int port) {
+    private static void registerWeb(int port) {
         put(
                 "/v1/catalog/register",
                 "{\"Node\": \"outside\", \"Address\": \"10.0.0.9\", \"Service\": {\"Service\": \"web\", \"Port\": "

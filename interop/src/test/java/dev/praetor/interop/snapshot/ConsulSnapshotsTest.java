@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ConsulSnapshotsTest {
 
     /** This endpoint returns 200, but the service mesh behind it is not implemented. */
-    private static final String LATER = "/v1/catalog/gateway-services/";
+    private static final String UNIMPLEMENTED_PATH = "/v1/catalog/gateway-services/";
 
     private static final String VIRTUAL_IP = "consul-virtual";
 
@@ -30,31 +30,34 @@ final class ConsulSnapshotsTest {
     @Test
     void devAgentMatchesConsul() {
         try (TestAgent agent = TestAgent.dev(directory)) {
-            respondsAsRecorded(agent);
+            assertRespondsAsRecorded(agent);
         }
     }
 
     @Test
     void durableServerMatchesConsulAcrossAKill() {
         try (TestAgent agent = TestAgent.durable(directory)) {
-            respondsAsRecorded(agent);
+            assertRespondsAsRecorded(agent);
             agent.kill();
         }
-        try (TestAgent again = TestAgent.durable(directory)) {
-            assertThat(again.get("/v1/kv/?keys").body()).contains("app/plain");
-            compare(again, expectedOf1214(), List.of("/v1/kv/?recurse", "/v1/session/list", "/v1/coordinate/nodes"));
+        try (TestAgent restarted = TestAgent.durable(directory)) {
+            assertThat(restarted.get("/v1/kv/?keys").body()).contains("app/plain");
+            compare(
+                    restarted,
+                    expectedOf1214(),
+                    List.of("/v1/kv/?recurse", "/v1/session/list", "/v1/coordinate/nodes"));
         }
     }
 
-    private static void respondsAsRecorded(TestAgent agent) {
+    private static void assertRespondsAsRecorded(TestAgent agent) {
         Map<String, @Nullable Object> old = Snapshots.responses("full-1.10.11.restored-by-1.21.4.json");
-        restores(agent, "full-1.10.11.snap");
+        restore(agent, "full-1.10.11.snap");
         // Unlike Consul, Praetor gives virtual IPs to the instances in a snapshot that predates them.
         await().until(() -> agent.get("/v1/catalog/service/native").body().contains(VIRTUAL_IP));
         assertThat(compare(agent, old, new ArrayList<>(old.keySet()), ConsulSnapshotsTest::withoutVirtualIps))
                 .isGreaterThanOrEqualTo(25);
         Map<String, @Nullable Object> expected = expectedOf1214();
-        restores(agent, "full-1.21.4.snap");
+        restore(agent, "full-1.21.4.snap");
         assertThat(compare(agent, expected, new ArrayList<>(expected.keySet()))).isGreaterThanOrEqualTo(32);
     }
 
@@ -72,8 +75,8 @@ final class ConsulSnapshotsTest {
         return expected;
     }
 
-    private static void restores(TestAgent agent, String archive) {
-        Snapshots.Answer response = Snapshots.restore(agent.url(), Snapshots.recorded(archive));
+    private static void restore(TestAgent agent, String archive) {
+        Snapshots.Response response = Snapshots.restore(agent.url(), Snapshots.recorded(archive));
         assertThat(response.status()).as(response.text()).isEqualTo(200);
         assertThat(response.body()).isEmpty();
     }
@@ -111,13 +114,13 @@ final class ConsulSnapshotsTest {
             UnaryOperator<@Nullable Object> normalize) {
         int compared = 0;
         for (String path : paths) {
-            Snapshots.Answer response = Snapshots.get(agent.url(), path);
-            if (response.status() != 200 || path.startsWith(LATER)) {
+            Snapshots.Response response = Snapshots.get(agent.url(), path);
+            if (response.status() != 200 || path.startsWith(UNIMPLEMENTED_PATH)) {
                 continue;
             }
-            assertThat(Snapshots.settled(path, normalize.apply(Snapshots.json(response.body()))))
+            assertThat(Snapshots.normalize(path, normalize.apply(Snapshots.json(response.body()))))
                     .as(path)
-                    .isEqualTo(Snapshots.settled(path, normalize.apply(expected.get(path))));
+                    .isEqualTo(Snapshots.normalize(path, normalize.apply(expected.get(path))));
             compared++;
         }
         return compared;

@@ -26,15 +26,15 @@ final class KilledRestoreTest {
     void stateIsIntactAfterAKill() {
         long seed = Long.getLong("praetor.seed", 1);
         SplittableRandom random = new SplittableRandom(seed);
-        String present = "";
-        int taken = 0;
+        String currentPrefix = "";
+        int applied = 0;
         for (int round = 0; round <= ROUNDS; round++) {
             try (TestAgent agent = TestAgent.durable(directory)) {
                 String next = "round" + (round - 1);
-                String found = found(agent);
-                assertThat(found).as("round %d, seed %d", round, seed).isIn(present, next);
-                taken += found.equals(next) ? 1 : 0;
-                present = found;
+                String found = verifiedPrefix(agent);
+                assertThat(found).as("round %d, seed %d", round, seed).isIn(currentPrefix, next);
+                applied += found.equals(next) ? 1 : 0;
+                currentPrefix = found;
                 byte[] archive = Snapshots.ofKeys("round" + round, KEYS + round);
                 long pause = random.nextLong(40, 1_500);
                 CompletableFuture<Void> restore =
@@ -47,23 +47,22 @@ final class KilledRestoreTest {
                 Awaitility.await().until(restore::isDone);
             }
         }
-        System.out.println("seed " + seed + ": " + taken + " of " + ROUNDS + " killed restores had taken effect");
+        System.out.println("seed " + seed + ": " + applied + " of " + ROUNDS + " killed restores had taken effect");
     }
 
     /**
      * Asserts that the keys are exactly those of one snapshot and returns their prefix, or an empty string if there are
      * no keys.
      */
-    private static String found(TestAgent agent) {
-        String folders = agent.get("/v1/kv/?keys&separator=/").body();
-        String directory = folders.replaceAll("[\\[\\]\"\\s/]", "");
-        if (directory.isEmpty()) {
+    private static String verifiedPrefix(TestAgent agent) {
+        String listing = agent.get("/v1/kv/?keys&separator=/").body();
+        String prefix = listing.replaceAll("[\\[\\]\"\\s/]", "");
+        if (prefix.isEmpty()) {
             return "";
         }
-        assertThat(directory).as("one folder").matches("round[0-9]+");
-        int round = Integer.parseInt(directory.substring("round".length()));
-        assertThat(agent.get("/v1/kv/" + directory + "/?keys").body().split(","))
-                .hasSize(KEYS + round);
-        return directory;
+        assertThat(prefix).as("one folder").matches("round[0-9]+");
+        int round = Integer.parseInt(prefix.substring("round".length()));
+        assertThat(agent.get("/v1/kv/" + prefix + "/?keys").body().split(",")).hasSize(KEYS + round);
+        return prefix;
     }
 }

@@ -73,7 +73,7 @@ final class ReleasedDataTest {
     }
 
     private void restoreSnapshot(TestAgent server) throws IOException {
-        Snapshots.Answer restored =
+        Snapshots.Response restored =
                 Snapshots.restore(server.url(), Files.readAllBytes(directory.resolve("archive.snap")));
         assertThat(restored.status()).as(restored.text()).isEqualTo(200);
     }

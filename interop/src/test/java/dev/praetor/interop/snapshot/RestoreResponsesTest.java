@@ -29,18 +29,18 @@ final class RestoreResponsesTest {
     @Test
     void devAgentRestoresLikeConsul() {
         try (TestAgent agent = TestAgent.dev(directory)) {
-            respondsAsRecorded(agent);
+            assertRespondsAsRecorded(agent);
         }
     }
 
     @Test
     void durableServerRestoresLikeConsul() {
         try (TestAgent agent = TestAgent.durable(directory)) {
-            respondsAsRecorded(agent);
+            assertRespondsAsRecorded(agent);
         }
     }
 
-    private static void respondsAsRecorded(TestAgent agent) {
+    private static void assertRespondsAsRecorded(TestAgent agent) {
         assertThat(agent.put("/v1/kv/kept", "1").body()).contains("true");
         Map<String, @Nullable Object> recorded =
                 Snapshots.map(Snapshots.json(Snapshots.recorded("restore-answers.json")));
@@ -48,7 +48,7 @@ final class RestoreResponsesTest {
         for (Map.Entry<String, @Nullable Object> each : recorded.entrySet()) {
             Map<String, @Nullable Object> consul = Snapshots.map(each.getValue());
             String before = agent.get("/v1/kv/?recurse").body();
-            Snapshots.Answer response = Snapshots.restore(agent.url(), archive(each.getKey()));
+            Snapshots.Response response = Snapshots.restore(agent.url(), archive(each.getKey()));
             if (consul.containsKey("server")) {
                 assertThat(response.status()).as(each.getKey()).isEqualTo(500);
                 assertThat(response.text()).as(each.getKey()).isEqualTo(reason(consul));
@@ -95,18 +95,18 @@ final class RestoreResponsesTest {
         String header = "\u0081\u00a9LastIndex\u00cd\u0001" + "4";
         return switch (name) {
             case "x-empty-body" -> new byte[0];
-            case "x-not-gzip" -> latin("this is not an archive");
+            case "x-not-gzip" -> latin1("this is not an archive");
             case "x-plain-tar" -> tar.bytes();
             case "x-missing-sums" -> tar.without("SHA256SUMS").archive();
             case "x-missing-meta" -> tar.without("meta.json").archive();
-            case "x-extra-member" -> tar.with("note.txt", latin("x")).archive();
+            case "x-extra-member" -> tar.with("note.txt", latin1("x")).archive();
             case "x-sums-only-meta" ->
-                tar.with("SHA256SUMS", latin(tar.sum("meta.json"))).archive();
+                tar.with("SHA256SUMS", latin1(tar.sum("meta.json"))).archive();
             case "x-sums-unknown-file" -> sums(tar, "00  other\n");
             case "x-sums-bad-line" -> sums(tar, "not a line\n");
             case "x-bad-meta-json" -> meta(tar, "{\"Version\":1");
             case "x-tar-padded-to-10240" -> Tar.gzip(padded(tar.bytes()));
-            case "x-trailing-garbage-after-gzip" -> join(good, latin("garbage"));
+            case "x-trailing-garbage-after-gzip" -> join(good, latin1("garbage"));
             case "x-trailing-inside-gzip" -> Tar.gzip(join(tar.bytes(), new byte[100]));
             case "x-record-type-50" -> record(tar, 50);
             case "x-record-type-70" -> record(tar, 70);
@@ -116,7 +116,7 @@ final class RestoreResponsesTest {
             case "x-record-type-130-kvs-flag128" -> record(tar, 130);
             case "x-state-cut" -> state(tar, Arrays.copyOf(state, state.length - 1_000));
             case "x-state-empty" -> state(tar, new byte[0]);
-            case "x-state-header-only" -> state(tar, latin(header));
+            case "x-state-header-only" -> state(tar, latin1(header));
             case "x-order-sums-first" -> sumsFirst(tar).archive();
             case "x-size-wrong" -> meta(tar, tar.meta().replace("\"Size\":137814", "\"Size\":5"));
             case "x-version0" -> meta(tar, tar.meta().replace("\"Version\":1", "\"Version\":0"));
@@ -126,12 +126,12 @@ final class RestoreResponsesTest {
     }
 
     private static byte[] sums(Tar tar, String more) {
-        return tar.with("SHA256SUMS", latin(tar.sum("meta.json") + tar.sum("state.bin") + more))
+        return tar.with("SHA256SUMS", latin1(tar.sum("meta.json") + tar.sum("state.bin") + more))
                 .archive();
     }
 
     private static byte[] meta(Tar tar, String meta) {
-        return tar.with("meta.json", latin(meta)).summed().archive();
+        return tar.with("meta.json", latin1(meta)).withChecksums().archive();
     }
 
     /** Replaces the state and updates its checksum and size. */
@@ -163,7 +163,7 @@ final class RestoreResponsesTest {
         return joined;
     }
 
-    private static byte[] latin(String text) {
+    private static byte[] latin1(String text) {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 }

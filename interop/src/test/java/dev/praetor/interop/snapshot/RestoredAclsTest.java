@@ -12,20 +12,23 @@ import org.junit.jupiter.api.io.TempDir;
 final class RestoredAclsTest {
 
     /** The management token of the cluster that the snapshot came from. */
-    private static final String THEIRS = "?token=11111111-1111-1111-1111-111111111111";
+    private static final String RESTORED_TOKEN = "?token=11111111-1111-1111-1111-111111111111";
 
     @Test
     void restoredTokensApplyImmediately(@TempDir Path directory) {
         try (TestAgent agent = DefaultDenyAgents.server(directory)) {
-            assertThat(agent.get("/v1/kv/app/plain" + THEIRS).statusCode()).isEqualTo(403);
+            assertThat(agent.get("/v1/kv/app/plain" + RESTORED_TOKEN).statusCode())
+                    .isEqualTo(403);
 
-            Snapshots.Answer restored =
+            Snapshots.Response restored =
                     Snapshots.restore(agent.url(), DefaultDenyAgents.AS_ROOT, Snapshots.recorded("full-1.21.4.snap"));
             assertThat(restored.status()).as(restored.text()).isEqualTo(200);
 
-            assertThat(agent.get("/v1/kv/app/plain" + THEIRS).statusCode()).isEqualTo(200);
+            assertThat(agent.get("/v1/kv/app/plain" + RESTORED_TOKEN).statusCode())
+                    .isEqualTo(200);
             assertThat(agent.get("/v1/kv/app/plain").statusCode()).isEqualTo(403);
-            assertThat(agent.get("/v1/acl/tokens" + THEIRS).body()).contains("11111111-1111-1111-1111-111111111111");
+            assertThat(agent.get("/v1/acl/tokens" + RESTORED_TOKEN).body())
+                    .contains("11111111-1111-1111-1111-111111111111");
         }
     }
 }

@@ -28,7 +28,7 @@ final class RestoredByConsulTest {
 
     @Test
     void consulRestoresAPraetorSnapshot() {
-        RealConsul executable = RealConsul.needed();
+        RealConsul executable = RealConsul.require();
         try (Consul consul = Consul.start(executable, directory);
                 TestAgent agent = TestAgent.dev(directory)) {
             for (String release : consul.knownSnapshots()) {
@@ -66,7 +66,7 @@ final class RestoredByConsulTest {
 
         /** Restores a snapshot and returns the responses once they have stabilized. */
         Map<String, @Nullable Object> responsesAfter(byte[] archive, List<String> paths) {
-            Snapshots.Answer restored = Snapshots.restore(agent.url(), archive);
+            Snapshots.Response restored = Snapshots.restore(agent.url(), archive);
             assertThat(restored.status()).as(restored.text()).isEqualTo(200);
             Map<String, @Nullable Object> last = responses(paths);
             for (int same = 0; same < 3; ) {
@@ -90,19 +90,19 @@ final class RestoredByConsulTest {
          * snapshots.
          */
         private @Nullable Object response(String path) {
-            Snapshots.Answer response;
+            Snapshots.Response response;
             try {
                 response = Snapshots.get(agent.url(), path);
             } catch (UncheckedIOException hungUp) {
                 return "no answer";
             }
             return response.status() == 200
-                    ? withoutItself(Snapshots.settled(path, Snapshots.json(response.body())))
+                    ? withoutOwnNode(Snapshots.normalize(path, Snapshots.json(response.body())))
                     : response.status() + response.text();
         }
 
         /** Removes Consul's own node, which it re-registers in several steps and at new indexes after a restore. */
-        private static @Nullable Object withoutItself(@Nullable Object value) {
+        private static @Nullable Object withoutOwnNode(@Nullable Object value) {
             if (value instanceof Map<?, ?> response && response.get("Usage") instanceof Map<?, ?> datacenters) {
                 datacenters.values().forEach(counts -> ((Map<?, ?>) counts).remove("Nodes"));
             }

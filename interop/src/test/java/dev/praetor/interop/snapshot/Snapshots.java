@@ -37,7 +37,7 @@ final class Snapshots {
     private Snapshots() {}
 
     /** An HTTP response. */
-    record Answer(int status, byte[] body) {
+    record Response(int status, byte[] body) {
 
         String text() {
             return Bytes.wrap(body).utf8();
@@ -74,14 +74,14 @@ final class Snapshots {
         }
     }
 
-    static Answer restore(String url, byte[] archive) {
+    static Response restore(String url, byte[] archive) {
         return restore(url, "", archive);
     }
 
     /**
      * @param query the query string, including the question mark
      */
-    static Answer restore(String url, String query, byte[] archive) {
+    static Response restore(String url, String query, byte[] archive) {
         return send(HttpRequest.newBuilder(URI.create(url + "/v1/snapshot" + query))
                 .PUT(HttpRequest.BodyPublishers.ofByteArray(archive))
                 .build());
@@ -92,24 +92,24 @@ final class Snapshots {
                 .body();
     }
 
-    static Answer get(String url, String path) {
+    static Response get(String url, String path) {
         return send(HttpRequest.newBuilder(URI.create(url + path)).build());
     }
 
-    static Answer put(String url, String path, String body) {
+    static Response put(String url, String path, String body) {
         return send(HttpRequest.newBuilder(URI.create(url + path))
                 .PUT(HttpRequest.BodyPublishers.ofString(body))
                 .build());
     }
 
-    static Answer delete(String url, String path) {
+    static Response delete(String url, String path) {
         return send(HttpRequest.newBuilder(URI.create(url + path)).DELETE().build());
     }
 
-    private static Answer send(HttpRequest request) {
+    private static Response send(HttpRequest request) {
         try {
             HttpResponse<byte[]> response = HTTP.send(request, HttpResponse.BodyHandlers.ofByteArray());
-            return new Answer(response.statusCode(), response.body());
+            return new Response(response.statusCode(), response.body());
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         } catch (InterruptedException interrupted) {
@@ -119,30 +119,30 @@ final class Snapshots {
     }
 
     /** Normalizes a response by sorting the lists that Consul returns unordered and removing volatile fields. */
-    static @Nullable Object settled(String path, @Nullable Object value) {
+    static @Nullable Object normalize(String path, @Nullable Object value) {
         return switch (value) {
             case Map<?, ?> object -> {
-                Map<String, @Nullable Object> settled = new TreeMap<>();
-                map(object).forEach((key, part) -> settled.put(key, settled(path, part)));
-                settled.remove("StreamStatus");
+                Map<String, @Nullable Object> normalized = new TreeMap<>();
+                map(object).forEach((key, part) -> normalized.put(key, normalize(path, part)));
+                normalized.remove("StreamStatus");
                 if (path.startsWith("/v1/config/")) {
                     // The hash is implementation-specific and is never compared across implementations.
-                    settled.remove("Hash");
+                    normalized.remove("Hash");
                     // The recorded responses omit it.
-                    settled.remove("PrivateKey");
+                    normalized.remove("PrivateKey");
                 }
                 if (path.equals("/v1/operator/usage")) {
-                    settled.remove("Index");
+                    normalized.remove("Index");
                 }
-                yield settled;
+                yield normalized;
             }
             case List<?> list -> {
-                List<@Nullable Object> settled = new ArrayList<>();
-                list.forEach(part -> settled.add(settled(path, part)));
+                List<@Nullable Object> normalized = new ArrayList<>();
+                list.forEach(part -> normalized.add(normalize(path, part)));
                 if (path.equals("/v1/catalog/services")) {
-                    settled.sort((left, right) -> String.valueOf(left).compareTo(String.valueOf(right)));
+                    normalized.sort((left, right) -> String.valueOf(left).compareTo(String.valueOf(right)));
                 }
-                yield settled;
+                yield normalized;
             }
             case JsonNumber number -> new BigDecimal(number.text()).stripTrailingZeros();
             case null, default -> value;

@@ -65,7 +65,7 @@ record Tar(Map<String, byte[]> files) {
     }
 
     /** Returns a copy with correct checksums. */
-    Tar summed() {
+    Tar withChecksums() {
         return with("SHA256SUMS", (sum("meta.json") + sum("state.bin")).getBytes(StandardCharsets.US_ASCII));
     }
 

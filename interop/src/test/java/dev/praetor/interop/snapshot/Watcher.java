@@ -26,7 +26,7 @@ final class Watcher implements AutoCloseable {
 
     private final String url;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final List<String> fallen = new CopyOnWriteArrayList<>();
+    private final List<String> indexRegressions = new CopyOnWriteArrayList<>();
     private final Thread thread;
     private volatile Seen seen = new Seen(0, "");
 
@@ -46,18 +46,18 @@ final class Watcher implements AutoCloseable {
     }
 
     private void run() {
-        boolean going = true;
-        while (going) {
+        boolean running = true;
+        while (running) {
             try {
-                going = check() || !closed.await(RETRY_MILLIS, TimeUnit.MILLISECONDS);
+                running = poll() || !closed.await(RETRY_MILLIS, TimeUnit.MILLISECONDS);
             } catch (InterruptedException closing) {
-                going = false;
+                running = false;
             }
         }
     }
 
     /** Runs one blocking query and returns whether it received a valid response. */
-    private boolean check() throws InterruptedException {
+    private boolean poll() throws InterruptedException {
         Seen last = seen;
         String separator = url.contains("?") ? "&" : "?";
         HttpRequest request = HttpRequest.newBuilder(URI.create(url + separator + "wait=30s&index=" + last.index()))
@@ -68,7 +68,7 @@ final class Watcher implements AutoCloseable {
             boolean answered = (response.statusCode() == 200 || response.statusCode() == 404) && index.isPresent();
             if (answered) {
                 if (index.getAsLong() < last.index()) {
-                    fallen.add(url + ": " + last.index() + ", then " + index.getAsLong());
+                    indexRegressions.add(url + ": " + last.index() + ", then " + index.getAsLong());
                 }
                 seen = new Seen(index.getAsLong(), response.body().strip());
             }
@@ -87,8 +87,8 @@ final class Watcher implements AutoCloseable {
     }
 
     /** Describes each time the index went backwards. */
-    List<String> fallen() {
-        return fallen;
+    List<String> indexRegressions() {
+        return indexRegressions;
     }
 
     @Override

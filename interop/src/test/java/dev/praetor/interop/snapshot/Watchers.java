@@ -50,24 +50,26 @@ final class Watchers implements AutoCloseable {
                 .getValue();
     }
 
-    private void await(String what, Predicate<Watcher> condition) {
-        Awaitility.await(what)
+    private void await(String description, Predicate<Watcher> condition) {
+        Awaitility.await(description)
                 .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(20))
                 .untilAsserted(() -> {
-                    List<String> late = all.stream()
+                    List<String> pending = all.stream()
                             .filter(condition.negate())
                             .map(watcher -> watcher.url() + " saw " + watcher.seen())
                             .toList();
-                    if (!late.isEmpty()) {
-                        throw new AssertionError(String.join("\n", late));
+                    if (!pending.isEmpty()) {
+                        throw new AssertionError(String.join("\n", pending));
                     }
                 });
     }
 
     /** Describes each time an index went backwards. */
-    List<String> fallen() {
-        return all.stream().flatMap(watcher -> watcher.fallen().stream()).toList();
+    List<String> indexRegressions() {
+        return all.stream()
+                .flatMap(watcher -> watcher.indexRegressions().stream())
+                .toList();
     }
 
     @Override

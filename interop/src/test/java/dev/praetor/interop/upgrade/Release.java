@@ -35,12 +35,12 @@ record Release(String name, String executable) {
     static Release previous(Path workingDirectory) {
         String commit = System.getProperty("praetor.upgrade.from", PREVIOUS);
         Path script = Executable.root().resolve("interop/upgrade/build-release");
-        ExternalProgram.Ended build = ExternalProgram.runToExit(
+        ExternalProgram.Result build = ExternalProgram.runToExit(
                 BUILD_TIMEOUT, workingDirectory, Map.of(), List.of(script.toString(), commit));
         if (!Prerequisites.isCi()) {
-            Prerequisites.assume(build.status() != NO_HISTORY, build.printed().strip());
+            Prerequisites.assume(build.status() != NO_HISTORY, build.output().strip());
         }
-        Path directory = Path.of(build.succeeded().lines().toList().getLast());
+        Path directory = Path.of(build.assertSuccess().lines().toList().getLast());
         return new Release(
                 directory.getFileName().toString(), directory.resolve("praetor").toString());
     }

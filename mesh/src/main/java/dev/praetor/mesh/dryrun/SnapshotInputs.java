@@ -113,7 +113,7 @@ final class SnapshotInputs {
         }
         List<CheckServiceNode> nodes = AclFilters.HEALTHY_INSTANCES
                 .viewFor(caller)
-                .see(new ListCheckServiceNodes(key.service(), true).run(state).value());
+                .apply(new ListCheckServiceNodes(key.service(), true).run(state).value());
         Filter<CheckServiceNode> subset = Filters.expression(
                 new QueryOptionsBuilder().filter(key.filter()).build(), CheckServiceNodeSelectors.ALL);
         return Instance.of(Filters.keep(nodes, subset), key.service(), key.datacenter());
@@ -140,8 +140,8 @@ final class SnapshotInputs {
     }
 
     private List<ConfigEntry> visible(List<ConfigEntry> stored) {
-        return EntryPermissions.VISIBLE.viewFor(caller).see(stored).stream()
-                .map(entry -> entry.stored(0, NO_INDEX))
+        return EntryPermissions.VISIBLE.viewFor(caller).apply(stored).stream()
+                .map(entry -> entry.withHashAndIndex(0, NO_INDEX))
                 .toList();
     }
 }

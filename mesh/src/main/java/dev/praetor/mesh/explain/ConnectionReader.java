@@ -173,7 +173,7 @@ public final class ConnectionReader {
         return call(IntentionMethods.MATCH, request)
                 .map(ConnectionReader::onlyMatch)
                 .map(intentions ->
-                        new Facts.Authorization(Intentions.allow(intentions, source, defaultAllow), intentions));
+                        new Facts.Authorization(Intentions.isAllowed(intentions, source, defaultAllow), intentions));
     }
 
     private static List<Intention> onlyMatch(IndexedIntentionMatches response) {

@@ -141,7 +141,7 @@ final class Explainer {
         String source = facts.source().name();
         String pair = source + " => " + service;
         Intention deciding = authorization.intentions().stream()
-                .filter(each -> each.sourcePeer().isEmpty() && Intentions.names(each.sourceName(), source))
+                .filter(each -> each.sourcePeer().isEmpty() && Intentions.matches(each.sourceName(), source))
                 .findFirst()
                 .orElse(null);
         String reason = deciding == null

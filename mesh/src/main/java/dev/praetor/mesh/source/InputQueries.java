@@ -227,7 +227,7 @@ record InputQueries(Environment agent) {
     }
 
     private static ConfigEntry withoutIndexes(ConfigEntry entry) {
-        return entry.stored(0, RaftIndexCodec.ZERO);
+        return entry.withHashAndIndex(0, RaftIndexCodec.ZERO);
     }
 
     private static <T> List<T> orEmpty(@Nullable List<T> list) {

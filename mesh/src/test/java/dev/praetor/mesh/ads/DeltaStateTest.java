@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Follows the exchanges of wire-xds.md sections 2 to 4. */
+/** Subscriptions, send order, acknowledgements and reconnects of the delta xDS protocol. */
 final class DeltaStateTest {
 
     private final DeltaState state = new DeltaState();

@@ -148,7 +148,7 @@ final class ExplainerTest {
 
     private void entry(String json) {
         byte[] bytes = json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
-        entries.add(EntryRules.checked(EntryReader.read(JsonReader.decode(bytes, Codecs.ANY, JsonMode.LENIENT))));
+        entries.add(EntryRules.validate(EntryReader.read(JsonReader.decode(bytes, Codecs.ANY, JsonMode.LENIENT))));
     }
 
     private ConnectionExplanation explain() {

@@ -30,6 +30,6 @@ public final class ConfigEntrySnapshotFormat {
         if (entry == null) {
             throw new MsgpackException("snapshot record contains no config entry");
         }
-        return entry.hash() == 0 ? EntryHash.hashed(entry) : entry;
+        return entry.hash() == 0 ? EntryHash.withHash(entry) : entry;
     }
 }

@@ -31,7 +31,7 @@ public final class EntryDocument {
     private static final Set<String> MAPS = Set.of("meta", "legacymeta", "subsets", "failover", "add", "set");
 
     /** Integers up to this size are exact as a double. */
-    private static final long EXACT = 1L << 53;
+    private static final long MAX_EXACT_INTEGER = 1L << 53;
 
     private EntryDocument() {}
 
@@ -72,16 +72,16 @@ public final class EntryDocument {
     private static Map<String, @Nullable Object> struct(Map<?, ?> fields, String path) {
         Map<String, @Nullable Object> out = new LinkedHashMap<>();
         Map<String, String> spellings = new HashMap<>();
-        fields.forEach((given, value) -> {
-            String key = String.valueOf(given);
+        fields.forEach((rawKey, value) -> {
+            String key = String.valueOf(rawKey);
             String field = fieldName(key);
-            String place = path + key;
+            String fieldPath = path + key;
             Object converted = FREE_FORM.contains(field)
-                    ? map(value, place, true)
-                    : MAPS.contains(field) ? map(value, place, false) : typed(value, place);
+                    ? map(value, fieldPath, true)
+                    : MAPS.contains(field) ? map(value, fieldPath, false) : typed(value, fieldPath);
             String other = spellings.put(field, key);
             if (other != null && !Objects.equals(out.get(other), converted)) {
-                throw new JsonException(GoQuote.quote(path + other) + " and " + GoQuote.quote(place)
+                throw new JsonException(GoQuote.quote(path + other) + " and " + GoQuote.quote(fieldPath)
                         + " set the same field to different values: remove one of them");
             }
             out.put(key, converted);
@@ -105,9 +105,9 @@ public final class EntryDocument {
             if (!(part instanceof Map<?, ?> members)) {
                 return typed(value, path);
             }
-            members.forEach((given, member) -> {
-                String key = String.valueOf(given);
-                Object converted = freeForm ? free(member) : typed(member, path + "." + key);
+            members.forEach((rawKey, member) -> {
+                String key = String.valueOf(rawKey);
+                Object converted = freeForm ? freeFormValue(member) : typed(member, path + "." + key);
                 if (out.containsKey(key) && !Objects.equals(out.get(key), converted)) {
                     throw new JsonException(GoQuote.quote(path + "." + key)
                             + " is set twice with different values: remove one of them");
@@ -119,13 +119,13 @@ public final class EntryDocument {
     }
 
     /** A single HCL block is an object, not a list of one. */
-    private static @Nullable Object free(@Nullable Object value) {
+    private static @Nullable Object freeFormValue(@Nullable Object value) {
         return switch (value) {
-            case HclBlocks blocks when blocks.size() == 1 -> free(blocks.getFirst());
-            case List<?> list -> list.stream().map(EntryDocument::free).toList();
+            case HclBlocks blocks when blocks.size() == 1 -> freeFormValue(blocks.getFirst());
+            case List<?> list -> list.stream().map(EntryDocument::freeFormValue).toList();
             case Map<?, ?> members -> {
                 Map<String, @Nullable Object> out = new LinkedHashMap<>();
-                members.forEach((key, member) -> out.put(String.valueOf(key), free(member)));
+                members.forEach((key, member) -> out.put(String.valueOf(key), freeFormValue(member)));
                 yield out;
             }
             case null, default -> scalar(value) instanceof Number number ? (Object) number.doubleValue() : value;
@@ -140,11 +140,11 @@ public final class EntryDocument {
         if (Double.isInfinite(decimal)) {
             throw new JsonException("number " + number + " is out of range");
         }
-        return Math.abs(decimal) < EXACT ? (Object) decimal : large(number);
+        return Math.abs(decimal) < MAX_EXACT_INTEGER ? (Object) decimal : largeNumber(number);
     }
 
     /** A large integer keeps all its digits if it fits 64 bits. */
-    private static Object large(JsonNumber number) {
+    private static Object largeNumber(JsonNumber number) {
         try {
             return Long.parseLong(number.text());
         } catch (NumberFormatException notAnInteger) {

@@ -20,15 +20,15 @@ public final class EntryHash {
     private EntryHash() {}
 
     /** Returns the entry with its hash set. */
-    public static ConfigEntry hashed(ConfigEntry entry) {
-        return entry.stored(hash(entry), entry.raftIndex());
+    public static ConfigEntry withHash(ConfigEntry entry) {
+        return entry.withHashAndIndex(hash(entry), entry.raftIndex());
     }
 
     private static @Unsigned long hash(ConfigEntry entry) {
         ConfigEntry content = entry instanceof ControlledEntry controlled ? controlled.withStatusOf(null) : entry;
-        byte[] written = MsgpackWriter.encode(content.stored(0, NONE), AnyEntryCodec.INSTANCE);
+        byte[] encoded = MsgpackWriter.encode(content.withHashAndIndex(0, NONE), AnyEntryCodec.INSTANCE);
         try {
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(written))
+            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(encoded))
                     .getLong();
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException("every JDK has SHA-256", impossible);

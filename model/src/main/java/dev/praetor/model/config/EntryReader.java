@@ -32,9 +32,9 @@ public final class EntryReader {
             throw new JsonException(
                     "'' expected a map, got '" + (value instanceof List<?> ? "slice" : kind(value)) + "'");
         }
-        Map<?, ?> given = value == null ? Map.of() : (Map<?, ?>) value;
-        Object name = given.containsKey("Kind") ? given.get("Kind") : given.get("kind");
-        if (!given.containsKey("Kind") && !given.containsKey("kind")) {
+        Map<?, ?> fields = value == null ? Map.of() : (Map<?, ?>) value;
+        Object name = fields.containsKey("Kind") ? fields.get("Kind") : fields.get("kind");
+        if (!fields.containsKey("Kind") && !fields.containsKey("kind")) {
             throw new JsonException("Payload does not contain a kind/Kind key at the top level");
         }
         if (!(name instanceof String text)) {
@@ -44,9 +44,9 @@ public final class EntryReader {
         if (kind == null) {
             throw new JsonException("invalid config entry kind: " + text);
         }
-        LooseValue<ConfigEntry> read = LooseReader.read(given, kind.codec());
-        requireKnown(read.unknownKeys());
-        return read.value();
+        LooseValue<ConfigEntry> result = LooseReader.read(fields, kind.codec());
+        requireKnown(result.unknownKeys());
+        return result.value();
     }
 
     /**
@@ -70,7 +70,7 @@ public final class EntryReader {
             }
         }
         if (!errors.isEmpty()) {
-            throw new JsonException(GoErrors.together(errors));
+            throw new JsonException(GoErrors.format(errors));
         }
     }
 

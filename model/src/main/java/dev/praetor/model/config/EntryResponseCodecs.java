@@ -36,7 +36,7 @@ public final class EntryResponseCodecs {
             },
             in -> {
                 List<ConfigEntry> entries = new ArrayList<>();
-                for (int left = in.int32(); left > 0; left--) {
+                for (int remaining = in.int32(); remaining > 0; remaining--) {
                     entries.add(AnyEntryCodec.INSTANCE.readMsgpack(in));
                 }
                 return new IndexedGenericConfigEntries(List.copyOf(entries), QueryMetaCodec.INSTANCE.readMsgpack(in));

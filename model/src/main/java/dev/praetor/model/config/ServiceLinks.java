@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 /** Finds the services that a config entry routes to. */
 public final class ServiceLinks {
 
-    private final String own;
+    private final String entryName;
     private final SortedSet<String> names = new TreeSet<>();
 
-    private ServiceLinks(String own) {
-        this.own = own;
+    private ServiceLinks(String entryName) {
+        this.entryName = entryName;
     }
 
     /** Returns the target services, excluding the entry's own. Empty for kinds that do not route. */
@@ -44,7 +44,7 @@ public final class ServiceLinks {
     }
 
     private void add(String service) {
-        if (!service.isEmpty() && !service.equals(own)) {
+        if (!service.isEmpty() && !service.equals(entryName)) {
             names.add(service);
         }
     }

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 public final class Coordinates {
 
     private static final int DIMENSIONS = 8;
-    private static final double FIRST_ERROR = 1.5;
+    private static final double INITIAL_ERROR = 1.5;
     private static final double MIN_HEIGHT = 10e-6;
     private static final double NANOS = 1e9;
 
-    private static final Coord ORIGIN = new Coord(Collections.nCopies(DIMENSIONS, 0.0), FIRST_ERROR, 0, MIN_HEIGHT);
+    private static final Coord ORIGIN = new Coord(Collections.nCopies(DIMENSIONS, 0.0), INITIAL_ERROR, 0, MIN_HEIGHT);
 
     private Coordinates() {}
 
@@ -39,7 +39,7 @@ public final class Coordinates {
         if (from == null || to == null || !isCompatible(from) || !isCompatible(to)) {
             return Double.POSITIVE_INFINITY;
         }
-        double raw = between(from.vec(), to.vec()) + from.height() + to.height();
+        double raw = euclideanDistance(from.vec(), to.vec()) + from.height() + to.height();
         double adjusted = raw + from.adjustment() + to.adjustment();
         double nanos = (adjusted > 0 ? adjusted : raw) * NANOS;
         if (Double.isNaN(nanos) || Math.abs(nanos) >= Long.MAX_VALUE) {
@@ -48,7 +48,7 @@ public final class Coordinates {
         return (long) nanos / NANOS;
     }
 
-    private static double between(@Nullable List<Double> left, @Nullable List<Double> right) {
+    private static double euclideanDistance(@Nullable List<Double> left, @Nullable List<Double> right) {
         if (left == null || right == null) {
             return Double.NaN;
         }

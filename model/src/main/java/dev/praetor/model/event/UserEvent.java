@@ -34,7 +34,7 @@ public record UserEvent(
     public static final int VERSION = 1;
 
     /** Returns a copy with the given Lamport time. */
-    public UserEvent at(@Unsigned long time) {
+    public UserEvent withLTime(@Unsigned long time) {
         return new UserEvent(id, name, payload, nodeFilter, serviceFilter, tagFilter, version, time);
     }
 }

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
  */
 public final class UserEventEncoding {
 
-    private static final int SHORT = 32;
+    private static final int FIXSTR_LIMIT = 32;
     private static final int BYTE = 1 << 8;
     private static final int TWO_BYTES = 1 << 16;
 
@@ -27,15 +27,15 @@ public final class UserEventEncoding {
                 + (payload == null || payload.isEmpty() ? 0 : 1)
                 + present(event.serviceFilter())
                 + present(event.tagFilter()));
-        text("ID", event.id(), out);
-        text("n", event.name(), out);
-        optional("nf", event.nodeFilter(), out);
+        writeString("ID", event.id(), out);
+        writeString("n", event.name(), out);
+        writeOptional("nf", event.nodeFilter(), out);
         if (payload != null && !payload.isEmpty()) {
             out.key("p");
-            binary(payload.array(), out);
+            writeBinary(payload.array(), out);
         }
-        optional("sf", event.serviceFilter(), out);
-        optional("tf", event.tagFilter(), out);
+        writeOptional("sf", event.serviceFilter(), out);
+        writeOptional("tf", event.tagFilter(), out);
         out.key("v");
         out.int32(event.version());
         return out.toByteArray();
@@ -45,30 +45,30 @@ public final class UserEventEncoding {
         return text.isEmpty() ? 0 : 1;
     }
 
-    private static void optional(String key, String value, MsgpackWriter out) {
+    private static void writeOptional(String key, String value, MsgpackWriter out) {
         if (!value.isEmpty()) {
-            text(key, value, out);
+            writeString(key, value, out);
         }
     }
 
-    private static void text(String key, String value, MsgpackWriter out) {
+    private static void writeString(String key, String value, MsgpackWriter out) {
         out.key(key);
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
-        if (bytes.length < SHORT) {
+        if (bytes.length < FIXSTR_LIMIT) {
             out.rawByte(0xa0 | bytes.length);
         } else {
-            header(bytes.length, 0xd9, out);
+            writeHeader(bytes.length, 0xd9, out);
         }
         out.verbatim(bytes);
     }
 
-    private static void binary(byte[] bytes, MsgpackWriter out) {
-        header(bytes.length, 0xc4, out);
+    private static void writeBinary(byte[] bytes, MsgpackWriter out) {
+        writeHeader(bytes.length, 0xc4, out);
         out.verbatim(bytes);
     }
 
     /** Writes a type byte and a length. The types for lengths of one, two and four bytes are consecutive. */
-    private static void header(int length, int type, MsgpackWriter out) {
+    private static void writeHeader(int length, int type, MsgpackWriter out) {
         if (length < BYTE) {
             out.rawByte(type);
         } else if (length < TWO_BYTES) {
@@ -89,6 +89,6 @@ public final class UserEventEncoding {
      * @throws MsgpackException if the input is malformed
      */
     public static UserEvent decode(byte[] encoded) {
-        return MsgpackReader.decode(encoded, UserEventCodec.INSTANCE).at(0);
+        return MsgpackReader.decode(encoded, UserEventCodec.INSTANCE).withLTime(0);
     }
 }

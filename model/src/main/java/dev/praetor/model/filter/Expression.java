@@ -23,21 +23,21 @@ sealed interface Expression {
     record Match(List<String> selector, Operator operator, String value) implements Expression {
 
         FilterException invalidSelector(int at) {
-            return FilterException.meaning("Selector " + GoQuote.quote(name(at + 1)) + " is not valid");
+            return FilterException.semantic("Selector " + GoQuote.quote(name(at + 1)) + " is not valid");
         }
 
         FilterException invalidOperator() {
-            return FilterException.meaning(
+            return FilterException.semantic(
                     "Invalid match operator \"" + operator.title() + "\" for selector " + GoQuote.quote(name()));
         }
 
         FilterException invalidValue(String reason) {
-            return FilterException.meaning("Failed to coerce value " + GoQuote.quote(value) + " for selector "
+            return FilterException.semantic("Failed to coerce value " + GoQuote.quote(value) + " for selector "
                     + GoQuote.quote(name()) + ": " + reason);
         }
 
         FilterException invalidPattern(String reason) {
-            return FilterException.meaning(
+            return FilterException.semantic(
                     "Failed to compile regular expression " + GoQuote.quote(value) + ": " + reason);
         }
 

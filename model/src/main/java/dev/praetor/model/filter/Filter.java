@@ -43,11 +43,11 @@ public final class Filter<T> implements Predicate<T> {
             case Expression.Not not -> condition(not.part(), selectors).negate();
             case Expression.And and -> {
                 List<Predicate<@Nullable T>> parts = conditions(and.parts(), selectors);
-                yield value -> holds(parts, value, true);
+                yield value -> allEvaluateTo(parts, value, true);
             }
             case Expression.Or or -> {
                 List<Predicate<@Nullable T>> parts = conditions(or.parts(), selectors);
-                yield value -> !holds(parts, value, false);
+                yield value -> !allEvaluateTo(parts, value, false);
             }
         };
     }
@@ -61,7 +61,8 @@ public final class Filter<T> implements Predicate<T> {
     }
 
     /** Returns whether every condition evaluates to {@code outcome}. */
-    private static <T> boolean holds(List<Predicate<@Nullable T>> conditions, @Nullable T value, boolean outcome) {
+    private static <T> boolean allEvaluateTo(
+            List<Predicate<@Nullable T>> conditions, @Nullable T value, boolean outcome) {
         for (Predicate<@Nullable T> condition : conditions) {
             if (condition.test(value) != outcome) {
                 return false;

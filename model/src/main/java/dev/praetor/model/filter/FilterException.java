@@ -21,7 +21,7 @@ public final class FilterException extends RuntimeException {
         return new FilterException(message, true);
     }
 
-    static FilterException meaning(String message) {
+    static FilterException semantic(String message) {
         return new FilterException(message, false);
     }
 
@@ -30,7 +30,7 @@ public final class FilterException extends RuntimeException {
         return syntax;
     }
 
-    public String text() {
+    public String message() {
         return String.valueOf(getMessage());
     }
 }

@@ -25,15 +25,15 @@ public final class GoRegexp {
     private static final int SHALLOW_DEPTH = 1_500;
 
     /** RE2/J allocates room for all groups in each active state, even if it reports none. Expressions with more groups than this are matched without capturing. */
-    private static final int FEW_GROUPS = 8;
+    private static final int MAX_SEARCH_GROUPS = 8;
 
     private final String text;
     private final int size;
     private final int groupCount;
     private final boolean deep;
-    private final Pattern searching;
+    private final Pattern searchPattern;
 
-    /** The pattern with its groups. If it differs from {@link #searching}, it is compiled again on first use. */
+    /** The pattern with its groups. If it differs from {@link #searchPattern}, it is compiled again on first use. */
     private volatile @Nullable Pattern capturing;
 
     private GoRegexp(String text, Pattern pattern, boolean deep) {
@@ -41,8 +41,9 @@ public final class GoRegexp {
         this.size = pattern.programSize();
         this.groupCount = pattern.groupCount();
         this.deep = deep;
-        this.searching = groupCount > FEW_GROUPS ? Pattern.compile(RegexpBounds.withoutCaptures(text)) : pattern;
-        this.capturing = groupCount > FEW_GROUPS ? null : pattern;
+        this.searchPattern =
+                groupCount > MAX_SEARCH_GROUPS ? Pattern.compile(RegexpBounds.withoutCaptures(text)) : pattern;
+        this.capturing = groupCount > MAX_SEARCH_GROUPS ? null : pattern;
     }
 
     /**
@@ -128,7 +129,7 @@ public final class GoRegexp {
 
     /** Returns whether the pattern matches anywhere in a string. */
     public boolean isFoundIn(String text) {
-        Matcher matcher = searching.matcher(text);
+        Matcher matcher = searchPattern.matcher(text);
         return deep ? DeepStack.call(matcher::find) : matcher.find();
     }
 }

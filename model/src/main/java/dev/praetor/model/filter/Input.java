@@ -13,7 +13,7 @@ import java.util.TreeSet;
  */
 final class Input {
 
-    private static final String ANYTHING_BUT_ANYTHING = "!.";
+    private static final String END_OF_INPUT = "!.";
 
     private final String text;
     private final Set<String> expected = new TreeSet<>();
@@ -29,11 +29,11 @@ final class Input {
         return at;
     }
 
-    void back(int position) {
+    void reset(int position) {
         at = position;
     }
 
-    String since(int start) {
+    String textSince(int start) {
         return text.substring(start, at);
     }
 
@@ -77,12 +77,12 @@ final class Input {
         if (at == text.length()) {
             return true;
         }
-        expected(ANYTHING_BUT_ANYTHING);
+        expected(END_OF_INPUT);
         return false;
     }
 
     /** Advances past the next {@code closing}, or to the end if there is none. */
-    boolean behind(char closing) {
+    boolean skipPast(char closing) {
         int found = text.indexOf(closing, at);
         at = found < 0 ? text.length() : found + 1;
         return found >= 0;
@@ -134,7 +134,7 @@ final class Input {
     }
 
     private String expectations() {
-        boolean end = expected.remove(ANYTHING_BUT_ANYTHING);
+        boolean end = expected.remove(END_OF_INPUT);
         List<String> all = new ArrayList<>(expected);
         if (end) {
             all.add("EOF");
@@ -155,12 +155,12 @@ final class Input {
             if (index == text.length()) {
                 break;
             }
-            int point = text.codePointAt(index);
-            if (point == '\n') {
+            int codePoint = text.codePointAt(index);
+            if (codePoint == '\n') {
                 line++;
                 column = 0;
             }
-            index += Character.charCount(point);
+            index += Character.charCount(codePoint);
         }
         int offset = text.substring(0, position).getBytes(StandardCharsets.UTF_8).length;
         return offset == 0 ? "1:1 (0)" : line + ":" + column + " (" + offset + ")";

@@ -15,7 +15,7 @@ final class IntShape<V extends Number> extends Scalar<V> {
 
     @Override
     Predicate<@Nullable V> equalTo(String text) {
-        long expected = GoNumbers.parseIntOfAnyBase(text, Long.SIZE);
+        long expected = GoNumbers.parseIntAnyBase(text, Long.SIZE);
         return value -> (value == null ? zero : value).longValue() == expected;
     }
 }

@@ -32,7 +32,7 @@ final class MapShape<E> extends Shape<Map<String, E>> {
             String key, Predicate<@Nullable E> condition, Operator operator) {
         return values -> {
             E value = values == null ? null : values.get(key);
-            return value == null ? operator.ofMissingKey() : condition.test(value);
+            return value == null ? operator.resultForMissingKey() : condition.test(value);
         };
     }
 }

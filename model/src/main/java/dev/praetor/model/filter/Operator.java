@@ -13,11 +13,11 @@ enum Operator {
     NOT_MATCHES("Not Matches", true);
 
     private final String title;
-    private final boolean ofMissingKey;
+    private final boolean resultForMissingKey;
 
-    Operator(String title, boolean ofMissingKey) {
+    Operator(String title, boolean resultForMissingKey) {
         this.title = title;
-        this.ofMissingKey = ofMissingKey;
+        this.resultForMissingKey = resultForMissingKey;
     }
 
     /** The name in errors. */
@@ -26,7 +26,7 @@ enum Operator {
     }
 
     /** The outcome when the selector leads through a key that a map does not have (semantics.md 15.6). */
-    boolean ofMissingKey() {
-        return ofMissingKey;
+    boolean resultForMissingKey() {
+        return resultForMissingKey;
     }
 }

@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Error messages and positions match Consul's parser, which tries alternatives in order and reports the farthest
  * failure, so the methods use the same order. That parser's running time doubles with every parenthesis; this one reads
  * each part a bounded number of times. Chains of {@code and}, {@code or} and {@code not} are loops. Only parentheses
- * recurse, up to {@link #MAX_NESTED}. {@link #MAX_LENGTH} bounds the size of the result.
+ * recurse, up to {@link #MAX_NESTING}. {@link #MAX_LENGTH} bounds the size of the result.
  */
 final class Parser {
 
     /** How deep parentheses may nest. */
-    static final int MAX_NESTED = 256;
+    static final int MAX_NESTING = 256;
 
     /** How long an expression may be, in characters. */
     static final int MAX_LENGTH = 1 << 16;
@@ -45,14 +45,14 @@ final class Parser {
             throw FilterException.syntax("expression of " + text.length() + " characters, at most " + MAX_LENGTH);
         }
         Input input = new Input(text);
-        Expression expression = new Parser(input).whole();
+        Expression expression = new Parser(input).fullExpression();
         if (expression == null || input.hasErrors()) {
             throw input.failure();
         }
         return expression;
     }
 
-    private @Nullable Expression whole() {
+    private @Nullable Expression fullExpression() {
         input.space();
         Expression expression = or();
         if (expression == null) {
@@ -72,7 +72,7 @@ final class Parser {
             int end = input.at();
             Expression next = joinedBy("or") ? and() : null;
             if (next == null) {
-                input.back(end);
+                input.reset(end);
                 return parts.size() == 1 ? first : new Expression.Or(parts);
             }
             parts.add(next);
@@ -89,7 +89,7 @@ final class Parser {
             int end = input.at();
             Expression next = joinedBy("and") ? not() : null;
             if (next == null) {
-                input.back(end);
+                input.reset(end);
                 return parts.size() == 1 ? first : new Expression.And(parts);
             }
             parts.add(next);
@@ -108,10 +108,10 @@ final class Parser {
             starts.push(start);
             start = input.at();
         }
-        input.back(start);
+        input.reset(start);
         Expression part = grouping();
         while (part == null && !starts.isEmpty()) {
-            input.back(starts.pop());
+            input.reset(starts.pop());
             part = grouping();
         }
         return part == null || starts.size() % 2 == 0 ? part : new Expression.Not(part);
@@ -131,7 +131,7 @@ final class Parser {
                 }
             }
         }
-        input.back(start);
+        input.reset(start);
         Expression match = match();
         if (match == null && unmatchedAt >= 0) {
             input.error(unmatchedAt, GROUPING, "Unmatched parentheses");
@@ -140,8 +140,8 @@ final class Parser {
     }
 
     private @Nullable Expression nested() {
-        if (nested == MAX_NESTED) {
-            input.error(input.at(), GROUPING, "More than " + MAX_NESTED + " nested parentheses");
+        if (nested == MAX_NESTING) {
+            input.error(input.at(), GROUPING, "More than " + MAX_NESTING + " nested parentheses");
             throw input.failure();
         }
         nested++;
@@ -159,10 +159,10 @@ final class Parser {
                 return match;
             }
         }
-        input.back(start);
+        input.reset(start);
         Expression match = membership();
         if (match == null) {
-            input.back(start);
+            input.reset(start);
         }
         return match;
     }
@@ -177,7 +177,7 @@ final class Parser {
                 return new Expression.Match(selector, operator, value);
             }
         }
-        input.back(start);
+        input.reset(start);
         Operator emptiness = emptiness();
         return emptiness == null ? null : new Expression.Match(selector, emptiness, "");
     }
@@ -208,22 +208,22 @@ final class Parser {
     private @Nullable Operator emptiness() {
         int start = input.at();
         if (input.space() && input.literal("is") && input.space()) {
-            int behind = input.at();
+            int afterKeyword = input.at();
             if (input.literal("empty")) {
                 return Operator.IS_EMPTY;
             }
-            input.back(behind);
+            input.reset(afterKeyword);
             if (input.literal("not") && input.space() && input.literal("empty")) {
                 return Operator.IS_NOT_EMPTY;
             }
         }
-        input.back(start);
+        input.reset(start);
         return null;
     }
 
     /** Words with white space around each. */
     private boolean word(int start, String... words) {
-        input.back(start);
+        input.reset(start);
         if (!input.space()) {
             return false;
         }
@@ -246,10 +246,10 @@ final class Parser {
         if (operator == null) {
             return null;
         }
-        int behind = input.at();
+        int afterKeyword = input.at();
         List<String> selector = selector();
         if (selector == null) {
-            input.error(behind, "match", "Invalid selector");
+            input.error(afterKeyword, "match", "Invalid selector");
             return null;
         }
         return new Expression.Match(selector, operator, value);
@@ -265,11 +265,11 @@ final class Parser {
             int end = input.at();
             String next = input.literal(".") ? identifier() : null;
             if (next == null) {
-                input.back(end);
+                input.reset(end);
                 next = index();
             }
             if (next == null) {
-                input.back(end);
+                input.reset(end);
                 return names;
             }
             names.add(next);
@@ -284,7 +284,7 @@ final class Parser {
         while (input.letterOrDigit()) {
             // Consume the rest of the identifier.
         }
-        return input.since(start);
+        return input.textSince(start);
     }
 
     private @Nullable String index() {
@@ -320,22 +320,22 @@ final class Parser {
         int start = input.at();
         input.literal("-");
         if (!wholeNumber()) {
-            input.back(start);
+            input.reset(start);
             return null;
         }
         int end = input.at();
         if (!input.literal(".") || !digits()) {
-            input.back(end);
+            input.reset(end);
         }
-        String number = input.since(start);
+        String number = input.textSince(start);
         end = input.at();
         boolean ended = input.space() || input.end() || input.literal(")");
         if (ended) {
-            input.back(end);
+            input.reset(end);
             return number;
         }
         input.error(end, "number", "Invalid number literal");
-        input.back(start);
+        input.reset(start);
         return null;
     }
 
@@ -369,13 +369,13 @@ final class Parser {
         if (quote == '"' && !input.literal("\"")) {
             return null;
         }
-        if (!input.behind(quote)) {
+        if (!input.skipPast(quote)) {
             input.error(input.at(), "string", "Unterminated string literal");
-            input.back(start);
+            input.reset(start);
             return null;
         }
         try {
-            return GoUnquote.unquote(input.since(start));
+            return GoUnquote.unquote(input.textSince(start));
         } catch (GoParseException malformed) {
             input.error(start, "string", String.valueOf(malformed.getMessage()));
             return "";

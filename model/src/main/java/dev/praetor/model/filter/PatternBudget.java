@@ -17,7 +17,7 @@ final class PatternBudget {
     static void check(Expression expression) {
         long added = added(expression);
         if (added > MAX_ADDED) {
-            throw FilterException.meaning("regular expressions are too large together: repetitions and classes add "
+            throw FilterException.semantic("regular expressions are too large together: repetitions and classes add "
                     + added + " states, at most " + MAX_ADDED);
         }
     }

@@ -23,7 +23,7 @@ final class RegexpBounds {
     private static final int MAX_NESTING = 1000;
     private static final int MAX_ADDED = 4000;
     /** The memory of a class such as {@code \pL}, expressed in states. */
-    private static final int STATES_OF_NAMED_CLASS = 50;
+    private static final int NAMED_CLASS_STATES = 50;
 
     /** RE2/J folds the case of a range one code point at a time, within these bounds. */
     private static final int FIRST_FOLDED = 0x41;
@@ -45,7 +45,7 @@ final class RegexpBounds {
     private final Deque<Group> groups = new ArrayDeque<>();
 
     /** The highest repeat count within the current group. */
-    private long inGroup = 1;
+    private long groupRepeats = 1;
     /** The states of the current group so far. */
     private long states;
     /** The states of the last atom. */
@@ -53,7 +53,7 @@ final class RegexpBounds {
     /** The states added by repetitions and named classes. */
     private long added;
     /** The highest repeat count within the last atom. */
-    private long lastAtom = 1;
+    private long lastAtomRepeats = 1;
 
     /** The position of each capturing group's opening parenthesis. */
     private final List<Integer> captures = new ArrayList<>();
@@ -112,7 +112,7 @@ final class RegexpBounds {
     }
 
     private void atom(int end) {
-        lastAtom = 1;
+        lastAtomRepeats = 1;
         lastStates = 1;
         states++;
         at = end;
@@ -139,7 +139,7 @@ final class RegexpBounds {
             boolean braces = text.startsWith("{", at + 2);
             character();
             atom(at);
-            add(STATES_OF_NAMED_CLASS);
+            add(NAMED_CLASS_STATES);
             // Repetitions share the ranges of a class, so charging them again is only a precaution.
             lastStates = braces ? 1 : lastStates;
         } else {
@@ -211,7 +211,7 @@ final class RegexpBounds {
             range();
         }
         atom(at + 1);
-        add((long) named * STATES_OF_NAMED_CLASS);
+        add((long) named * NAMED_CLASS_STATES);
     }
 
     private void range() {
@@ -244,7 +244,7 @@ final class RegexpBounds {
     }
 
     private void open() {
-        boolean outside = ignoresCase;
+        boolean outerIgnoresCase = ignoresCase;
         int end = text.startsWith("(?", at) ? flags(at + 2) : at;
         if (!text.startsWith("(?", at) || text.startsWith("(?P<", at) || text.startsWith("(?<", at)) {
             captures.add(at);
@@ -257,8 +257,8 @@ final class RegexpBounds {
         if (groups.size() == MAX_NESTING) {
             throw new GoParseException("error parsing regexp: expression nests too deeply: `" + text + "`");
         }
-        groups.push(new Group(inGroup, states, outside));
-        inGroup = 1;
+        groups.push(new Group(groupRepeats, states, outerIgnoresCase));
+        groupRepeats = 1;
         states = 0;
         atom(at + 1);
     }
@@ -275,12 +275,12 @@ final class RegexpBounds {
     }
 
     private void close() {
-        Group around = groups.isEmpty() ? new Group(1, 0, ignoresCase) : groups.pop();
-        lastAtom = inGroup;
+        Group enclosing = groups.isEmpty() ? new Group(1, 0, ignoresCase) : groups.pop();
+        lastAtomRepeats = groupRepeats;
         lastStates = states;
-        inGroup = Math.max(around.repeated(), lastAtom);
-        states += around.states();
-        ignoresCase = around.ignoresCase();
+        groupRepeats = Math.max(enclosing.repeated(), lastAtomRepeats);
+        states += enclosing.states();
+        ignoresCase = enclosing.ignoresCase();
         at++;
     }
 
@@ -303,12 +303,12 @@ final class RegexpBounds {
             atom(at + 1);
             return;
         }
-        lastAtom *= Math.max(1, max);
-        if (lastAtom > MAX_REPEAT) {
+        lastAtomRepeats *= Math.max(1, max);
+        if (lastAtomRepeats > MAX_REPEAT) {
             throw new GoParseException(
                     "error parsing regexp: invalid repeat count: `" + text.substring(at, end + 1) + "`");
         }
-        inGroup = Math.max(inGroup, lastAtom);
+        groupRepeats = Math.max(groupRepeats, lastAtomRepeats);
         add(lastStates * Math.max(0, max - 1));
         at = end + 1;
     }

@@ -23,13 +23,13 @@ final class StringShape extends Scalar<String> {
             case NOT_EQUAL -> equalTo(expected).negate();
             case IN -> value -> orEmpty(value).contains(expected);
             case NOT_IN -> value -> !orEmpty(value).contains(expected);
-            case MATCHES -> found(match);
-            case NOT_MATCHES -> found(match).negate();
+            case MATCHES -> regexpCondition(match);
+            case NOT_MATCHES -> regexpCondition(match).negate();
             case IS_EMPTY, IS_NOT_EMPTY -> throw match.invalidOperator();
         };
     }
 
-    private static Predicate<@Nullable String> found(Expression.Match match) {
+    private static Predicate<@Nullable String> regexpCondition(Expression.Match match) {
         GoRegexp expected = compile(match);
         return value -> expected.isFoundIn(orEmpty(value));
     }

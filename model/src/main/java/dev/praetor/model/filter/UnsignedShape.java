@@ -17,7 +17,7 @@ final class UnsignedShape<V extends Number> extends Scalar<V> {
 
     @Override
     Predicate<@Nullable V> equalTo(String text) {
-        long expected = GoNumbers.parseUintOfAnyBase(text, bits);
+        long expected = GoNumbers.parseUintAnyBase(text, bits);
         return value -> (value == null ? zero : value).longValue() == expected;
     }
 }

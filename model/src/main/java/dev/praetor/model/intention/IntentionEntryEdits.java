@@ -16,47 +16,47 @@ public final class IntentionEntryEdits {
     /**
      * Returns the entry with a source added.
      *
-     * @param present {@code null} if the service has no entry yet
+     * @param existing {@code null} if the service has no entry yet
      * @param destination the service name
      */
-    public static ServiceIntentionsConfigEntry adding(
-            @Nullable ServiceIntentionsConfigEntry present, String destination, SourceIntention source) {
-        return replacing(present, destination, _ -> false, source);
+    public static ServiceIntentionsConfigEntry withSource(
+            @Nullable ServiceIntentionsConfigEntry existing, String destination, SourceIntention source) {
+        return withSourceReplaced(existing, destination, _ -> false, source);
     }
 
     /** Replaces the first matching source, or adds the source if none matches. */
-    public static ServiceIntentionsConfigEntry replacing(
-            @Nullable ServiceIntentionsConfigEntry present,
+    public static ServiceIntentionsConfigEntry withSourceReplaced(
+            @Nullable ServiceIntentionsConfigEntry existing,
             String destination,
-            Predicate<SourceIntention> like,
+            Predicate<SourceIntention> matcher,
             SourceIntention source) {
-        if (present == null) {
+        if (existing == null) {
             return new ServiceIntentionsConfigEntryBuilder()
                     .name(destination)
                     .sources(List.of(source))
                     .build();
         }
-        List<SourceIntention> sources = sources(present);
-        int position = place(sources, like);
+        List<SourceIntention> sources = sources(existing);
+        int position = indexOf(sources, matcher);
         if (position < 0) {
             sources.add(source);
         } else {
             sources.set(position, source);
         }
-        return ServiceIntentionsConfigEntryBuilder.from(present)
+        return ServiceIntentionsConfigEntryBuilder.from(existing)
                 .sources(sources)
                 .build();
     }
 
     /** Removes the first matching source. The caller must delete an entry that has no sources left. */
-    public static ServiceIntentionsConfigEntry without(
-            ServiceIntentionsConfigEntry present, Predicate<SourceIntention> like) {
-        List<SourceIntention> sources = sources(present);
-        int position = place(sources, like);
+    public static ServiceIntentionsConfigEntry withoutSource(
+            ServiceIntentionsConfigEntry existing, Predicate<SourceIntention> matcher) {
+        List<SourceIntention> sources = sources(existing);
+        int position = indexOf(sources, matcher);
         if (position >= 0) {
             sources.remove(position);
         }
-        return ServiceIntentionsConfigEntryBuilder.from(present)
+        return ServiceIntentionsConfigEntryBuilder.from(existing)
                 .sources(sources)
                 .build();
     }
@@ -65,9 +65,9 @@ public final class IntentionEntryEdits {
         return entry.sources() == null ? new ArrayList<>() : new ArrayList<>(entry.sources());
     }
 
-    private static int place(List<SourceIntention> sources, Predicate<SourceIntention> like) {
+    private static int indexOf(List<SourceIntention> sources, Predicate<SourceIntention> matcher) {
         for (int position = 0; position < sources.size(); position++) {
-            if (like.test(sources.get(position))) {
+            if (matcher.test(sources.get(position))) {
                 return position;
             }
         }

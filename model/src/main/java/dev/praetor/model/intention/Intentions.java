@@ -47,8 +47,8 @@ public final class Intentions {
                 .jwt(entry.jwt())
                 .meta(named ? entry.meta() : source.legacyMeta())
                 .precedence(source.precedence())
-                .createdAt(orNone(source.legacyCreateTime()))
-                .updatedAt(orNone(source.legacyUpdateTime()))
+                .createdAt(orZero(source.legacyCreateTime()))
+                .updatedAt(orZero(source.legacyUpdateTime()))
                 .raftIndex(entry.raftIndex())
                 .build();
         return named
@@ -58,7 +58,7 @@ public final class Intentions {
                         .build();
     }
 
-    private static Instant orNone(@Nullable Instant time) {
+    private static Instant orZero(@Nullable Instant time) {
         return time == null ? GoTime.ZERO : time;
     }
 
@@ -70,9 +70,9 @@ public final class Intentions {
      * @param source the source service name
      * @param byDefault the result if none matches
      */
-    public static boolean allow(List<Intention> toDestination, String source, boolean byDefault) {
+    public static boolean isAllowed(List<Intention> toDestination, String source, boolean byDefault) {
         for (Intention intention : toDestination) {
-            if (intention.sourcePeer().isEmpty() && names(intention.sourceName(), source)) {
+            if (intention.sourcePeer().isEmpty() && matches(intention.sourceName(), source)) {
                 return intention.action().equals(Intention.ALLOW);
             }
         }
@@ -80,7 +80,7 @@ public final class Intentions {
     }
 
     /** Returns whether a name or wildcard in an intention matches a service. */
-    public static boolean names(String written, String service) {
-        return written.equals(ALL) || written.equals(service);
+    public static boolean matches(String pattern, String service) {
+        return pattern.equals(ALL) || pattern.equals(service);
     }
 }

@@ -34,7 +34,7 @@ public record AutopilotConfig(
             true, Duration.ofMillis(200), 250, 0, Duration.ofSeconds(10), "", false, "", new RaftIndex(0, 0));
 
     /** Returns a copy with the given indexes. */
-    public AutopilotConfig at(RaftIndex written) {
+    public AutopilotConfig withRaftIndex(RaftIndex index) {
         return new AutopilotConfig(
                 cleanupDeadServers,
                 lastContactThreshold,
@@ -44,6 +44,6 @@ public record AutopilotConfig(
                 redundancyZoneTag,
                 disableUpgradeMigration,
                 upgradeVersionTag,
-                written);
+                index);
     }
 }

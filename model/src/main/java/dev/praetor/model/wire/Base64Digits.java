@@ -22,19 +22,19 @@ final class Base64Digits {
             return from + digits.length;
         }
         int at = from;
-        int whole = raw.length / 3 * 3;
-        for (int index = 0; index < whole; index += 3) {
+        int fullGroupsEnd = raw.length / 3 * 3;
+        for (int index = 0; index < fullGroupsEnd; index += 3) {
             int bits = (raw[index] & 0xff) << 16 | (raw[index + 1] & 0xff) << 8 | (raw[index + 2] & 0xff);
             buffer[at++] = DIGITS[bits >>> 18];
             buffer[at++] = DIGITS[(bits >>> 12) & 63];
             buffer[at++] = DIGITS[(bits >>> 6) & 63];
             buffer[at++] = DIGITS[bits & 63];
         }
-        int rest = raw.length - whole;
+        int rest = raw.length - fullGroupsEnd;
         if (rest == 0) {
             return at;
         }
-        int bits = (raw[whole] & 0xff) << 16 | (rest == 2 ? (raw[whole + 1] & 0xff) << 8 : 0);
+        int bits = (raw[fullGroupsEnd] & 0xff) << 16 | (rest == 2 ? (raw[fullGroupsEnd + 1] & 0xff) << 8 : 0);
         buffer[at++] = DIGITS[bits >>> 18];
         buffer[at++] = DIGITS[(bits >>> 12) & 63];
         buffer[at++] = rest == 2 ? DIGITS[(bits >>> 6) & 63] : (byte) '=';

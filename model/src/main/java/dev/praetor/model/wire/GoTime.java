@@ -25,7 +25,7 @@ public final class GoTime {
     /** Go's zero time: the start of year 1. */
     public static final Instant ZERO = Instant.ofEpochSecond(-YEAR_ONE);
 
-    private static final DateTimeFormatter FORM = new DateTimeFormatterBuilder()
+    private static final DateTimeFormatter FORMAT = new DateTimeFormatterBuilder()
             .appendPattern("uuuu-MM-dd'T'HH:mm:ss")
             .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
             .appendLiteral('Z')
@@ -45,8 +45,8 @@ public final class GoTime {
     }
 
     /** Decodes a time, or returns the Unix epoch if the input is invalid. */
-    public static Instant decode(Bytes form) {
-        ByteBuffer in = ByteBuffer.wrap(form.array());
+    public static Instant decode(Bytes encoded) {
+        ByteBuffer in = ByteBuffer.wrap(encoded.array());
         if (in.remaining() < LENGTH || in.get() != VERSION) {
             return Instant.EPOCH;
         }
@@ -59,8 +59,8 @@ public final class GoTime {
     }
 
     /** Formats a time as Go's JSON does: RFC 3339 without trailing zeros in the fraction. */
-    public static String text(Instant time) {
-        return FORM.format(time);
+    public static String format(Instant time) {
+        return FORMAT.format(time);
     }
 
     /**

@@ -15,12 +15,12 @@ public final class JsonFields {
     private final String goType;
     private final boolean lenient;
     private final boolean ownDecoder;
-    private final KeyTable<Found> exact = new KeyTable<>();
-    private final Map<String, Found> folded = new HashMap<>();
+    private final KeyTable<Field> exact = new KeyTable<>();
+    private final Map<String, Field> folded = new HashMap<>();
     private final List<String> names;
 
     /** A field's index in the struct and its path in error messages. */
-    record Found(int index, String path) {}
+    record Field(int index, String path) {}
 
     /**
      * @param goName the struct's name in errors about its fields
@@ -48,19 +48,19 @@ public final class JsonFields {
                 .toList();
         for (int index = 0; index < paths.size(); index++) {
             String path = paths.get(index);
-            put(path.substring(path.lastIndexOf('.') + 1), new Found(index, ownDecoder ? "Alias." + path : path));
+            put(path.substring(path.lastIndexOf('.') + 1), new Field(index, ownDecoder ? "Alias." + path : path));
         }
         for (int index = 0; index < aliases.size(); index++) {
             for (String alias : aliases.get(index)) {
-                put(alias, new Found(index, alias));
+                put(alias, new Field(index, alias));
             }
         }
         for (String key : dropped) {
-            put(key, new Found(DROPPED, key));
+            put(key, new Field(DROPPED, key));
         }
     }
 
-    private void put(String key, Found found) {
+    private void put(String key, Field found) {
         exact.put(key, found);
         folded.putIfAbsent(fold(key), found);
     }
@@ -87,13 +87,13 @@ public final class JsonFields {
 
     /** Returns the field whose key exactly matches a range of the input, or null. */
     @Nullable
-    Found findExact(byte[] input, int from, int to) {
+    Field findExact(byte[] input, int from, int to) {
         return exact.get(input, from, to);
     }
 
     /** Returns the field for a key, ignoring case, or null. */
     @Nullable
-    Found findInAnyCase(String key) {
+    Field findIgnoreCase(String key) {
         return folded.get(fold(key));
     }
 

@@ -30,8 +30,8 @@ public interface JsonReader {
      *
      * @throws JsonException with Go's message if the value is missing or invalid
      */
-    static <T> T decode(byte[] sent, Codec<T> codec, JsonMode mode, T onto) {
-        return decode(sent, codec, mode, onto, DecodeBudget.unlimited());
+    static <T> T decode(byte[] body, Codec<T> codec, JsonMode mode, T onto) {
+        return decode(body, codec, mode, onto, DecodeBudget.unlimited());
     }
 
     /**
@@ -39,8 +39,8 @@ public interface JsonReader {
      *
      * @throws dev.praetor.base.memory.MemoryLimitException if decoding needs more memory than the budget allows
      */
-    static <T> T decode(byte[] sent, Codec<T> codec, JsonMode mode, T onto, DecodeBudget budget) {
-        return JsonTextReader.decode(sent, codec, mode, onto, budget);
+    static <T> T decode(byte[] body, Codec<T> codec, JsonMode mode, T onto, DecodeBudget budget) {
+        return JsonTextReader.decode(body, codec, mode, onto, budget);
     }
 
     /**

@@ -58,7 +58,7 @@ final class JsonScanner {
     private boolean beginValue() {
         int next = peek();
         switch (next) {
-            case END -> throw cutOff();
+            case END -> throw unexpectedEof();
             case '{' -> {
                 return openObject();
             }
@@ -109,7 +109,7 @@ final class JsonScanner {
 
     private void key(int next) {
         if (next == END) {
-            throw cutOff();
+            throw unexpectedEof();
         }
         if (next != '"') {
             throw unexpected(next, "looking for beginning of object key string");
@@ -118,7 +118,7 @@ final class JsonScanner {
         skipSpace();
         next = peek();
         if (next == END) {
-            throw cutOff();
+            throw unexpectedEof();
         }
         if (next != ':') {
             throw unexpected(next, "after object key");
@@ -132,7 +132,7 @@ final class JsonScanner {
             skipSpace();
             int next = peek();
             if (next == END) {
-                throw cutOff();
+                throw unexpectedEof();
             }
             boolean object = objects.get(depth - 1);
             if (next == ',') {
@@ -157,7 +157,7 @@ final class JsonScanner {
         while (true) {
             int next = peek();
             if (next == END) {
-                throw cutOff();
+                throw unexpectedEof();
             }
             if (next == '"') {
                 at++;
@@ -176,7 +176,7 @@ final class JsonScanner {
     private void escape() {
         int next = peek();
         if (next == END) {
-            throw cutOff();
+            throw unexpectedEof();
         }
         if ("\"\\/bfnrt".indexOf(next) >= 0) {
             at++;
@@ -189,7 +189,7 @@ final class JsonScanner {
         for (int digit = 0; digit < 4; digit++) {
             next = peek();
             if (next == END) {
-                throw cutOff();
+                throw unexpectedEof();
             }
             if (Character.digit(next, 16) < 0 || next > 'f') {
                 throw unexpected(next, "in \\u hexadecimal character escape");
@@ -203,7 +203,7 @@ final class JsonScanner {
         for (int index = 1; index < word.length(); index++) {
             int next = peek();
             if (next == END) {
-                throw cutOff();
+                throw unexpectedEof();
             }
             if (next != word.charAt(index)) {
                 throw unexpected(
@@ -219,7 +219,7 @@ final class JsonScanner {
             at++;
             next = peek();
             if (next == END) {
-                throw cutOff();
+                throw unexpectedEof();
             }
             if (!isDigit(next)) {
                 throw unexpected(next, "in numeric literal");
@@ -250,7 +250,7 @@ final class JsonScanner {
     private void requireDigit(String context) {
         int next = peek();
         if (next == END) {
-            throw cutOff();
+            throw unexpectedEof();
         }
         if (!isDigit(next)) {
             throw unexpected(next, context);
@@ -281,12 +281,12 @@ final class JsonScanner {
         return at < input.length ? input[at] & 0xff : END;
     }
 
-    private static JsonException cutOff() {
+    private static JsonException unexpectedEof() {
         return new JsonException("unexpected EOF");
     }
 
     private static JsonException unexpected(int character, String context) {
-        String shown = character == '"' ? "'\"'" : GoQuote.quoteCharacter(character);
-        return new JsonException("invalid character " + shown + " " + context);
+        String quoted = character == '"' ? "'\"'" : GoQuote.quoteCharacter(character);
+        return new JsonException("invalid character " + quoted + " " + context);
     }
 }

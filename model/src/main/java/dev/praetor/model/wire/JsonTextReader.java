@@ -34,9 +34,9 @@ final class JsonTextReader implements JsonReader {
     static final int MAX_DEPTH = 512;
 
     /** The Go type of durations that have a custom decoder. */
-    private static final String READABLE = "api.ReadableDuration";
+    private static final String READABLE_DURATION = "api.ReadableDuration";
 
-    private static final Duration SHORTEST = Duration.ofNanos(1_000);
+    private static final Duration SECONDS_THRESHOLD = Duration.ofNanos(1_000);
 
     private final byte[] input;
     private final int endOfValue;
@@ -85,8 +85,8 @@ final class JsonTextReader implements JsonReader {
      *
      * @throws JsonException with Go's message if the value is missing or invalid
      */
-    static <T> T decode(byte[] sent, Codec<T> codec, JsonMode mode, T onto, DecodeBudget budget) {
-        byte[] input = TextDecoder.withoutMark(sent);
+    static <T> T decode(byte[] body, Codec<T> codec, JsonMode mode, T onto, DecodeBudget budget) {
+        byte[] input = TextDecoder.withoutMark(body);
         int end = JsonScanner.endOfValue(input, 0);
         JsonTextReader in = new JsonTextReader(input, end, mode, budget);
         T value = in.value(onto, codec);
@@ -106,8 +106,8 @@ final class JsonTextReader implements JsonReader {
         try {
             end = JsonScanner.endOfValue(input, 0);
         } catch (JsonException e) {
-            boolean cutOff = "EOF".equals(e.getMessage()) || "unexpected EOF".equals(e.getMessage());
-            throw cutOff ? new JsonException("unexpected end of JSON input") : e;
+            boolean truncated = "EOF".equals(e.getMessage()) || "unexpected EOF".equals(e.getMessage());
+            throw truncated ? new JsonException("unexpected end of JSON input") : e;
         }
         for (int at = end; at < input.length; at++) {
             if (" \t\r\n".indexOf(input[at]) < 0) {
@@ -153,7 +153,7 @@ final class JsonTextReader implements JsonReader {
                 return -1;
             }
             frame.first = false;
-            JsonFields.Found found = key(frame.fields);
+            JsonFields.Field found = key(frame.fields);
             if (found != null && found.index() == JsonFields.DROPPED) {
                 skip();
                 continue;
@@ -167,21 +167,21 @@ final class JsonTextReader implements JsonReader {
     }
 
     /** Consumes a key and colon and looks up the field. In strict mode, records an error for an unknown key. */
-    private JsonFields.@Nullable Found key(JsonFields fields) {
+    private JsonFields.@Nullable Field key(JsonFields fields) {
         int start = at + 1;
         int end = start;
         while (input[end] != '"' && input[end] != '\\') {
             end++;
         }
-        JsonFields.Found found = input[end] == '"' ? fields.findExact(input, start, end) : null;
+        JsonFields.Field found = input[end] == '"' ? fields.findExact(input, start, end) : null;
         if (found != null) {
             at = end + 1;
             colon();
             return found;
         }
-        String key = text();
+        String key = readString();
         colon();
-        found = fields.findInAnyCase(key);
+        found = fields.findIgnoreCase(key);
         if (found == null && strict && error == null) {
             note("json: unknown field " + GoQuote.quote(Excerpt.of(key)));
         }
@@ -231,7 +231,7 @@ final class JsonTextReader implements JsonReader {
     public String string(String current, String goType) {
         int next = peek();
         if (next == '"') {
-            return text();
+            return readString();
         }
         wrongTypeUnlessNull(goType);
         return current;
@@ -241,7 +241,7 @@ final class JsonTextReader implements JsonReader {
     public Bytes rawString(Bytes current, String goType) {
         int next = peek();
         if (next == '"') {
-            return Bytes.of(text());
+            return Bytes.of(readString());
         }
         wrongTypeUnlessNull(goType);
         return current;
@@ -282,7 +282,7 @@ final class JsonTextReader implements JsonReader {
         } catch (NumberFormatException notAnInteger) {
             // Reported below, like a value that is out of range.
         }
-        wrong("number " + number, goType);
+        recordTypeError("number " + number, goType);
         return current;
     }
 
@@ -300,7 +300,7 @@ final class JsonTextReader implements JsonReader {
         } catch (NumberFormatException notAnInteger) {
             // Reported below, like a value that is out of range.
         }
-        wrong("number " + number, goType);
+        recordTypeError("number " + number, goType);
         return current;
     }
 
@@ -313,7 +313,7 @@ final class JsonTextReader implements JsonReader {
         String number = literal();
         double value = Double.parseDouble(number);
         if (Double.isInfinite(value)) {
-            wrong("number " + number, goType);
+            recordTypeError("number " + number, goType);
             return current;
         }
         return value;
@@ -321,7 +321,7 @@ final class JsonTextReader implements JsonReader {
 
     @Override
     public Duration duration(Duration current, String goType) {
-        if (goType.equals(READABLE)) {
+        if (goType.equals(READABLE_DURATION)) {
             return readableDuration();
         }
         int next = peek();
@@ -336,7 +336,7 @@ final class JsonTextReader implements JsonReader {
             return absent ? current : Duration.ZERO;
         }
         try {
-            return GoDuration.parse(text());
+            return GoDuration.parse(readString());
         } catch (GoParseException failure) {
             note(String.valueOf(failure.getMessage()));
             return current;
@@ -350,7 +350,7 @@ final class JsonTextReader implements JsonReader {
     private Duration readableDuration() {
         if (peek() == '"') {
             try {
-                return GoDuration.parse(text());
+                return GoDuration.parse(readString());
             } catch (GoParseException failure) {
                 throw new JsonException(String.valueOf(failure.getMessage()));
             }
@@ -362,12 +362,12 @@ final class JsonTextReader implements JsonReader {
         boolean number = isNumber(peek());
         skip();
         budget.chargeString(at - start);
-        String written = new String(input, start, at - start, StandardCharsets.UTF_8);
+        String source = new String(input, start, at - start, StandardCharsets.UTF_8);
         if (!number) {
             throw new JsonException(
-                    "strconv.ParseFloat: parsing " + GoQuote.quote(Excerpt.of(written)) + ": invalid syntax");
+                    "strconv.ParseFloat: parsing " + GoQuote.quote(Excerpt.of(source)) + ": invalid syntax");
         }
-        return nanoseconds(written);
+        return nanoseconds(source);
     }
 
     /** Converts like Go's float-to-int64 conversion, where overflow yields the minimum value. */
@@ -381,8 +381,8 @@ final class JsonTextReader implements JsonReader {
         if (isNull()) {
             return current;
         }
-        Duration given = duration(Duration.ZERO, goType);
-        return given.compareTo(SHORTEST) < 0 ? Duration.ofSeconds(GoDuration.nanoseconds(given)) : given;
+        Duration parsed = duration(Duration.ZERO, goType);
+        return parsed.compareTo(SECONDS_THRESHOLD) < 0 ? Duration.ofSeconds(GoDuration.nanoseconds(parsed)) : parsed;
     }
 
     @Override
@@ -393,7 +393,7 @@ final class JsonTextReader implements JsonReader {
         if (peek() != '"') {
             throw new JsonException("Time.UnmarshalJSON: input is not a JSON string");
         }
-        return GoTime.parse(text());
+        return GoTime.parse(readString());
     }
 
     @Override
@@ -405,7 +405,7 @@ final class JsonTextReader implements JsonReader {
             wrongType(goType);
             return current;
         }
-        GoBase64.Decoded decoded = GoBase64.decode(text());
+        GoBase64.Decoded decoded = GoBase64.decode(readString());
         if (!decoded.error().isEmpty()) {
             note(decoded.error());
             return current;
@@ -444,7 +444,7 @@ final class JsonTextReader implements JsonReader {
         openContainer();
         SortedStringMap.Collector<T> values = new SortedStringMap.Collector<>();
         for (boolean first = true; nextMember(first); first = false) {
-            String key = text();
+            String key = readString();
             colon();
             values.put(key, element(codec));
         }
@@ -458,7 +458,7 @@ final class JsonTextReader implements JsonReader {
                 skip();
                 yield null;
             }
-            case '"' -> text();
+            case '"' -> readString();
             case 't', 'f' -> bool(false, "bool");
             case '[' -> anyList();
             case '{' -> anyMap();
@@ -480,7 +480,7 @@ final class JsonTextReader implements JsonReader {
         openContainer();
         SortedStringMap.Collector<@Nullable Object> values = new SortedStringMap.Collector<>();
         for (boolean first = true; nextMember(first); first = false) {
-            String key = text();
+            String key = readString();
             colon();
             budget.charge(DecodeBudget.ELEMENT);
             values.put(key, any());
@@ -510,14 +510,14 @@ final class JsonTextReader implements JsonReader {
                     open--;
                     at++;
                 }
-                case '"' -> skipText();
+                case '"' -> skipString();
                 case ',', ':' -> at++;
                 default -> skipLiteral();
             }
         } while (open > 0);
     }
 
-    private void skipText() {
+    private void skipString() {
         at++;
         while (input[at] != '"') {
             at += input[at] == '\\' ? 2 : 1;
@@ -552,10 +552,10 @@ final class JsonTextReader implements JsonReader {
             default -> "number";
         };
         skip();
-        wrong(found, goType);
+        recordTypeError(found, goType);
     }
 
-    private void wrong(String found, String goType) {
+    private void recordTypeError(String found, String goType) {
         if (error != null) {
             return;
         }
@@ -565,7 +565,7 @@ final class JsonTextReader implements JsonReader {
         if (frames.isEmpty()) {
             message.append("value");
         } else {
-            message.append("struct field ").append(structInErrors());
+            message.append("struct field ").append(errorStructName());
             for (Frame frame : frames) {
                 message.append('.').append(frame.path);
             }
@@ -577,7 +577,7 @@ final class JsonTextReader implements JsonReader {
      * Returns the struct name for a field error. A type with a custom decoder is anonymous, so an error inside it is
      * attributed to the enclosing struct.
      */
-    private String structInErrors() {
+    private String errorStructName() {
         for (int index = 1; index < frames.size(); index++) {
             if (frames.get(index).fields.ownDecoder()) {
                 return frames.get(index - 1).fields.goName();
@@ -608,7 +608,7 @@ final class JsonTextReader implements JsonReader {
     }
 
     /** The string that begins here. */
-    private String text() {
+    private String readString() {
         int start = ++at;
         boolean plain = true;
         while (input[at] != '"') {

@@ -152,7 +152,7 @@ public final class JsonWriter extends ValueWriter {
 
     @Override
     public void time(Instant value) {
-        string(GoTime.text(value));
+        string(GoTime.format(value));
     }
 
     @Override
@@ -166,7 +166,7 @@ public final class JsonWriter extends ValueWriter {
             char character = value.charAt(index);
             if (character >= 128 || !PLAIN[character]) {
                 length = at;
-                escapedRest(value, index);
+                writeEscaped(value, index);
                 return;
             }
             to[at++] = (byte) character;
@@ -176,7 +176,7 @@ public final class JsonWriter extends ValueWriter {
         comma = true;
     }
 
-    private void escapedRest(String value, int from) {
+    private void writeEscaped(String value, int from) {
         int size = value.length();
         for (int index = from; index < size; index++) {
             ensure(6 + size - index);
@@ -191,11 +191,11 @@ public final class JsonWriter extends ValueWriter {
             } else if (Character.isHighSurrogate(character)
                     && index + 1 < size
                     && Character.isLowSurrogate(value.charAt(index + 1))) {
-                int point = Character.toCodePoint(character, value.charAt(++index));
-                buffer[length++] = (byte) (0xf0 | (point >> 18));
-                buffer[length++] = (byte) (0x80 | ((point >> 12) & 0x3f));
-                buffer[length++] = (byte) (0x80 | ((point >> 6) & 0x3f));
-                buffer[length++] = (byte) (0x80 | (point & 0x3f));
+                int codePoint = Character.toCodePoint(character, value.charAt(++index));
+                buffer[length++] = (byte) (0xf0 | (codePoint >> 18));
+                buffer[length++] = (byte) (0x80 | ((codePoint >> 12) & 0x3f));
+                buffer[length++] = (byte) (0x80 | ((codePoint >> 6) & 0x3f));
+                buffer[length++] = (byte) (0x80 | (codePoint & 0x3f));
             } else if (Character.isSurrogate(character)) {
                 unicodeEscape('\ufffd');
             } else {

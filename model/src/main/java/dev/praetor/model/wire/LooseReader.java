@@ -63,7 +63,7 @@ public final class LooseReader implements JsonReader {
         return new LooseValue<>(read, List.copyOf(in.unknownKeys));
     }
 
-    private void error(String message) {
+    private void recordError(String message) {
         report(errors, message);
     }
 
@@ -75,14 +75,14 @@ public final class LooseReader implements JsonReader {
 
     @Override
     public void note(String message) {
-        error("error decoding '" + path + "': " + message);
+        recordError("error decoding '" + path + "': " + message);
     }
 
     @Override
     public boolean beginObject(JsonFields fields) {
         Object value = single();
         if (!(value instanceof Map<?, ?> map)) {
-            error("'" + path + "' expected a map, got '" + kind(value) + "'");
+            recordError("'" + path + "' expected a map, got '" + kind(value) + "'");
             return false;
         }
         frames.push(new Frame(fields, new TreeMap<>(map).entrySet().iterator(), path, new ArrayList<>()));
@@ -95,14 +95,14 @@ public final class LooseReader implements JsonReader {
         while (frame.entries.hasNext()) {
             Map.Entry<?, ?> entry = frame.entries.next();
             String key = (String) entry.getKey();
-            JsonFields.Found found = frame.fields.findInAnyCase(key);
+            JsonFields.Field found = frame.fields.findIgnoreCase(key);
             if (found == null) {
-                found = frame.fields.findInAnyCase(key.replace("_", ""));
+                found = frame.fields.findIgnoreCase(key.replace("_", ""));
             }
             if (found == null) {
-                report(frame.unknownKeys, within(frame.path, Excerpt.of(key)));
+                report(frame.unknownKeys, childPath(frame.path, Excerpt.of(key)));
             } else if (found.index() != JsonFields.DROPPED) {
-                path = within(frame.path, frame.fields.name(found.index()));
+                path = childPath(frame.path, frame.fields.name(found.index()));
                 next = entry.getValue();
                 return found.index();
             }
@@ -112,7 +112,7 @@ public final class LooseReader implements JsonReader {
         return -1;
     }
 
-    private static String within(String path, String key) {
+    private static String childPath(String path, String key) {
         return path.isEmpty() ? key : path + "." + key;
     }
 
@@ -170,7 +170,7 @@ public final class LooseReader implements JsonReader {
     }
 
     private <T> T unparsable(String goType, GoParseException malformed, T current) {
-        error("cannot parse '" + path + "' as " + goType + ": " + malformed.getMessage());
+        recordError("cannot parse '" + path + "' as " + goType + ": " + malformed.getMessage());
         return current;
     }
 
@@ -178,7 +178,7 @@ public final class LooseReader implements JsonReader {
     public int int32(int current, String goType) {
         long value = int64(current, "int");
         if (value != (int) value) {
-            error("cannot parse '" + path + "', " + value + " overflows int");
+            recordError("cannot parse '" + path + "', " + value + " overflows int");
             return current;
         }
         return (int) value;
@@ -194,7 +194,7 @@ public final class LooseReader implements JsonReader {
             case String text when text.isEmpty() -> 0;
             case String text -> {
                 try {
-                    yield GoNumbers.parseIntOfAnyBase(text, Long.SIZE);
+                    yield GoNumbers.parseIntAnyBase(text, Long.SIZE);
                 } catch (GoParseException malformed) {
                     yield unparsable("int", malformed, current);
                 }
@@ -210,7 +210,7 @@ public final class LooseReader implements JsonReader {
     public long uint64(long current, String goType) {
         long value = int64(current, "uint");
         if (value < 0 && current >= 0) {
-            error("cannot parse '" + path + "', " + value + " overflows uint");
+            recordError("cannot parse '" + path + "', " + value + " overflows uint");
             return current;
         }
         return value;
@@ -276,12 +276,12 @@ public final class LooseReader implements JsonReader {
         if (next == null) {
             return null;
         }
-        boolean nothing = next instanceof Map<?, ?> map && map.isEmpty();
-        List<?> given = next instanceof List<?> list ? list : nothing ? List.of() : List.of(next);
-        String whole = path;
+        boolean emptyMap = next instanceof Map<?, ?> map && map.isEmpty();
+        List<?> items = next instanceof List<?> list ? list : emptyMap ? List.of() : List.of(next);
+        String parentPath = path;
         List<T> values = new ArrayList<>();
-        for (Object each : given) {
-            path = whole + "[" + values.size() + "]";
+        for (Object each : items) {
+            path = parentPath + "[" + values.size() + "]";
             next = each;
             values.add(value(codec.zero(), codec));
         }
@@ -295,15 +295,15 @@ public final class LooseReader implements JsonReader {
             return null;
         }
         List<?> parts = next instanceof List<?> list ? list : List.of(next);
-        String whole = path;
+        String parentPath = path;
         SortedStringMap.Collector<T> values = new SortedStringMap.Collector<>();
         for (Object part : parts) {
             if (!(part instanceof Map<?, ?> map)) {
-                error("'" + whole + "' expected a map, got '" + kind(next) + "'");
+                recordError("'" + parentPath + "' expected a map, got '" + kind(next) + "'");
                 return current;
             }
             for (Map.Entry<?, ?> entry : map.entrySet()) {
-                path = whole + "[" + Excerpt.of((String) entry.getKey()) + "]";
+                path = parentPath + "[" + Excerpt.of((String) entry.getKey()) + "]";
                 next = entry.getValue();
                 values.put((String) entry.getKey(), value(codec.zero(), codec));
             }
@@ -314,32 +314,35 @@ public final class LooseReader implements JsonReader {
     /** Reads a free-form value. If it is a single-element list, all nested single-element lists are unwrapped too. */
     @Override
     public @Nullable Object any() {
-        return next instanceof List<?> list && list.size() == 1 ? withoutLists(list.getFirst()) : plain(next);
+        return next instanceof List<?> list && list.size() == 1
+                ? unwrapSingletons(list.getFirst())
+                : immutableCopy(next);
     }
 
-    private static @Nullable Object withoutLists(@Nullable Object value) {
+    private static @Nullable Object unwrapSingletons(@Nullable Object value) {
         return switch (value) {
-            case List<?> list when list.size() == 1 -> withoutLists(list.getFirst());
-            case List<?> list -> list.stream().map(LooseReader::withoutLists).toList();
+            case List<?> list when list.size() == 1 -> unwrapSingletons(list.getFirst());
+            case List<?> list ->
+                list.stream().map(LooseReader::unwrapSingletons).toList();
             case Map<?, ?> map -> {
                 SortedStringMap.Collector<@Nullable Object> values = new SortedStringMap.Collector<>();
-                map.forEach((key, each) -> values.put((String) key, withoutLists(each)));
+                map.forEach((key, each) -> values.put((String) key, unwrapSingletons(each)));
                 yield values.finish();
             }
             case null, default -> value;
         };
     }
 
-    private static @Nullable Object plain(@Nullable Object value) {
+    private static @Nullable Object immutableCopy(@Nullable Object value) {
         return switch (value) {
             case List<?> list -> {
                 List<@Nullable Object> values = new ArrayList<>();
-                list.forEach(each -> values.add(plain(each)));
+                list.forEach(each -> values.add(immutableCopy(each)));
                 yield Collections.unmodifiableList(values);
             }
             case Map<?, ?> map -> {
                 SortedStringMap.Collector<@Nullable Object> values = new SortedStringMap.Collector<>();
-                map.forEach((key, each) -> values.put((String) key, plain(each)));
+                map.forEach((key, each) -> values.put((String) key, immutableCopy(each)));
                 yield values.finish();
             }
             case null, default -> value;
@@ -364,21 +367,21 @@ public final class LooseReader implements JsonReader {
             case Map<?, ?> map -> "map[string]interface {}";
             case null, default -> kind(value);
         };
-        error("'" + path + "' expected type '" + goType + "', got unconvertible type '" + type + "', value: '"
-                + printed(value) + "'");
+        recordError("'" + path + "' expected type '" + goType + "', got unconvertible type '" + type + "', value: '"
+                + goFormat(value) + "'");
     }
 
     /** As Go's {@code %v} prints a value. */
-    private static String printed(@Nullable Object value) {
+    private static String goFormat(@Nullable Object value) {
         return switch (value) {
             case null -> "<nil>";
             case List<?> list -> {
-                List<String> parts = list.stream().map(LooseReader::printed).toList();
+                List<String> parts = list.stream().map(LooseReader::goFormat).toList();
                 yield "[" + String.join(" ", parts) + "]";
             }
             case Map<?, ?> map -> {
                 List<String> parts = new ArrayList<>();
-                new TreeMap<>(map).forEach((key, each) -> parts.add(key + ":" + printed(each)));
+                new TreeMap<>(map).forEach((key, each) -> parts.add(key + ":" + goFormat(each)));
                 yield "map[" + String.join(" ", parts) + "]";
             }
             case Double number -> GoFloat.general(number);

@@ -43,7 +43,7 @@ public final class MsgpackReader {
      */
     private static final class Frame {
         MsgpackFields fields;
-        int left;
+        int remaining;
         int position;
         boolean keyless;
 
@@ -88,7 +88,7 @@ public final class MsgpackReader {
 
     /** Enters a struct; false for nil, which stands for its zero value. */
     public boolean beginStruct(MsgpackFields fields) {
-        int type = take();
+        int type = readByte();
         if (type == 0xc0) {
             return false;
         }
@@ -114,7 +114,7 @@ public final class MsgpackReader {
             frames[depth] = frame;
         }
         frame.fields = fields;
-        frame.left = count;
+        frame.remaining = count;
         frame.position = 0;
         frame.keyless = keyless;
         return true;
@@ -123,8 +123,8 @@ public final class MsgpackReader {
     /** Returns the sorted index of the next known field, or -1 at the end of the struct. */
     public int nextField() {
         Frame frame = frames[depth];
-        while (frame.left > 0) {
-            frame.left--;
+        while (frame.remaining > 0) {
+            frame.remaining--;
             if (frame.keyless) {
                 if (frame.position < frame.fields.count()) {
                     return frame.fields.declared(frame.position++);
@@ -132,7 +132,7 @@ public final class MsgpackReader {
                 skip();
                 continue;
             }
-            int size = rawLength(take());
+            int size = rawLength(readByte());
             int from = at;
             at += size;
             int found = frame.fields.find(input, from, at, frame.position);
@@ -147,7 +147,7 @@ public final class MsgpackReader {
     }
 
     public String string() {
-        int type = take();
+        int type = readByte();
         if (type == 0xc0) {
             return "";
         }
@@ -158,7 +158,7 @@ public final class MsgpackReader {
     }
 
     public Bytes rawString() {
-        int type = take();
+        int type = readByte();
         if (type == 0xc0) {
             return Bytes.EMPTY;
         }
@@ -178,7 +178,9 @@ public final class MsgpackReader {
             return bytesOfNumbers();
         }
         at++;
-        int size = type == 0xc4 ? big(1) : type == 0xc5 ? big(2) : type == 0xc6 ? length32() : rawLength(type);
+        int size = type == 0xc4
+                ? readBigEndian(1)
+                : type == 0xc5 ? readBigEndian(2) : type == 0xc6 ? length32() : rawLength(type);
         require(size);
         budget.chargeBytes(size);
         at += size;
@@ -186,7 +188,7 @@ public final class MsgpackReader {
     }
 
     private Bytes bytesOfNumbers() {
-        int size = arrayCount(take());
+        int size = arrayCount(readByte());
         budget.chargeBytes(size);
         byte[] bytes = new byte[size];
         for (int index = 0; index < bytes.length; index++) {
@@ -196,7 +198,7 @@ public final class MsgpackReader {
     }
 
     public boolean bool() {
-        int type = take();
+        int type = readByte();
         return switch (type) {
             case 0xc0, 0xc2, 0x00 -> false;
             case 0xc3, 0x01 -> true;
@@ -214,7 +216,7 @@ public final class MsgpackReader {
     }
 
     public long int64() {
-        int type = take();
+        int type = readByte();
         if (type < 0x80) {
             return type;
         }
@@ -223,13 +225,13 @@ public final class MsgpackReader {
         }
         return switch (type) {
             case 0xc0 -> 0;
-            case 0xcc -> big(1);
-            case 0xcd -> big(2);
+            case 0xcc -> readBigEndian(1);
+            case 0xcd -> readBigEndian(2);
             case 0xce -> long32();
             case 0xcf -> signed(long64());
-            case 0xd0 -> (byte) big(1);
-            case 0xd1 -> (short) big(2);
-            case 0xd2 -> big(4);
+            case 0xd0 -> (byte) readBigEndian(1);
+            case 0xd1 -> (short) readBigEndian(2);
+            case 0xd2 -> readBigEndian(4);
             case 0xd3 -> long64();
             default ->
                 throw decodeError("Unhandled single-byte integer value: Unrecognized descriptor byte: " + hex(type));
@@ -244,19 +246,19 @@ public final class MsgpackReader {
     }
 
     public long uint64() {
-        int type = take();
+        int type = readByte();
         if (type < 0x80) {
             return type;
         }
         return switch (type) {
             case 0xc0 -> 0;
-            case 0xcc -> big(1);
-            case 0xcd -> big(2);
+            case 0xcc -> readBigEndian(1);
+            case 0xcd -> readBigEndian(2);
             case 0xce -> long32();
             case 0xcf -> long64();
-            case 0xd0 -> unsigned((byte) big(1));
-            case 0xd1 -> unsigned((short) big(2));
-            case 0xd2 -> unsigned(big(4));
+            case 0xd0 -> unsigned((byte) readBigEndian(1));
+            case 0xd1 -> unsigned((short) readBigEndian(2));
+            case 0xd2 -> unsigned(readBigEndian(4));
             case 0xd3 -> unsigned(long64());
             default -> {
                 if (type >= 0xe0) {
@@ -340,7 +342,7 @@ public final class MsgpackReader {
     }
 
     public <T extends @Nullable Object> @Nullable List<T> list(Codec<T> codec) {
-        int type = take();
+        int type = readByte();
         if (type == 0xc0) {
             return null;
         }
@@ -355,7 +357,7 @@ public final class MsgpackReader {
     }
 
     public <T extends @Nullable Object> @Nullable Map<String, T> map(Codec<T> codec) {
-        int type = take();
+        int type = readByte();
         if (type == 0xc0) {
             return null;
         }
@@ -404,7 +406,7 @@ public final class MsgpackReader {
     }
 
     private Map<String, @Nullable Object> anyMap() {
-        int count = mapCount(take());
+        int count = mapCount(readByte());
         enterContainer();
         SortedStringMap.Collector<@Nullable Object> values = new SortedStringMap.Collector<>();
         for (int index = 0; index < count; index++) {
@@ -416,7 +418,7 @@ public final class MsgpackReader {
     }
 
     private List<@Nullable Object> anyList() {
-        int count = arrayCount(take());
+        int count = arrayCount(readByte());
         enterContainer();
         List<@Nullable Object> values = new ArrayList<>(Math.min(count, 64));
         for (int index = 0; index < count; index++) {
@@ -429,7 +431,7 @@ public final class MsgpackReader {
 
     /** Reads a map with non-string keys. Nil is an empty map. */
     public <K, V> void entries(Codec<K> keys, Codec<V> values, BiConsumer<K, V> consumer) {
-        int type = take();
+        int type = readByte();
         if (type == 0xc0) {
             return;
         }
@@ -458,14 +460,14 @@ public final class MsgpackReader {
 
     /** Skips the next value at any depth. */
     public void skip() {
-        for (long left = 1; left > 0; left--) {
-            left += skipOne();
+        for (long remaining = 1; remaining > 0; remaining--) {
+            remaining += skipOne();
         }
     }
 
     /** Skips one header and its payload, and returns the number of nested values that follow. */
     private long skipOne() {
-        int type = take();
+        int type = readByte();
         if (isMap(type)) {
             return 2L * mapCount(type);
         }
@@ -477,16 +479,16 @@ public final class MsgpackReader {
             case 0xcd, 0xd1 -> 2;
             case 0xca, 0xce, 0xd2 -> 4;
             case 0xcb, 0xcf, 0xd3 -> 8;
-            case 0xc4 -> big(1);
-            case 0xc5 -> big(2);
+            case 0xc4 -> readBigEndian(1);
+            case 0xc5 -> readBigEndian(2);
             case 0xc6 -> length32();
             case 0xd4 -> 2;
             case 0xd5 -> 3;
             case 0xd6 -> 5;
             case 0xd7 -> 9;
             case 0xd8 -> 17;
-            case 0xc7 -> 1 + big(1);
-            case 0xc8 -> 1 + big(2);
+            case 0xc7 -> 1 + readBigEndian(1);
+            case 0xc8 -> 1 + readBigEndian(2);
             case 0xc9 -> Math.addExact(1, length32());
             case 0xc0, 0xc2, 0xc3 -> 0;
             default -> type < 0x80 || type >= 0xe0 ? 0 : rawLength(type);
@@ -522,7 +524,8 @@ public final class MsgpackReader {
     }
 
     private int mapCount(int type) {
-        int count = (type & 0xf0) == 0x80 ? type & 15 : type == 0xde ? big(2) : type == 0xdf ? length32() : -1;
+        int count =
+                (type & 0xf0) == 0x80 ? type & 15 : type == 0xde ? readBigEndian(2) : type == 0xdf ? length32() : -1;
         if (count < 0) {
             throw unrecognized(type);
         }
@@ -533,7 +536,8 @@ public final class MsgpackReader {
     }
 
     private int arrayCount(int type) {
-        int count = (type & 0xf0) == 0x90 ? type & 15 : type == 0xdc ? big(2) : type == 0xdd ? length32() : -1;
+        int count =
+                (type & 0xf0) == 0x90 ? type & 15 : type == 0xdc ? readBigEndian(2) : type == 0xdd ? length32() : -1;
         if (count < 0) {
             throw unrecognized(type);
         }
@@ -547,11 +551,11 @@ public final class MsgpackReader {
         if ((type & 0xe0) == 0xa0) {
             size = type & 31;
         } else if (type == 0xda) {
-            size = big(2);
+            size = readBigEndian(2);
         } else if (type == 0xdb) {
             size = length32();
         } else if (type == 0xd9) {
-            size = big(1);
+            size = readBigEndian(1);
         } else {
             throw unrecognized(type);
         }
@@ -588,12 +592,12 @@ public final class MsgpackReader {
         return input[at] & 0xff;
     }
 
-    private int take() {
+    private int readByte() {
         require(1);
         return input[at++] & 0xff;
     }
 
-    private int big(int size) {
+    private int readBigEndian(int size) {
         require(size);
         int value = 0;
         for (int index = 0; index < size; index++) {
@@ -603,7 +607,7 @@ public final class MsgpackReader {
     }
 
     private long long32() {
-        return big(4) & 0xffff_ffffL;
+        return readBigEndian(4) & 0xffff_ffffL;
     }
 
     private int length32() {

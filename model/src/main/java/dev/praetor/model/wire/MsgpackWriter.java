@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MsgpackWriter extends ValueWriter {
 
-    private boolean leavesTokenOut;
+    private boolean omitsToken;
 
     public MsgpackWriter() {
         this(256);
@@ -23,7 +23,7 @@ public final class MsgpackWriter extends ValueWriter {
     /** A writer that leaves out the tokens of callers, as log entries do. */
     public static MsgpackWriter withoutToken() {
         MsgpackWriter writer = new MsgpackWriter();
-        writer.leavesTokenOut = true;
+        writer.omitsToken = true;
         return writer;
     }
 
@@ -62,17 +62,17 @@ public final class MsgpackWriter extends ValueWriter {
 
     /** Writes one raw byte, such as the type that precedes a log entry. */
     public void rawByte(int value) {
-        one(value);
+        writeByte(value);
     }
 
     @Override
     public void nullValue() {
-        one(0xc0);
+        writeByte(0xc0);
     }
 
     @Override
     public void bool(boolean value) {
-        one(value ? 0xc3 : 0xc2);
+        writeByte(value ? 0xc3 : 0xc2);
     }
 
     public void mapHeader(int count) {
@@ -85,13 +85,13 @@ public final class MsgpackWriter extends ValueWriter {
 
     private void header(int count, int fix, int sixteen, int thirtyTwo) {
         if (count < 16) {
-            one(fix | count);
+            writeByte(fix | count);
         } else if (count < 1 << 16) {
-            one(sixteen);
-            big(count, 2);
+            writeByte(sixteen);
+            writeBigEndian(count, 2);
         } else {
-            one(thirtyTwo);
-            big(count, 4);
+            writeByte(thirtyTwo);
+            writeBigEndian(count, 4);
         }
     }
 
@@ -127,55 +127,55 @@ public final class MsgpackWriter extends ValueWriter {
         if (value >= 0) {
             uint64(value);
         } else if (value >= -32) {
-            one((int) value);
+            writeByte((int) value);
         } else if (value >= Byte.MIN_VALUE) {
-            one(0xd0);
-            big(value, 1);
+            writeByte(0xd0);
+            writeBigEndian(value, 1);
         } else if (value >= Short.MIN_VALUE) {
-            one(0xd1);
-            big(value, 2);
+            writeByte(0xd1);
+            writeBigEndian(value, 2);
         } else if (value >= Integer.MIN_VALUE) {
-            one(0xd2);
-            big(value, 4);
+            writeByte(0xd2);
+            writeBigEndian(value, 4);
         } else {
-            one(0xd3);
-            big(value, 8);
+            writeByte(0xd3);
+            writeBigEndian(value, 8);
         }
     }
 
     public void uint64(long value) {
         if (value < 0 || value > 0xffff_ffffL) {
-            one(0xcf);
-            big(value, 8);
+            writeByte(0xcf);
+            writeBigEndian(value, 8);
         } else if (value < 128) {
-            one((int) value);
+            writeByte((int) value);
         } else if (value < 256) {
-            one(0xcc);
-            big(value, 1);
+            writeByte(0xcc);
+            writeBigEndian(value, 1);
         } else if (value < 1 << 16) {
-            one(0xcd);
-            big(value, 2);
+            writeByte(0xcd);
+            writeBigEndian(value, 2);
         } else {
-            one(0xce);
-            big(value, 4);
+            writeByte(0xce);
+            writeBigEndian(value, 4);
         }
     }
 
     @Override
     public void float32(float value) {
-        one(0xca);
-        big(Float.floatToRawIntBits(value), Float.BYTES);
+        writeByte(0xca);
+        writeBigEndian(Float.floatToRawIntBits(value), Float.BYTES);
     }
 
     @Override
     public void float64(double value) {
-        one(0xcb);
-        big(Double.doubleToRawLongBits(value), 8);
+        writeByte(0xcb);
+        writeBigEndian(Double.doubleToRawLongBits(value), 8);
     }
 
     /** Writes the caller's token, or an empty string if this writer omits it. */
     public void callerToken(String token) {
-        string(leavesTokenOut ? "" : token);
+        string(omitsToken ? "" : token);
     }
 
     @Override
@@ -212,7 +212,7 @@ public final class MsgpackWriter extends ValueWriter {
     /** Writes a Go type with a custom binary encoding: nested msgpack, wrapped as raw bytes. */
     public void nested(Consumer<MsgpackWriter> content) {
         MsgpackWriter inner = new MsgpackWriter();
-        inner.leavesTokenOut = leavesTokenOut;
+        inner.omitsToken = omitsToken;
         inner.checksHeadroom = checksHeadroom;
         content.accept(inner);
         raw(inner.finish());
@@ -293,12 +293,12 @@ public final class MsgpackWriter extends ValueWriter {
         }
     }
 
-    private void one(int value) {
+    private void writeByte(int value) {
         ensure(1);
         buffer[length++] = (byte) value;
     }
 
-    private void big(long value, int size) {
+    private void writeBigEndian(long value, int size) {
         ensure(size);
         for (int shift = (size - 1) * 8; shift >= 0; shift -= 8) {
             buffer[length++] = (byte) (value >>> shift);

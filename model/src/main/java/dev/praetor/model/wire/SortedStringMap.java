@@ -51,17 +51,17 @@ final class SortedStringMap<V extends @Nullable Object> extends AbstractMap<Stri
         private void sort() {
             Integer[] order = new Integer[count];
             Arrays.setAll(order, Integer::valueOf);
-            String[] given = keys;
-            @Nullable Object[] givenValues = values;
-            Arrays.sort(order, (left, right) -> Maps.compare(given[left], given[right]));
+            String[] unsortedKeys = keys;
+            @Nullable Object[] unsortedValues = values;
+            Arrays.sort(order, (left, right) -> Maps.compare(unsortedKeys[left], unsortedKeys[right]));
             keys = new String[order.length];
             values = new @Nullable Object[order.length];
             count = 0;
-            for (int place : order) {
-                boolean again = count > 0 && keys[count - 1].equals(given[place]);
-                int at = again ? count - 1 : count++;
-                keys[at] = given[place];
-                values[at] = givenValues[place];
+            for (int position : order) {
+                boolean duplicate = count > 0 && keys[count - 1].equals(unsortedKeys[position]);
+                int at = duplicate ? count - 1 : count++;
+                keys[at] = unsortedKeys[position];
+                values[at] = unsortedValues[position];
             }
         }
     }
@@ -102,8 +102,8 @@ final class SortedStringMap<V extends @Nullable Object> extends AbstractMap<Stri
 
     @Override
     public @Nullable V get(@Nullable Object key) {
-        int place = key instanceof String text ? search(text) : -1;
-        return place < 0 ? null : value(place);
+        int position = key instanceof String text ? search(text) : -1;
+        return position < 0 ? null : value(position);
     }
 
     @Override

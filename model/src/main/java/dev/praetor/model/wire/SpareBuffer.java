@@ -11,7 +11,7 @@ final class SpareBuffer {
     /** In bytes. */
     static final int MAX_BYTES = 256 * 1024;
 
-    private static final int FIRST = 1024;
+    private static final int INITIAL_BYTES = 1024;
 
     private static final ThreadLocal<byte @Nullable []> SPARE = new ThreadLocal<>();
 
@@ -20,7 +20,7 @@ final class SpareBuffer {
     static byte[] take() {
         byte[] spare = SPARE.get();
         if (spare == null) {
-            return new byte[FIRST];
+            return new byte[INITIAL_BYTES];
         }
         SPARE.remove();
         return spare;

@@ -36,12 +36,12 @@ final class Utf8 {
                 buffer[at++] = (byte) character;
                 continue;
             }
-            int point = Character.isSurrogate(character) ? 0xfffd : character;
+            int codePoint = Character.isSurrogate(character) ? 0xfffd : character;
             if (isPair(text, index)) {
-                point = text.codePointAt(index);
+                codePoint = text.codePointAt(index);
                 index++;
             }
-            at = appendPoint(point, buffer, at);
+            at = appendCodePoint(codePoint, buffer, at);
         }
         return at;
     }
@@ -53,20 +53,20 @@ final class Utf8 {
     }
 
     /** Appends a character beyond ASCII and returns the end. */
-    static int appendPoint(int point, byte[] buffer, int from) {
+    static int appendCodePoint(int codePoint, byte[] buffer, int from) {
         int at = from;
-        if (point < 0x800) {
-            buffer[at++] = (byte) (0xc0 | (point >> 6));
+        if (codePoint < 0x800) {
+            buffer[at++] = (byte) (0xc0 | (codePoint >> 6));
         } else {
-            if (point < 0x10000) {
-                buffer[at++] = (byte) (0xe0 | (point >> 12));
+            if (codePoint < 0x10000) {
+                buffer[at++] = (byte) (0xe0 | (codePoint >> 12));
             } else {
-                buffer[at++] = (byte) (0xf0 | (point >> 18));
-                buffer[at++] = (byte) (0x80 | ((point >> 12) & 0x3f));
+                buffer[at++] = (byte) (0xf0 | (codePoint >> 18));
+                buffer[at++] = (byte) (0x80 | ((codePoint >> 12) & 0x3f));
             }
-            buffer[at++] = (byte) (0x80 | ((point >> 6) & 0x3f));
+            buffer[at++] = (byte) (0x80 | ((codePoint >> 6) & 0x3f));
         }
-        buffer[at++] = (byte) (0x80 | (point & 0x3f));
+        buffer[at++] = (byte) (0x80 | (codePoint & 0x3f));
         return at;
     }
 }

@@ -79,8 +79,8 @@ class EntryReaderTest {
     @EnumSource
     void everyKindSurvivesMsgpack(EntryKind kind) {
         ConfigEntry entry = json("{\"Kind\": \"" + kind.text() + "\"}");
-        byte[] written = MsgpackWriter.encode(entry, AnyEntryCodec.INSTANCE);
-        assertThat(MsgpackReader.decode(written, AnyEntryCodec.INSTANCE)).isEqualTo(entry);
+        byte[] encoded = MsgpackWriter.encode(entry, AnyEntryCodec.INSTANCE);
+        assertThat(MsgpackReader.decode(encoded, AnyEntryCodec.INSTANCE)).isEqualTo(entry);
         assertThat(JsonWriter.encode(entry, AnyEntryCodec.INSTANCE))
                 .asString()
                 .contains("\"Kind\":\"" + kind.text() + "\"");

@@ -39,15 +39,16 @@ class CoordinatesTest {
 
     @Test
     void distanceToMissingOrInvalidCoordinateIsInfinite() {
-        Coord here = Coordinates.origin();
+        Coord origin = Coordinates.origin();
 
-        assertThat(Coordinates.distance(here, null)).isInfinite();
-        assertThat(Coordinates.distance(null, here)).isInfinite();
-        assertThat(Coordinates.distance(here, new Coord(null, 0, 0, 0))).isInfinite();
-        assertThat(Coordinates.distance(here, new Coord(List.of(0.0), 0, 0, 0))).isInfinite();
-        assertThat(Coordinates.distance(here, coord(1e300, 0, 0, 0))).isInfinite();
-        assertThat(Coordinates.distance(here, coord(Double.NaN, 0, 0, 0))).isInfinite();
-        assertThat(Coordinates.distance(here, coord(0, 0, -1e30, 0))).isInfinite();
+        assertThat(Coordinates.distance(origin, null)).isInfinite();
+        assertThat(Coordinates.distance(null, origin)).isInfinite();
+        assertThat(Coordinates.distance(origin, new Coord(null, 0, 0, 0))).isInfinite();
+        assertThat(Coordinates.distance(origin, new Coord(List.of(0.0), 0, 0, 0)))
+                .isInfinite();
+        assertThat(Coordinates.distance(origin, coord(1e300, 0, 0, 0))).isInfinite();
+        assertThat(Coordinates.distance(origin, coord(Double.NaN, 0, 0, 0))).isInfinite();
+        assertThat(Coordinates.distance(origin, coord(0, 0, -1e30, 0))).isInfinite();
     }
 
     @Test

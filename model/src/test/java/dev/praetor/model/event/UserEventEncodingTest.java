@@ -30,7 +30,7 @@ class UserEventEncodingTest {
                 .isEqualTo("87" + text("ID") + "d924" + hex(ID) + text("n") + text("deploy") + text("nf") + text("n")
                         + text("p") + "c402" + hex("v2") + text("sf") + text("s") + text("tf") + text("t") + text("v")
                         + "01");
-        assertThat(UserEventEncoding.decode(encoded)).isEqualTo(event.at(0));
+        assertThat(UserEventEncoding.decode(encoded)).isEqualTo(event.withLTime(0));
     }
 
     @Test

@@ -51,7 +51,7 @@ class FilterErrorTest {
 
     @Test
     void rejectsDeeplyNestedParentheses() {
-        int max = Parser.MAX_NESTED;
+        int max = Parser.MAX_NESTING;
         assertThat(Filter.compile(nested(max), NodeServiceSelectors.ALL).isEmpty())
                 .isFalse();
         assertThat(rejection(nested(max + 1)))
@@ -99,8 +99,8 @@ class FilterErrorTest {
     private static FilterException rejection(String expression) {
         try {
             Filter.compile(expression, NodeServiceSelectors.ALL);
-        } catch (FilterException refused) {
-            return refused;
+        } catch (FilterException error) {
+            return error;
         }
         throw new AssertionError("not refused: " + expression);
     }

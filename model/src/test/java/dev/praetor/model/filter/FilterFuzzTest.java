@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Fuzzes filters: valid expressions match a naive evaluator, all others are rejected, and none crashes or hangs. */
 class FilterFuzzTest {
 
-    private static final List<String> PIECES = List.of(
+    private static final List<String> FRAGMENTS = List.of(
             "ID",
             "Port",
             "Tags",
@@ -63,7 +63,7 @@ class FilterFuzzTest {
                 NodeService service = NaiveFilter.service(random);
                 assertThat(filter.test(service))
                         .as("seed %d round %d: %s on %s", seed, round, naive.text(), service)
-                        .isEqualTo(naive.holds().test(service));
+                        .isEqualTo(naive.predicate().test(service));
             }
         }
     }
@@ -75,7 +75,7 @@ class FilterFuzzTest {
         for (int round = 0; round < 20_000; round++) {
             StringBuilder text = new StringBuilder();
             for (int length = random.nextInt(12) + 1; length > 0; length--) {
-                text.append(PIECES.get(random.nextInt(PIECES.size()))).append(random.nextInt(3) == 0 ? "" : " ");
+                text.append(FRAGMENTS.get(random.nextInt(FRAGMENTS.size()))).append(random.nextInt(3) == 0 ? "" : " ");
             }
             compileOrReject(text.toString(), "seed " + seed + " round " + round);
         }
@@ -87,11 +87,11 @@ class FilterFuzzTest {
         Random random = new Random(seed);
         for (int round = 0; round < 20_000; round++) {
             StringBuilder text = new StringBuilder(NaiveFilter.random(random, 3).text());
-            for (int damage = random.nextInt(3); damage >= 0; damage--) {
+            for (int mutations = random.nextInt(3); mutations >= 0; mutations--) {
                 int at = random.nextInt(text.length());
                 switch (random.nextInt(3)) {
                     case 0 -> text.setCharAt(at, (char) random.nextInt(random.nextBoolean() ? 0x80 : 0x10000));
-                    case 1 -> text.insert(at, PIECES.get(random.nextInt(PIECES.size())));
+                    case 1 -> text.insert(at, FRAGMENTS.get(random.nextInt(FRAGMENTS.size())));
                     default ->
                         text.delete(at, Math.min(text.length(), at + 1 + random.nextInt(4)))
                                 .append(' ');
@@ -101,12 +101,12 @@ class FilterFuzzTest {
         }
     }
 
-    private static void compileOrReject(String text, String where) {
+    private static void compileOrReject(String text, String description) {
         try {
             Filter<NodeService> filter = Filter.compile(text, NodeServiceSelectors.ALL);
             assertThat(filter.test(NaiveFilter.service(new Random(1)))).isIn(true, false);
         } catch (FilterException rejected) {
-            assertThat(rejected.getMessage()).as(where).isNotEmpty();
+            assertThat(rejected.getMessage()).as(description).isNotEmpty();
         }
     }
 

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A random filter over services, paired with an equivalent predicate built without the compiler. */
-record NaiveFilter(String text, Predicate<NodeService> holds) {
+record NaiveFilter(String text, Predicate<NodeService> predicate) {
 
     private static final List<String> WORDS = List.of("", "a", "b", "ab", "web", "x y", "é", "1");
     private static final List<String> PATTERNS = List.of("a", "^a", "b$", "^$", "a|1", "[^a]", "w.b");
@@ -29,15 +29,17 @@ record NaiveFilter(String text, Predicate<NodeService> holds) {
         }
         NaiveFilter left = random(random, depth - 1);
         return switch (random.nextInt(4)) {
-            case 0 -> new NaiveFilter("not (" + left.text + ")", left.holds.negate());
-            case 1 -> new NaiveFilter("(" + left.text + ")", left.holds);
+            case 0 -> new NaiveFilter("not (" + left.text + ")", left.predicate.negate());
+            case 1 -> new NaiveFilter("(" + left.text + ")", left.predicate);
             case 2 -> {
                 NaiveFilter right = random(random, depth - 1);
-                yield new NaiveFilter("(" + left.text + ") and  (" + right.text + ")", left.holds.and(right.holds));
+                yield new NaiveFilter(
+                        "(" + left.text + ") and  (" + right.text + ")", left.predicate.and(right.predicate));
             }
             default -> {
                 NaiveFilter right = random(random, depth - 1);
-                yield new NaiveFilter("(" + left.text + "\n)\tor (" + right.text + ")", left.holds.or(right.holds));
+                yield new NaiveFilter(
+                        "(" + left.text + "\n)\tor (" + right.text + ")", left.predicate.or(right.predicate));
             }
         };
     }

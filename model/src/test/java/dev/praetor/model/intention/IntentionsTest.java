@@ -31,17 +31,17 @@ class IntentionsTest {
     }
 
     private static ServiceIntentionsConfigEntry entry(String destination, List<SourceIntention> sources) {
-        return (ServiceIntentionsConfigEntry) EntryRules.checked(new ServiceIntentionsConfigEntryBuilder()
+        return (ServiceIntentionsConfigEntry) EntryRules.validate(new ServiceIntentionsConfigEntryBuilder()
                 .name(destination)
                 .sources(sources)
                 .build());
     }
 
     /** The reference model: tries name pairs from most to least specific, without using precedence numbers. */
-    private static boolean expected(Map<List<String>, String> written, String source, String destination) {
+    private static boolean expected(Map<List<String>, String> actions, String source, String destination) {
         for (List<String> pair : List.of(
                 List.of(source, destination), List.of("*", destination), List.of(source, "*"), List.of("*", "*"))) {
-            String action = written.get(pair);
+            String action = actions.get(pair);
             if (action != null) {
                 return action.equals("allow");
             }
@@ -53,14 +53,14 @@ class IntentionsTest {
     void mostSpecificIntentionWins() {
         Random random = new Random(seed);
         for (int round = 0; round < 500; round++) {
-            Map<List<String>, String> written = new HashMap<>();
+            Map<List<String>, String> actions = new HashMap<>();
             List<Intention> all = new ArrayList<>();
             for (String destination : NAMES) {
                 List<SourceIntention> sources = new ArrayList<>();
                 for (String name : NAMES) {
                     if (random.nextInt(3) == 0) {
                         String action = random.nextBoolean() ? "allow" : "deny";
-                        written.put(List.of(name, destination), action);
+                        actions.put(List.of(name, destination), action);
                         sources.add(source(name, action).build());
                     }
                 }
@@ -73,13 +73,13 @@ class IntentionsTest {
             }
             for (String source : List.of("a", "b", "unknown", "*")) {
                 for (String destination : List.of("a", "c", "unknown")) {
-                    List<Intention> about = all.stream()
-                            .filter(each -> Intentions.names(each.destinationName(), destination))
+                    List<Intention> matching = all.stream()
+                            .filter(each -> Intentions.matches(each.destinationName(), destination))
                             .sorted(Intentions.ORDER)
                             .toList();
-                    assertThat(Intentions.allow(about, source, false))
-                            .as("seed %d, round %d: %s to %s by %s", seed, round, source, destination, written)
-                            .isEqualTo(expected(written, source, destination));
+                    assertThat(Intentions.isAllowed(matching, source, false))
+                            .as("seed %d, round %d: %s to %s by %s", seed, round, source, destination, actions)
+                            .isEqualTo(expected(actions, source, destination));
                 }
             }
         }
@@ -87,18 +87,18 @@ class IntentionsTest {
 
     @Test
     void defaultAppliesWithoutIntentions() {
-        assertThat(Intentions.allow(List.of(), "a", true)).isTrue();
-        assertThat(Intentions.allow(List.of(), "a", false)).isFalse();
+        assertThat(Intentions.isAllowed(List.of(), "a", true)).isTrue();
+        assertThat(Intentions.isAllowed(List.of(), "a", false)).isFalse();
     }
 
     @Test
     void permissionsDoNotAllowTheConnection() {
         IntentionPermission all =
                 new IntentionPermission("allow", new IntentionHTTPPermission("", "/", "", null, null), null);
-        List<Intention> about = Intentions.of(
+        List<Intention> matching = Intentions.of(
                 entry("b", List.of(source("a", "").permissions(List.of(all)).build())));
-        assertThat(Intentions.allow(about, "a", true)).isFalse();
-        assertThat(Intentions.allow(about, "c", true)).isTrue();
+        assertThat(Intentions.isAllowed(matching, "a", true)).isFalse();
+        assertThat(Intentions.isAllowed(matching, "c", true)).isTrue();
     }
 
     @Test

@@ -29,8 +29,8 @@ class AutopilotConfigTest {
         {"MinQuorum":"y","LastContactThreshold":"x"} | time: invalid duration "x"
         {"LastContactThreshold":"x","MinQuorum":"y"} | time: invalid duration "x"
         """)
-    void rejectsWithConsulsMessages(String text, String rejection) {
-        assertThatThrownBy(() -> decode(text)).isInstanceOf(JsonException.class).hasMessageEndingWith(rejection);
+    void rejectsWithConsulsMessages(String text, String message) {
+        assertThatThrownBy(() -> decode(text)).isInstanceOf(JsonException.class).hasMessageEndingWith(message);
     }
 
     @Test

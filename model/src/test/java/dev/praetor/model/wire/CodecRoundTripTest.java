@@ -170,11 +170,11 @@ class CodecRoundTripTest {
             Type[] arguments = generic.getActualTypeArguments();
             return generic.getRawType() == List.class ? list(arguments[0], random) : map(arguments[1], random);
         }
-        Class<?> plain = (Class<?>) type;
-        if (plain.isRecord()) {
-            return record(plain, random);
+        Class<?> rawType = (Class<?>) type;
+        if (rawType.isRecord()) {
+            return record(rawType, random);
         }
-        return switch (plain.getSimpleName()) {
+        return switch (rawType.getSimpleName()) {
             case "String" -> text(random);
             case "boolean", "Boolean" -> random.nextBoolean();
             case "int", "Integer" -> random.nextInt() >> random.nextInt(32);
@@ -187,8 +187,8 @@ class CodecRoundTripTest {
                 Instant.ofEpochSecond(
                         random.nextLong(-62_135_596_800L, 253_402_300_800L), random.nextInt(1_000_000_000));
             case "Bytes" -> Bytes.of(text(random) + "x");
-            case "Object" -> free(random, 3);
-            default -> throw new IllegalStateException("no generator for " + plain);
+            case "Object" -> freeForm(random, 3);
+            default -> throw new IllegalStateException("no generator for " + rawType);
         };
     }
 
@@ -208,14 +208,14 @@ class CodecRoundTripTest {
         return values;
     }
 
-    private static Object free(Random random, int depth) {
+    private static Object freeForm(Random random, int depth) {
         return switch (random.nextInt(depth == 0 ? 4 : 6)) {
             case 0 -> text(random);
             case 1 -> random.nextBoolean();
             case 2 -> (long) random.nextInt();
             case 3 -> random.nextInt(1_000) / 8.0;
-            case 4 -> List.of(free(random, depth - 1));
-            default -> new TreeMap<>(Map.of(text(random), free(random, depth - 1)));
+            case 4 -> List.of(freeForm(random, depth - 1));
+            default -> new TreeMap<>(Map.of(text(random), freeForm(random, depth - 1)));
         };
     }
 

@@ -124,9 +124,9 @@ class DecodeBudgetTest {
 
     @Test
     void looseDecodingReportsABoundedNumberOfErrors() {
-        Map<String, Object> given = Map.of("Checks", Collections.nCopies(MANY, 1.0));
+        Map<String, Object> tree = Map.of("Checks", Collections.nCopies(MANY, 1.0));
 
-        assertThatThrownBy(() -> LooseReader.read(given, RegisterRequestCodec.INSTANCE))
+        assertThatThrownBy(() -> LooseReader.read(tree, RegisterRequestCodec.INSTANCE))
                 .hasMessageStartingWith("100 error(s) decoding:");
     }
 }

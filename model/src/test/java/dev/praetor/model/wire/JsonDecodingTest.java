@@ -180,8 +180,8 @@ class JsonDecodingTest {
     @ParameterizedTest
     @CsvSource({"20, 20000000000", "-5, -5000000000", "1.5, 1000000000", "1000, 1000", "\"15s\", 15000000000", "true, 0"
     })
-    void readsASmallLockDelayAsSeconds(String given, long nanoseconds) {
-        assertThat(session("{\"LockDelay\":" + given + "}").lockDelay()).isEqualTo(Duration.ofNanos(nanoseconds));
+    void readsASmallLockDelayAsSeconds(String json, long nanoseconds) {
+        assertThat(session("{\"LockDelay\":" + json + "}").lockDelay()).isEqualTo(Duration.ofNanos(nanoseconds));
     }
 
     @Test

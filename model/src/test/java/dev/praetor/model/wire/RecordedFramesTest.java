@@ -140,14 +140,14 @@ class RecordedFramesTest {
             assertThat(CALLS).containsKey(message.method());
             Call call = CALLS.get(message.method());
             if (message.isRequest()) {
-                sameTree(message.body(), call.request());
+                assertRoundTrips(message.body(), call.request());
             } else if (message.error().isEmpty()) {
-                sameTree(message.body(), call.reply());
+                assertRoundTrips(message.body(), call.reply());
             }
         }
     }
 
-    private static <T> void sameTree(byte[] body, Codec<T> codec) throws IOException {
+    private static <T> void assertRoundTrips(byte[] body, Codec<T> codec) throws IOException {
         byte[] written = MsgpackWriter.encode(MsgpackReader.decode(body, codec), codec);
         assertThat(tree(written)).isEqualTo(tree(body));
         assertThat(written).as("strings and numbers take the same forms").hasSize(body.length);
@@ -178,7 +178,7 @@ class RecordedFramesTest {
     }
 
     @Test
-    void skipsFieldsThatItDoesNotKnow() throws Exception {
+    void skipsUnknownFields() throws Exception {
         assertThat(keyOf("single-unknown-field")).isEqualTo("app/plain");
     }
 

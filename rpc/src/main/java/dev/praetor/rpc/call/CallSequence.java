@@ -33,7 +33,7 @@ final class CallSequence {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.rpc");
 
     /** The error returned when unread responses use too much memory. Consul agents retry on this message. */
-    private static final String NO_ROOM = "rate limit exceeded, try again later or against a different server";
+    private static final String OVERLOADED = "rate limit exceeded, try again later or against a different server";
 
     /** Characters of an error message, which may quote the request. */
     private static final int MAX_ERROR = 128 * 1024;
@@ -45,9 +45,9 @@ final class CallSequence {
     private final RpcObserver observer;
     private final MemoryBudget budget;
     private final MessageReader reader;
-    private @Nullable ByteBuf kept;
+    private @Nullable ByteBuf buffered;
     private @Nullable Reply<byte[]> executing;
-    private boolean working;
+    private boolean processing;
     private boolean closed;
     /** Numbers the calls, to distinguish a late reply from the current one. */
     private int number;
@@ -73,38 +73,38 @@ final class CallSequence {
         if (closed) {
             return;
         }
-        if (kept != null || working || isBusy()) {
-            keep(bytes, from, to);
+        if (buffered != null || processing || isBusy()) {
+            buffer(bytes, from, to);
             return;
         }
-        work(bytes, from, to);
+        process(bytes, from, to);
     }
 
     /** Returns the number of bytes buffered behind the current call. */
-    int keptBytes() {
-        ByteBuf waiting = kept;
+    int bufferedBytes() {
+        ByteBuf waiting = buffered;
         return waiting == null ? 0 : waiting.readableBytes();
     }
 
     /** Returns whether a request is partially received. */
-    boolean isWithinRequest() {
-        return reader.isWithin();
+    boolean hasPartialRequest() {
+        return reader.hasPartialMessage();
     }
 
     private boolean isBusy() {
         return executing != null || !sink.isDrained();
     }
 
-    private void keep(ByteBuf bytes, int from, int to) {
+    private void buffer(ByteBuf bytes, int from, int to) {
         int size = to - from;
-        if (!budget.take(size)) {
-            broken("incomplete messages exceed their memory limit");
+        if (!budget.tryReserve(size)) {
+            abort("incomplete messages exceed their memory limit");
             return;
         }
-        ByteBuf waiting = kept;
+        ByteBuf waiting = buffered;
         if (waiting == null) {
             waiting = Unpooled.buffer(size);
-            kept = waiting;
+            buffered = waiting;
         }
         waiting.writeBytes(bytes, from, size);
     }
@@ -115,8 +115,8 @@ final class CallSequence {
     }
 
     private void resume() {
-        ByteBuf waiting = kept;
-        if (closed || working || waiting == null || isBusy()) {
+        ByteBuf waiting = buffered;
+        if (closed || processing || waiting == null || isBusy()) {
             return;
         }
         int from = waiting.readerIndex();
@@ -127,25 +127,25 @@ final class CallSequence {
         budget.release(used - from);
         waiting.readerIndex(used);
         if (!waiting.isReadable()) {
-            kept = null;
+            buffered = null;
         }
         sink.consumed(used - from);
     }
 
-    private void work(ByteBuf bytes, int from, int to) {
+    private void process(ByteBuf bytes, int from, int to) {
         int used = read(bytes, from, to);
         if (closed) {
             return;
         }
         if (used < to) {
-            keep(bytes, used, to);
+            buffer(bytes, used, to);
         }
         sink.consumed(used - from);
     }
 
     /** Reads and executes calls until one does not complete immediately. Returns the index of the first unused byte. */
     private int read(ByteBuf bytes, int from, int to) {
-        working = true;
+        processing = true;
         int at = from;
         try {
             while (at < to && !closed && !isBusy()) {
@@ -158,19 +158,19 @@ final class CallSequence {
             if (cause.isOverLimit()) {
                 reportLimit(String.valueOf(cause.getMessage()));
             }
-            broken("rpc: server cannot decode request: " + cause.getMessage());
+            abort("rpc: server cannot decode request: " + cause.getMessage());
         } finally {
-            working = false;
+            processing = false;
         }
         return at;
     }
 
     /** Tells the caller which limit its request exceeded, if the header of the request is readable. */
-    private void reportLimit(String text) {
+    private void reportLimit(String message) {
         byte[] head = reader.bufferedHeader();
         try {
             if (head != null) {
-                error(Headers.request(head), text);
+                sendError(Headers.request(head), message);
             }
         } catch (MsgpackException unreadable) {
             // The stream ends without a response, as for any other unreadable header.
@@ -185,7 +185,7 @@ final class CallSequence {
         try {
             header = Headers.request(head);
         } catch (MsgpackException cause) {
-            broken("rpc: server cannot decode request: " + cause.getMessage());
+            abort("rpc: server cannot decode request: " + cause.getMessage());
             return;
         }
         observer.called();
@@ -197,7 +197,7 @@ final class CallSequence {
     }
 
     private void execute(RequestHeader header, byte[] body) {
-        int mine = ++number;
+        int callNumber = ++number;
         Reply<byte[]> reply;
         try {
             reply = handler.call(header.serviceMethod(), body, origin);
@@ -207,9 +207,9 @@ final class CallSequence {
         executing = reply;
         reply.whenDone(outcome -> {
             if (loop.inEventLoop()) {
-                respond(mine, header, outcome);
+                respond(callNumber, header, outcome);
             } else {
-                respondLater(mine, header, outcome);
+                respondLater(callNumber, header, outcome);
             }
         });
     }
@@ -218,7 +218,7 @@ final class CallSequence {
     private void respondLater(int call, RequestHeader header, Outcome<byte[]> outcome) {
         try {
             loop.execute(() -> respond(call, header, outcome));
-        } catch (RejectedExecutionException ended) {
+        } catch (RejectedExecutionException shutDown) {
             // The event loop has shut down, so the connection is closed.
         }
     }
@@ -237,35 +237,35 @@ final class CallSequence {
 
     private void succeed(RequestHeader header, byte[] body) {
         if (!sink.write(Headers.response(header.serviceMethod(), header.seq(), ""), body)) {
-            error(header, NO_ROOM);
+            sendError(header, OVERLOADED);
         }
     }
 
     private void fail(RequestHeader header, Throwable cause) {
-        String text = Excerpt.of(cause.getMessage() == null ? cause.toString() : cause.getMessage(), MAX_ERROR);
+        String message = Excerpt.of(cause.getMessage() == null ? cause.toString() : cause.getMessage(), MAX_ERROR);
         if (cause instanceof RefusedCallException || cause instanceof MsgpackException) {
-            reject(header, text);
+            reject(header, message);
             return;
         }
-        error(header, text);
+        sendError(header, message);
     }
 
-    private void error(RequestHeader header, String text) {
-        if (!sink.write(Headers.response(header.serviceMethod(), header.seq(), text), Headers.emptyMap())) {
-            broken(NO_ROOM);
+    private void sendError(RequestHeader header, String message) {
+        if (!sink.write(Headers.response(header.serviceMethod(), header.seq(), message), Headers.emptyMap())) {
+            abort(OVERLOADED);
         }
     }
 
-    private void reject(RequestHeader header, String text) {
-        error(header, text);
-        broken(text);
+    private void reject(RequestHeader header, String message) {
+        sendError(header, message);
+        abort(message);
     }
 
-    private void broken(String text) {
+    private void abort(String message) {
         observer.undecodable();
         LOG.atError()
                 .addKeyValue("conn", origin.from())
-                .addKeyValue("error", text)
+                .addKeyValue("error", message)
                 .log("RPC error");
         close();
         sink.end();
@@ -278,8 +278,8 @@ final class CallSequence {
         }
         closed = true;
         reader.release();
-        ByteBuf waiting = kept;
-        kept = null;
+        ByteBuf waiting = buffered;
+        buffered = null;
         if (waiting != null) {
             budget.release(waiting.readableBytes());
         }

@@ -8,7 +8,7 @@ public final class MemoryBudget {
     private static final long MIN_BYTES = 64L << 20;
 
     private final long limit;
-    private final AtomicLong taken = new AtomicLong();
+    private final AtomicLong reserved = new AtomicLong();
 
     public MemoryBudget(long limit) {
         this.limit = limit;
@@ -20,21 +20,21 @@ public final class MemoryBudget {
     }
 
     /** Reserves bytes. Returns false and reserves nothing if that would exceed the limit. */
-    public boolean take(long bytes) {
-        if (taken.addAndGet(bytes) <= limit) {
+    public boolean tryReserve(long bytes) {
+        if (reserved.addAndGet(bytes) <= limit) {
             return true;
         }
-        taken.addAndGet(-bytes);
+        reserved.addAndGet(-bytes);
         return false;
     }
 
     /** Releases reserved bytes. */
     public void release(long bytes) {
-        taken.addAndGet(-bytes);
+        reserved.addAndGet(-bytes);
     }
 
     /** Returns the number of reserved bytes. */
-    public long taken() {
-        return taken.get();
+    public long reserved() {
+        return reserved.get();
     }
 }

@@ -12,17 +12,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MessageReader {
 
-    private static final byte[] NOTHING = {};
-    private static final int FIRST_SIZE = 1024;
+    private static final byte[] EMPTY = {};
+    private static final int INITIAL_SIZE = 1024;
 
     private final int limit;
     private final MemoryBudget budget;
     private final ValueScanner scanner = new ValueScanner();
-    private byte[] held = NOTHING;
+    private byte[] buffer = EMPTY;
     private int size;
     private int headerSize = -1;
-    private byte[] header = NOTHING;
-    private byte[] body = NOTHING;
+    private byte[] header = EMPTY;
+    private byte[] body = EMPTY;
     private boolean complete;
 
     /**
@@ -47,21 +47,21 @@ public final class MessageReader {
         if (headerSize < 0) {
             int end = scanner.scan(bytes, from, to);
             if (end < 0) {
-                return keep(bytes, from, to);
+                return bufferFragment(bytes, from, to);
             }
             headerSize = size + end - from;
             at = end;
         }
         int end = scanner.scan(bytes, at, to);
         if (end < 0) {
-            return keep(bytes, from, to);
+            return bufferFragment(bytes, from, to);
         }
         finish(bytes, from, end);
         return end;
     }
 
-    private int keep(ByteBuf bytes, int from, int to) throws UndecodableException {
-        if (size + (to - from) + scanner.needs() > limit) {
+    private int bufferFragment(ByteBuf bytes, int from, int to) throws UndecodableException {
+        if (size + (to - from) + scanner.minRemainingBytes() > limit) {
             if (headerSize > size) {
                 // The caller can only be told about the limit if its header is known.
                 append(bytes, from, from + headerSize - size);
@@ -74,15 +74,15 @@ public final class MessageReader {
 
     private void append(ByteBuf bytes, int from, int to) throws UndecodableException {
         int more = to - from;
-        if (size + more > held.length) {
-            int grown = Math.max(Math.max(FIRST_SIZE, size + more), (int) Math.min(limit, held.length * 2L));
+        if (size + more > buffer.length) {
+            int grown = Math.max(Math.max(INITIAL_SIZE, size + more), (int) Math.min(limit, buffer.length * 2L));
             requireHeadroom(grown);
-            if (!budget.take(grown - held.length)) {
+            if (!budget.tryReserve(grown - buffer.length)) {
                 throw UndecodableException.overLimit("incomplete messages exceed their memory limit");
             }
-            held = Arrays.copyOf(held, grown);
+            buffer = Arrays.copyOf(buffer, grown);
         }
-        bytes.getBytes(from, held, size, more);
+        bytes.getBytes(from, buffer, size, more);
         size += more;
     }
 
@@ -98,8 +98,8 @@ public final class MessageReader {
         } else {
             append(bytes, from, end);
             requireHeadroom(size);
-            header = Arrays.copyOf(held, headerSize);
-            body = Arrays.copyOfRange(held, headerSize, size);
+            header = Arrays.copyOf(buffer, headerSize);
+            body = Arrays.copyOfRange(buffer, headerSize, size);
             release();
         }
         headerSize = -1;
@@ -116,7 +116,7 @@ public final class MessageReader {
 
     /** The header of the incomplete message; {@code null} if it has not been buffered. */
     byte @Nullable [] bufferedHeader() {
-        return headerSize > 0 && headerSize <= size ? Arrays.copyOf(held, headerSize) : null;
+        return headerSize > 0 && headerSize <= size ? Arrays.copyOf(buffer, headerSize) : null;
     }
 
     /** Returns whether a complete message is available. */
@@ -125,7 +125,7 @@ public final class MessageReader {
     }
 
     /** Returns whether a message is partially received. */
-    public boolean isWithin() {
+    public boolean hasPartialMessage() {
         return size > 0;
     }
 
@@ -140,14 +140,14 @@ public final class MessageReader {
     /** Moves on to the next message. */
     public void next() {
         complete = false;
-        header = NOTHING;
-        body = NOTHING;
+        header = EMPTY;
+        body = EMPTY;
     }
 
     /** Releases the buffer. */
     public void release() {
-        budget.release(held.length);
-        held = NOTHING;
+        budget.release(buffer.length);
+        buffer = EMPTY;
         size = 0;
     }
 }

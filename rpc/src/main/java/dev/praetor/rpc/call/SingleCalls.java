@@ -59,8 +59,8 @@ public final class SingleCalls extends ChannelInboundHandlerAdapter implements C
         } finally {
             bytes.release();
         }
-        channel.config().setAutoRead(sequence.keptBytes() < CHUNK);
-        watch();
+        channel.config().setAutoRead(sequence.bufferedBytes() < CHUNK);
+        scheduleStallCheck();
     }
 
     @Override
@@ -72,14 +72,14 @@ public final class SingleCalls extends ChannelInboundHandlerAdapter implements C
     @Override
     public boolean write(byte[] head, byte[] body) {
         int size = head.length + body.length;
-        if (!outgoing.take(size)) {
+        if (!outgoing.tryReserve(size)) {
             return false;
         }
         reserved += size;
         queue.add(head);
         queue.add(body);
         pump();
-        watch();
+        scheduleStallCheck();
         return true;
     }
 
@@ -87,7 +87,7 @@ public final class SingleCalls extends ChannelInboundHandlerAdapter implements C
         while (!queue.isEmpty() && channel.isWritable()) {
             int size = (int) Math.min(CHUNK, queue.size());
             ByteBuf chunk = channel.alloc().directBuffer(size);
-            queue.take(size, (bytes, from, to) -> chunk.writeBytes(bytes, from, to - from));
+            queue.drain(size, (bytes, from, to) -> chunk.writeBytes(bytes, from, to - from));
             channel.write(chunk);
             progressed = true;
         }
@@ -108,7 +108,7 @@ public final class SingleCalls extends ChannelInboundHandlerAdapter implements C
         pump();
         if (queue.isEmpty()) {
             if (ending) {
-                hangUp();
+                flushAndClose();
                 return;
             }
             sequence.drained();
@@ -122,7 +122,7 @@ public final class SingleCalls extends ChannelInboundHandlerAdapter implements C
 
     @Override
     public void consumed(int bytes) {
-        if (!channel.config().isAutoRead() && sequence.keptBytes() < CHUNK) {
+        if (!channel.config().isAutoRead() && sequence.bufferedBytes() < CHUNK) {
             channel.config().setAutoRead(true);
         }
     }
@@ -131,50 +131,50 @@ public final class SingleCalls extends ChannelInboundHandlerAdapter implements C
     public void end() {
         ending = true;
         if (queue.isEmpty()) {
-            hangUp();
+            flushAndClose();
         }
     }
 
-    private void hangUp() {
+    private void flushAndClose() {
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }
 
     /** Schedules a stall check if the server is waiting for the client. */
-    private void watch() {
-        if (stallCheck == null && isAwaiting()) {
+    private void scheduleStallCheck() {
+        if (stallCheck == null && isWaitingForClient()) {
             progressed = false;
             stallCheck = channel.eventLoop().schedule(this::checkStalled, TIMEOUT_SECONDS, TimeUnit.SECONDS);
         }
     }
 
-    private boolean isAwaiting() {
-        return !queue.isEmpty() || !channel.isWritable() || sequence.isWithinRequest();
+    private boolean isWaitingForClient() {
+        return !queue.isEmpty() || !channel.isWritable() || sequence.hasPartialRequest();
     }
 
     private void checkStalled() {
         stallCheck = null;
-        if (!isAwaiting()) {
+        if (!isWaitingForClient()) {
             return;
         }
         if (!progressed) {
             channel.close();
             return;
         }
-        watch();
+        scheduleStallCheck();
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        gone();
+        cleanUp();
         context.fireChannelInactive();
     }
 
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
-        gone();
+        cleanUp();
     }
 
-    private void gone() {
+    private void cleanUp() {
         Future<?> pending = stallCheck;
         if (pending != null) {
             pending.cancel(false);

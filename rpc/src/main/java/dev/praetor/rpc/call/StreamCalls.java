@@ -34,7 +34,7 @@ final class StreamCalls implements StreamHandler, CallSink {
     @Override
     public void data(ByteBuf bytes, int from, int to) {
         sequence.data(bytes, from, to);
-        stream.awaitInput(sequence.isWithinRequest());
+        stream.awaitInput(sequence.hasPartialRequest());
     }
 
     @Override
@@ -59,8 +59,8 @@ final class StreamCalls implements StreamHandler, CallSink {
     @Override
     public boolean write(byte[] head, byte[] body) {
         int size = head.length + body.length;
-        if (!stream.takesAtOnce(size)) {
-            if (!outgoing.take(size)) {
+        if (!stream.canWriteImmediately(size)) {
+            if (!outgoing.tryReserve(size)) {
                 return false;
             }
             reserved += size;

@@ -19,7 +19,7 @@ public final class ValueScanner {
 
     private long length;
     /** The number of values per unit of length, or 0 if the length counts content bytes. */
-    private int valuesEach;
+    private int valuesPerUnit;
 
     private int extraContent;
 
@@ -34,9 +34,9 @@ public final class ValueScanner {
         int at = from;
         while (true) {
             if (content > 0) {
-                long passed = Math.min(content, to - at);
-                at += (int) passed;
-                content -= passed;
+                long skipped = Math.min(content, to - at);
+                at += (int) skipped;
+                content -= skipped;
                 if (content > 0) {
                     return NOT_FOUND;
                 }
@@ -49,7 +49,7 @@ public final class ValueScanner {
                 if (lengthBytes > 0) {
                     return NOT_FOUND;
                 }
-                counted();
+                applyLength();
                 continue;
             }
             if (values == 0) {
@@ -65,13 +65,13 @@ public final class ValueScanner {
     }
 
     /** Returns the minimum number of bytes needed to complete the value. */
-    public long needs() {
+    public long minRemainingBytes() {
         return values + content + lengthBytes;
     }
 
-    private void counted() {
-        if (valuesEach > 0) {
-            values += valuesEach * length;
+    private void applyLength() {
+        if (valuesPerUnit > 0) {
+            values += valuesPerUnit * length;
         } else {
             content = length + extraContent;
         }
@@ -120,10 +120,10 @@ public final class ValueScanner {
         }
     }
 
-    private void length(int size, int eachValues, int extra) {
+    private void length(int size, int perUnit, int extra) {
         lengthBytes = size;
         length = 0;
-        valuesEach = eachValues;
+        valuesPerUnit = perUnit;
         extraContent = extra;
     }
 }

@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 /** A stream that carries one call at a time. Confined to the connection's event loop. */
 final class CallStream implements StreamHandler {
 
-    private final PooledConnection link;
+    private final PooledConnection connection;
     private final MessageReader reader;
     private @Nullable Stream stream;
     private @Nullable PendingCall call;
     private long sequence;
 
-    CallStream(PooledConnection link, MessageReader reader) {
-        this.link = link;
+    CallStream(PooledConnection connection, MessageReader reader) {
+        this.connection = connection;
         this.reader = reader;
     }
 
@@ -38,8 +38,8 @@ final class CallStream implements StreamHandler {
         return current;
     }
 
-    PooledConnection link() {
-        return link;
+    PooledConnection connection() {
+        return connection;
     }
 
     @Nullable
@@ -85,19 +85,19 @@ final class CallStream implements StreamHandler {
         }
         call = null;
         if (header.error().isEmpty()) {
-            link.finished(done, this, true);
+            connection.finished(done, this, true);
             done.complete(new Outcome.Success<>(body));
             return;
         }
         // Consul closes a stream after any error, because it cannot tell which errors leave the stream usable.
         stream().close();
-        link.finished(done, this, false);
+        connection.finished(done, this, false);
         done.complete(new Outcome.Failure<>(new RemoteException(header.error())));
     }
 
-    private void abort(String text, @Nullable Throwable cause) {
+    private void abort(String message, @Nullable Throwable cause) {
         stream().reset();
-        lost(text, cause);
+        lost(message, cause);
     }
 
     /** Abandons the call. Closing the stream is the only way for a Consul client to tell the server. */
@@ -123,13 +123,13 @@ final class CallStream implements StreamHandler {
         lost(reason, null);
     }
 
-    private void lost(String text, @Nullable Throwable cause) {
+    private void lost(String message, @Nullable Throwable cause) {
         reader.release();
         PendingCall lost = call;
         call = null;
-        link.lost(this, lost);
+        connection.lost(this, lost);
         if (lost != null) {
-            lost.fail(text, cause);
+            lost.fail(message, cause);
         }
     }
 }

@@ -44,9 +44,9 @@ public final class ConnectionPool implements CallClient {
             return InsecureCall.start(dialer, server, method, body, timeout);
         }
         PendingCall call = new PendingCall(server, method, body, timeout, System.nanoTime());
-        EventLoop here = loops.current();
-        if (here != null) {
-            submit(call, here);
+        EventLoop currentLoop = loops.current();
+        if (currentLoop != null) {
+            submit(call, currentLoop);
             return call.reply;
         }
         submit(call, loops.of(server.hashCode()));
@@ -70,9 +70,9 @@ public final class ConnectionPool implements CallClient {
     }
 
     /** Resubmits a call to its server's current peer. Runs on the event loop of the previous peer. */
-    void submitAgain(PendingCall call) {
-        EventLoop here = loops.current();
-        submit(call, here == null ? loops.of(call.server.hashCode()) : here);
+    void resubmit(PendingCall call) {
+        EventLoop currentLoop = loops.current();
+        submit(call, currentLoop == null ? loops.of(call.server.hashCode()) : currentLoop);
     }
 
     void forget(ServerAddress server, EventLoop loop, Peer peer) {

@@ -44,13 +44,13 @@ final class ConnectionSetup {
     }
 
     void begin() {
-        if (protocol != PortProtocol.INSECURE && !security.outgoing(server)) {
-            announce();
+        if (protocol != PortProtocol.INSECURE && !security.usesTls(server)) {
+            sendProtocolByte();
             return;
         }
         SslHandler tls;
         try {
-            tls = new SslHandler(security.connecting(server));
+            tls = new SslHandler(security.newClientEngine(server));
         } catch (SSLException cause) {
             fail(cause);
             return;
@@ -61,14 +61,14 @@ final class ConnectionSetup {
                 fail(done.cause());
                 return;
             }
-            announce();
+            sendProtocolByte();
         });
         // The TLS byte is sent in plaintext, so write it before adding the handler.
         channel.write(oneByte(protocol == PortProtocol.INSECURE ? PortProtocol.INSECURE.code() : PortProtocol.TLS));
         channel.pipeline().addLast(tls, new TlsErrorTranslator(security));
     }
 
-    private void announce() {
+    private void sendProtocolByte() {
         if (protocol != PortProtocol.INSECURE) {
             channel.write(oneByte(protocol.code()));
         }

@@ -27,7 +27,7 @@ final class Deadlines {
     }
 
     void add(PendingCall call) {
-        call.place = calls.size();
+        call.deadlineIndex = calls.size();
         calls.add(call);
         Future<?> waiting = timer;
         if (waiting == null) {
@@ -40,15 +40,15 @@ final class Deadlines {
 
     /** Does nothing if the call is not tracked. */
     void remove(PendingCall call) {
-        int place = call.place;
-        if (place < 0) {
+        int index = call.deadlineIndex;
+        if (index < 0) {
             return;
         }
-        call.place = -1;
+        call.deadlineIndex = -1;
         PendingCall last = calls.removeLast();
         if (last != call) {
-            calls.set(place, last);
-            last.place = place;
+            calls.set(index, last);
+            last.deadlineIndex = index;
         }
     }
 
@@ -64,13 +64,13 @@ final class Deadlines {
     private void sweep() {
         timer = null;
         long now = System.nanoTime();
-        List<PendingCall> late = new ArrayList<>();
+        List<PendingCall> overdue = new ArrayList<>();
         for (PendingCall each : calls) {
             if (each.deadline - now <= 0) {
-                late.add(each);
+                overdue.add(each);
             }
         }
-        for (PendingCall each : late) {
+        for (PendingCall each : overdue) {
             remove(each);
             expired.accept(each);
         }

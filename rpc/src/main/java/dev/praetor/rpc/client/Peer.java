@@ -30,7 +30,7 @@ final class Peer implements DialListener {
     private final Dialer dialer;
     private final Limits settings;
     private final Deque<PendingCall> waiting = new ArrayDeque<>();
-    private final Set<PooledConnection> links = new HashSet<>();
+    private final Set<PooledConnection> connections = new HashSet<>();
     private final Deadlines deadlines;
     private @Nullable PooledConnection current;
     private @Nullable Future<?> idleTimer;
@@ -56,7 +56,7 @@ final class Peer implements DialListener {
         try {
             loop.execute(task);
             return true;
-        } catch (RejectedExecutionException ended) {
+        } catch (RejectedExecutionException shutDown) {
             return false;
         }
     }
@@ -69,7 +69,7 @@ final class Peer implements DialListener {
     void submit(PendingCall call) {
         if (closed) {
             // This peer was closed as idle after the pool lookup, and may have been replaced.
-            pool.submitAgain(call);
+            pool.resubmit(call);
             return;
         }
         if (waiting.size() >= MAX_WAITING) {
@@ -77,8 +77,8 @@ final class Peer implements DialListener {
             return;
         }
         deadlines.add(call);
-        PooledConnection link = current;
-        if (waiting.isEmpty() && link != null && link.isUsable() && link.start(call)) {
+        PooledConnection connection = current;
+        if (waiting.isEmpty() && connection != null && connection.isUsable() && connection.start(call)) {
             return;
         }
         waiting.add(call);
@@ -86,8 +86,8 @@ final class Peer implements DialListener {
     }
 
     private void connect() {
-        PooledConnection link = current;
-        if (link != null && link.isUsable() || dialing) {
+        PooledConnection connection = current;
+        if (connection != null && connection.isUsable() || dialing) {
             return;
         }
         dialing = true;
@@ -101,10 +101,10 @@ final class Peer implements DialListener {
             channel.close().addListener(done -> {});
             return;
         }
-        PooledConnection link = new PooledConnection(this, channel);
-        links.add(link);
-        current = link;
-        awaitIdle(settings.idleTime().toNanos());
+        PooledConnection connection = new PooledConnection(this, channel);
+        connections.add(connection);
+        current = connection;
+        scheduleIdleCheck(settings.idleTime().toNanos());
         serveWaiting();
     }
 
@@ -121,15 +121,15 @@ final class Peer implements DialListener {
 
     /** Starts waiting calls for as long as the connection accepts them. */
     void serveWaiting() {
-        PooledConnection link = current;
-        if (serving || link == null || waiting.isEmpty()) {
+        PooledConnection connection = current;
+        if (serving || connection == null || waiting.isEmpty()) {
             return;
         }
         serving = true;
         try {
-            while (!waiting.isEmpty() && link.isUsable()) {
+            while (!waiting.isEmpty() && connection.isUsable()) {
                 PendingCall call = waiting.getFirst();
-                if (call.place >= 0 && !link.start(call)) {
+                if (call.deadlineIndex >= 0 && !connection.start(call)) {
                     return;
                 }
                 waiting.removeFirst();
@@ -160,13 +160,13 @@ final class Peer implements DialListener {
         if (stream == null) {
             waiting.remove(call);
         } else if (stream.call() == call) {
-            stream.link().abandon(stream);
+            stream.connection().abandon(stream);
         }
     }
 
     /** Stops using a connection for new calls. */
-    void retire(PooledConnection link) {
-        if (current == link) {
+    void retire(PooledConnection connection) {
+        if (current == connection) {
             current = null;
             if (!waiting.isEmpty()) {
                 connect();
@@ -175,38 +175,38 @@ final class Peer implements DialListener {
     }
 
     /** Called when a connection closes. */
-    void ended(PooledConnection link) {
-        links.remove(link);
-        retire(link);
+    void ended(PooledConnection connection) {
+        connections.remove(connection);
+        retire(connection);
         closeWhenUnused();
     }
 
-    private void awaitIdle(long nanos) {
-        Future<?> before = idleTimer;
-        if (before != null) {
-            before.cancel(false);
+    private void scheduleIdleCheck(long nanos) {
+        Future<?> previous = idleTimer;
+        if (previous != null) {
+            previous.cancel(false);
         }
         idleTimer = loop.schedule(this::closeIfIdle, Math.max(1, nanos), TimeUnit.NANOSECONDS);
     }
 
     private void closeIfIdle() {
         idleTimer = null;
-        PooledConnection link = current;
-        if (link == null) {
+        PooledConnection connection = current;
+        if (connection == null) {
             return;
         }
-        long left = settings.idleTime().toNanos() - (System.nanoTime() - link.lastUsed());
-        if (link.active() > 0) {
-            awaitIdle(settings.idleTime().toNanos());
-        } else if (left > 0) {
-            awaitIdle(left);
+        long remaining = settings.idleTime().toNanos() - (System.nanoTime() - connection.lastUsed());
+        if (connection.active() > 0) {
+            scheduleIdleCheck(settings.idleTime().toNanos());
+        } else if (remaining > 0) {
+            scheduleIdleCheck(remaining);
         } else {
-            link.close("idle");
+            connection.close("idle");
         }
     }
 
     private void closeWhenUnused() {
-        if (!closed && links.isEmpty() && waiting.isEmpty() && !dialing) {
+        if (!closed && connections.isEmpty() && waiting.isEmpty() && !dialing) {
             forget();
         }
     }
@@ -230,13 +230,13 @@ final class Peer implements DialListener {
         while (!waiting.isEmpty()) {
             waiting.remove().fail(ConnectionPool.SHUT_DOWN, null);
         }
-        for (PooledConnection each : Set.copyOf(links)) {
+        for (PooledConnection each : Set.copyOf(connections)) {
             each.close(ConnectionPool.SHUT_DOWN);
         }
     }
 
     /** Returns the number of connections. */
-    int links() {
-        return links.size();
+    int connections() {
+        return connections.size();
     }
 }

@@ -23,7 +23,7 @@ final class PendingCall {
     @Nullable
     CallStream stream;
     /** Its index in the deadline list, or -1 if it is not tracked. */
-    int place = -1;
+    int deadlineIndex = -1;
 
     private volatile @Nullable Peer peer;
 
@@ -47,9 +47,9 @@ final class PendingCall {
         }
     }
 
-    void fail(String text, @Nullable Throwable cause) {
+    void fail(String message, @Nullable Throwable cause) {
         CallStream used = stream;
-        complete(new Outcome.Failure<>(new CallFailedException(text, used != null && used.transmitted(), cause)));
+        complete(new Outcome.Failure<>(new CallFailedException(message, used != null && used.transmitted(), cause)));
     }
 
     /** Completes the reply. An exception from the caller's callback must not break the shared connection. */

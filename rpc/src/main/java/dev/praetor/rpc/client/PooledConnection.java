@@ -63,13 +63,13 @@ final class PooledConnection implements SessionListener {
         lastUsed = System.nanoTime();
         peer.finished(call);
         if (reusable) {
-            keep(stream);
+            recycle(stream);
         }
         peer.serveWaiting();
         closeWhenUnused();
     }
 
-    private void keep(CallStream stream) {
+    private void recycle(CallStream stream) {
         if (isUsable() && idle.size() < peer.settings().idleStreams()) {
             idle.addLast(stream);
         } else {
@@ -111,7 +111,7 @@ final class PooledConnection implements SessionListener {
     }
 
     @Override
-    public void openingEased() {
+    public void backlogSlotFreed() {
         peer.serveWaiting();
     }
 

@@ -36,7 +36,7 @@ final class Dispatch {
     boolean serves(PortProtocol protocol) {
         return switch (protocol) {
             case SINGLE, MULTIPLEX, INSECURE -> true;
-            case SNAPSHOT -> services.archives() != null;
+            case SNAPSHOT -> services.snapshots() != null;
             default -> services.takeover(protocol) != null;
         };
     }
@@ -58,7 +58,7 @@ final class Dispatch {
             if (protocol == PortProtocol.RAFT) {
                 observer.handedToRaft();
             }
-            takeover.take(channel, origin);
+            takeover.takeOver(channel, origin);
             return true;
         }
         return switch (protocol) {
@@ -71,11 +71,11 @@ final class Dispatch {
                 yield true;
             }
             case SNAPSHOT -> {
-                SnapshotRpcHandler archives = services.archives();
-                if (archives == null) {
+                SnapshotRpcHandler snapshots = services.snapshots();
+                if (snapshots == null) {
                     yield false;
                 }
-                SnapshotConnectionRunner.serve(channel, archives, origin);
+                SnapshotConnectionRunner.serve(channel, snapshots, origin);
                 yield true;
             }
             default -> false;

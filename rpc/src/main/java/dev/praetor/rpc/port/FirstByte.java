@@ -34,7 +34,7 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
     private static final int MAX_PROTOCOL_BYTE = 9;
 
     /** The name of the handler below TLS. */
-    private static final String LOWEST = "request end";
+    private static final String INTERCEPTOR_NAME = "request end";
 
     private enum Layer {
         PLAIN(Start.ANNOUNCED),
@@ -73,7 +73,7 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
     private void onTimeout(ChannelHandlerContext context) {
         LOG.atError()
                 .addKeyValue("conn", from(context))
-                .addKeyValue("error", "read tcp " + ends(context) + ": i/o timeout")
+                .addKeyValue("error", "read tcp " + endpoints(context) + ": i/o timeout")
                 .log("failed to read byte");
         end(context);
     }
@@ -86,38 +86,38 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
             return;
         }
         int code = bytes.getUnsignedByte(bytes.readerIndex());
-        if (layer == Layer.PLAIN && code > MAX_PROTOCOL_BYTE && security.offered()) {
-            secure(context, Layer.NATIVE_TLS, bytes);
+        if (layer == Layer.PLAIN && code > MAX_PROTOCOL_BYTE && security.acceptsNativeTls()) {
+            startTls(context, Layer.NATIVE_TLS, bytes);
             return;
         }
         bytes.skipBytes(1);
         if (layer == Layer.PLAIN) {
-            plain(context, code, bytes);
+            onPlaintextByte(context, code, bytes);
             return;
         }
         // With insecure and native TLS, the protocol is chosen at the end of the handshake, before any data is read.
-        inside(context, code, bytes);
+        onTlsByte(context, code, bytes);
     }
 
-    private void plain(ChannelHandlerContext context, int code, ByteBuf rest) {
+    private void onPlaintextByte(ChannelHandlerContext context, int code, ByteBuf rest) {
         if (code == PortProtocol.TLS) {
-            secure(context, Layer.TLS, rest);
+            startTls(context, Layer.TLS, rest);
             return;
         }
         if (code == PortProtocol.INSECURE.code()) {
-            secure(context, Layer.INSECURE_TLS, rest);
+            startTls(context, Layer.INSECURE_TLS, rest);
             return;
         }
-        if (security.required()) {
+        if (security.isRequired()) {
             LOG.atWarn().addKeyValue("conn", from(context)).log("Non-TLS connection attempted with VerifyIncoming set");
             rest.release();
             end(context);
             return;
         }
-        chosen(context, code, rest);
+        selectProtocol(context, code, rest);
     }
 
-    private void inside(ChannelHandlerContext context, int code, ByteBuf rest) {
+    private void onTlsByte(ChannelHandlerContext context, int code, ByteBuf rest) {
         if (code == PortProtocol.TLS || code == PortProtocol.INSECURE.code()) {
             LOG.atError()
                     .addKeyValue("conn", from(context))
@@ -126,10 +126,10 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
             end(context);
             return;
         }
-        chosen(context, code, rest);
+        selectProtocol(context, code, rest);
     }
 
-    private void chosen(ChannelHandlerContext context, int code, ByteBuf rest) {
+    private void selectProtocol(ChannelHandlerContext context, int code, ByteBuf rest) {
         PortProtocol protocol = PortProtocol.of(code);
         if (protocol == null || !dispatch.serves(protocol)) {
             // Consul agents keep retrying protocols that Praetor does not implement, so log those at debug level.
@@ -144,10 +144,10 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
         handOver(context, protocol, rest);
     }
 
-    private void secure(ChannelHandlerContext context, Layer kind, ByteBuf rest) {
+    private void startTls(ChannelHandlerContext context, Layer kind, ByteBuf rest) {
         SSLEngine engine;
         try {
-            engine = security.incoming(kind.start);
+            engine = security.newServerEngine(kind.start);
         } catch (SSLException cause) {
             LOG.atError()
                     .addKeyValue("conn", from(context))
@@ -159,24 +159,24 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
         }
         layer = kind;
         if (kind == Layer.NATIVE_TLS) {
-            engine.setHandshakeApplicationProtocolSelector((ignored, names) -> servedName(names));
+            engine.setHandshakeApplicationProtocolSelector((ignored, names) -> selectAlpn(names));
         }
         SslHandler handler = new SslHandler(engine);
         tls = handler;
         // This handler's deadline also covers the TLS handshake.
         handler.setHandshakeTimeoutMillis(0);
         handler.handshakeFuture().addListener(done -> onHandshakeDone(context, done.isSuccess() ? null : done.cause()));
-        CloseNotifyInterceptor lowest = new CloseNotifyInterceptor();
-        context.pipeline().addBefore(context.name(), LOWEST, lowest);
+        CloseNotifyInterceptor interceptor = new CloseNotifyInterceptor();
+        context.pipeline().addBefore(context.name(), INTERCEPTOR_NAME, interceptor);
         context.pipeline().addBefore(context.name(), "tls", handler);
-        ChannelHandlerContext below = context.pipeline().context(LOWEST);
+        ChannelHandlerContext below = context.pipeline().context(INTERCEPTOR_NAME);
         if (!rest.isReadable()) {
             rest.release();
             return;
         }
         try {
-            lowest.channelRead(below, rest);
-            lowest.channelReadComplete(below);
+            interceptor.channelRead(below, rest);
+            interceptor.channelReadComplete(below);
         } catch (Exception cause) {
             // The handshake listener has already logged the reason.
             end(context);
@@ -184,7 +184,7 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
     }
 
     /** Returns the client's first supported ALPN name, or null, which sends the no_application_protocol alert. */
-    private @Nullable String servedName(List<String> names) {
+    private @Nullable String selectAlpn(List<String> names) {
         for (String name : names) {
             PortProtocol protocol = PortProtocol.ofAlpn(name);
             if (protocol != null && dispatch.serves(protocol)) {
@@ -226,15 +226,15 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
     }
 
     private String reason(Throwable failure) {
-        return failure instanceof SSLException refused ? security.reason(refused) : SocketErrors.reason(failure);
+        return failure instanceof SSLException tlsFailure ? security.reason(tlsFailure) : SocketErrors.reason(failure);
     }
 
     private void handOver(ChannelHandlerContext context, PortProtocol protocol, ByteBuf rest) {
         settled = true;
-        cancel();
+        cancelDeadline();
         SslHandler handler = tls;
         if (handler != null && protocol != PortProtocol.SNAPSHOT) {
-            context.pipeline().remove(LOWEST);
+            context.pipeline().remove(INTERCEPTOR_NAME);
         }
         boolean accepted = dispatch.accept(
                 context.channel(),
@@ -256,7 +256,7 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        cancel();
+        cancelDeadline();
         settled = true;
         context.fireChannelInactive();
     }
@@ -269,20 +269,20 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
 
     private void end(ChannelHandlerContext context) {
         settled = true;
-        cancel();
+        cancelDeadline();
         context.close();
     }
 
-    private static String ends(ChannelHandlerContext context) {
-        String own = CallOrigin.from(context.channel().localAddress());
-        return own.substring("from=".length()) + "->" + from(context).substring("from=".length());
+    private static String endpoints(ChannelHandlerContext context) {
+        String local = CallOrigin.from(context.channel().localAddress());
+        return local.substring("from=".length()) + "->" + from(context).substring("from=".length());
     }
 
     private static String from(ChannelHandlerContext context) {
         return CallOrigin.from(context.channel().remoteAddress());
     }
 
-    private void cancel() {
+    private void cancelDeadline() {
         if (deadline != null) {
             deadline.cancel(false);
             deadline = null;

@@ -16,7 +16,7 @@ public final class PortServices {
 
     private final CallHandler calls;
     private final Map<PortProtocol, ChannelTakeover> takeovers = new EnumMap<>(PortProtocol.class);
-    private volatile @Nullable SnapshotRpcHandler archives;
+    private volatile @Nullable SnapshotRpcHandler snapshots;
 
     /**
      * @param calls handles all RPCs, whatever their transport
@@ -32,8 +32,8 @@ public final class PortServices {
     }
 
     /** Sets the handler for snapshot connections. */
-    public PortServices archives(SnapshotRpcHandler handler) {
-        archives = handler;
+    public PortServices snapshots(SnapshotRpcHandler handler) {
+        snapshots = handler;
         return this;
     }
 
@@ -42,8 +42,8 @@ public final class PortServices {
     }
 
     @Nullable
-    SnapshotRpcHandler archives() {
-        return archives;
+    SnapshotRpcHandler snapshots() {
+        return snapshots;
     }
 
     synchronized @Nullable ChannelTakeover takeover(PortProtocol protocol) {

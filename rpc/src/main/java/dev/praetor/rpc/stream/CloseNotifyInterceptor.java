@@ -24,13 +24,13 @@ public final class CloseNotifyInterceptor extends ChannelInboundHandlerAdapter {
     private int length = HEADER;
 
     /** The number of bytes of the current record seen so far. */
-    private int passed;
+    private int consumed;
 
     private @Nullable Runnable listener;
     private boolean ended;
 
     /** Intercepts the next alert and runs the listener once instead of forwarding it. */
-    void emit(Runnable ended) {
+    void onCloseNotify(Runnable ended) {
         listener = ended;
     }
 
@@ -42,7 +42,7 @@ public final class CloseNotifyInterceptor extends ChannelInboundHandlerAdapter {
             return;
         }
         while (true) {
-            int records = untilAlert(bytes);
+            int records = bytesBeforeAlert(bytes);
             if (records == bytes.readableBytes()) {
                 context.fireChannelRead(bytes);
                 return;
@@ -51,49 +51,49 @@ public final class CloseNotifyInterceptor extends ChannelInboundHandlerAdapter {
             if (records > 0) {
                 context.fireChannelRead(bytes.readRetainedSlice(records));
             }
-            Runnable notified = listener;
-            if (notified != null) {
+            Runnable callback = listener;
+            if (callback != null) {
                 ended = true;
                 bytes.release();
-                notified.run();
+                callback.run();
                 return;
             }
-            pass(bytes.getByte(bytes.readerIndex()));
+            consumeHeaderByte(bytes.getByte(bytes.readerIndex()));
             context.fireChannelRead(bytes.readRetainedSlice(1));
         }
     }
 
     /** Returns the number of bytes before the next alert. */
-    private int untilAlert(ByteBuf bytes) {
+    private int bytesBeforeAlert(ByteBuf bytes) {
         int at = bytes.readerIndex();
         int end = bytes.writerIndex();
         while (at < end) {
-            if (passed == 0 && bytes.getUnsignedByte(at) == ALERT) {
+            if (consumed == 0 && bytes.getUnsignedByte(at) == ALERT) {
                 break;
             }
-            if (passed < HEADER) {
-                pass(bytes.getByte(at));
+            if (consumed < HEADER) {
+                consumeHeaderByte(bytes.getByte(at));
                 at++;
             } else {
-                int step = Math.min(end - at, length - passed);
-                passed += step;
+                int step = Math.min(end - at, length - consumed);
+                consumed += step;
                 at += step;
             }
-            if (passed == length) {
-                passed = 0;
+            if (consumed == length) {
+                consumed = 0;
                 length = HEADER;
             }
         }
         return at - bytes.readerIndex();
     }
 
-    private void pass(byte next) {
+    private void consumeHeaderByte(byte next) {
         // The last two header bytes hold the record length.
-        if (passed == HEADER - 2) {
+        if (consumed == HEADER - 2) {
             length += (next & 0xff) << 8;
-        } else if (passed == HEADER - 1) {
+        } else if (consumed == HEADER - 1) {
             length += next & 0xff;
         }
-        passed++;
+        consumed++;
     }
 }

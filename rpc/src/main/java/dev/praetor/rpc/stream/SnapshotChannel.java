@@ -53,7 +53,7 @@ public final class SnapshotChannel extends ChannelInboundHandlerAdapter implemen
         this.tls = channel.pipeline().get(SslHandler.class);
         this.input = new SnapshotInput(channel, IDLE_TIMEOUT.toMillis(), this::resumeReading);
         this.halfClosed = channel.eventLoop().newPromise();
-        this.output = new SnapshotOutput(channel, IDLE_TIMEOUT.toMillis(), this::halfClose, input::distrust);
+        this.output = new SnapshotOutput(channel, IDLE_TIMEOUT.toMillis(), this::halfClose, input::markBroken);
     }
 
     /** Starts an exchange on a connection. Call on its event loop. */
@@ -69,7 +69,7 @@ public final class SnapshotChannel extends ChannelInboundHandlerAdapter implemen
         if (end != null
                 && tls != null
                 && tls.engine().getSession().getProtocol().equals("TLSv1.2")) {
-            end.emit(exchange::inputEnded);
+            end.onCloseNotify(exchange::inputEnded);
         }
         return exchange;
     }
@@ -91,7 +91,7 @@ public final class SnapshotChannel extends ChannelInboundHandlerAdapter implemen
 
     @Override
     public byte[] readValue(int limit) throws IOException {
-        return input.value(limit);
+        return input.readValue(limit);
     }
 
     /** Half-closes after all pending writes, which go through the same event loop. */
@@ -159,10 +159,10 @@ public final class SnapshotChannel extends ChannelInboundHandlerAdapter implemen
     void abort() {
         input.discard();
         output.fail("closed");
-        hangUp();
+        resetConnection();
     }
 
-    private void hangUp() {
+    private void resetConnection() {
         onLoop(() -> {
             if (channel.isOpen()) {
                 channel.config().setOption(ChannelOption.SO_LINGER, 0);
@@ -192,7 +192,7 @@ public final class SnapshotChannel extends ChannelInboundHandlerAdapter implemen
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         boolean shutDown = event instanceof ChannelInputShutdownEvent;
         boolean closed = event instanceof SslCloseCompletionEvent;
-        if (shutDown && tls != null || event instanceof SslCloseCompletionEvent tried && !tried.isSuccess()) {
+        if (shutDown && tls != null || event instanceof SslCloseCompletionEvent completion && !completion.isSuccess()) {
             input.fail("unexpected EOF");
         }
         if (shutDown || closed) {
@@ -220,6 +220,6 @@ public final class SnapshotChannel extends ChannelInboundHandlerAdapter implemen
         String reason = SocketErrors.reason(cause);
         input.fail(reason);
         output.fail(reason);
-        hangUp();
+        resetConnection();
     }
 }

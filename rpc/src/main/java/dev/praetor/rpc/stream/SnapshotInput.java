@@ -26,7 +26,7 @@ final class SnapshotInput extends InputStream {
     private final Runnable resume;
     private final Deque<byte[]> chunks = new ArrayDeque<>();
     private int at;
-    private int held;
+    private int buffered;
     private boolean finished;
     private boolean closed;
     private @Nullable String broken;
@@ -48,8 +48,8 @@ final class SnapshotInput extends InputStream {
         byte[] chunk = new byte[bytes.readableBytes()];
         bytes.readBytes(chunk);
         chunks.add(chunk);
-        held += chunk.length;
-        if (held >= SnapshotExchange.BUFFER) {
+        buffered += chunk.length;
+        if (buffered >= SnapshotExchange.BUFFER) {
             channel.config().setAutoRead(false);
         }
         notifyAll();
@@ -72,7 +72,7 @@ final class SnapshotInput extends InputStream {
      * Records a write failure, so that the end of input is treated as an error. Data that the peer sent earlier may
      * still arrive.
      */
-    synchronized void distrust(String reason) {
+    synchronized void markBroken(String reason) {
         broken = reason;
     }
 
@@ -109,11 +109,11 @@ final class SnapshotInput extends InputStream {
 
     @Override
     public synchronized int available() {
-        return held;
+        return buffered;
     }
 
     /** Reads one msgpack value. */
-    synchronized byte[] value(int limit) throws IOException {
+    synchronized byte[] readValue(int limit) throws IOException {
         ValueScanner scanner = new ValueScanner();
         ByteArrayOutputStream value = new ByteArrayOutputStream();
         while (true) {
@@ -126,7 +126,7 @@ final class SnapshotInput extends InputStream {
             int to = end < 0 ? first.length : end;
             value.write(first, from, to - from);
             advance(to - from);
-            if (value.size() + (end < 0 ? scanner.needs() : 0) > limit) {
+            if (value.size() + (end < 0 ? scanner.minRemainingBytes() : 0) > limit) {
                 throw new IOException("message exceeds the limit of " + limit + " bytes");
             }
             if (end >= 0) {
@@ -153,12 +153,12 @@ final class SnapshotInput extends InputStream {
             if (finished) {
                 return false;
             }
-            long left = (deadline - System.nanoTime()) / 1_000_000;
-            if (left <= 0) {
+            long remainingMillis = (deadline - System.nanoTime()) / 1_000_000;
+            if (remainingMillis <= 0) {
                 throw new IOException("i/o timeout");
             }
             try {
-                wait(left);
+                wait(remainingMillis);
             } catch (InterruptedException cause) {
                 Thread.currentThread().interrupt();
                 InterruptedIOException stopped = new InterruptedIOException("interrupted");
@@ -171,12 +171,12 @@ final class SnapshotInput extends InputStream {
 
     private void advance(int count) {
         at += count;
-        held -= count;
+        buffered -= count;
         if (at == chunks.getFirst().length) {
             chunks.removeFirst();
             at = 0;
         }
-        if (held < SnapshotExchange.BUFFER / 2) {
+        if (buffered < SnapshotExchange.BUFFER / 2) {
             resumeReading();
         }
     }
@@ -195,7 +195,7 @@ final class SnapshotInput extends InputStream {
         finished = false;
         chunks.clear();
         at = 0;
-        held = 0;
+        buffered = 0;
         notifyAll();
     }
 }

@@ -55,13 +55,13 @@ final class SnapshotOutput extends OutputStream {
             throw new IOException("closed");
         }
         int from = offset;
-        int left = length;
-        while (left > 0) {
-            int count = Math.min(left, BUFFER_SIZE - size);
+        int remaining = length;
+        while (remaining > 0) {
+            int count = Math.min(remaining, BUFFER_SIZE - size);
             System.arraycopy(source, from, buffer, size, count);
             size += count;
             from += count;
-            left -= count;
+            remaining -= count;
             if (size == BUFFER_SIZE) {
                 flush();
             }
@@ -101,12 +101,12 @@ final class SnapshotOutput extends OutputStream {
     private void await() throws IOException {
         long deadline = System.nanoTime() + timeoutMillis * 1_000_000;
         while (inFlight >= SnapshotExchange.BUFFER && failure == null) {
-            long left = (deadline - System.nanoTime()) / 1_000_000;
-            if (left <= 0) {
+            long remaining = (deadline - System.nanoTime()) / 1_000_000;
+            if (remaining <= 0) {
                 throw new IOException("i/o timeout");
             }
             try {
-                wait(left);
+                wait(remaining);
             } catch (InterruptedException cause) {
                 Thread.currentThread().interrupt();
                 InterruptedIOException stopped = new InterruptedIOException("interrupted");

@@ -6,28 +6,28 @@ import java.util.Deque;
 /** A FIFO queue of bytes to send that does not copy them. Not thread-safe. */
 public final class ByteQueue {
 
-    private static final class Piece {
+    private static final class Chunk {
         final byte[] bytes;
         int at;
 
-        Piece(byte[] bytes) {
+        Chunk(byte[] bytes) {
             this.bytes = bytes;
         }
     }
 
     /** Receives bytes removed from a queue. */
     @FunctionalInterface
-    public interface Taker {
-        void take(byte[] bytes, int from, int to);
+    public interface Sink {
+        void accept(byte[] bytes, int from, int to);
     }
 
-    private final Deque<Piece> pieces = new ArrayDeque<>(4);
+    private final Deque<Chunk> chunks = new ArrayDeque<>(4);
     private long size;
 
     /** Appends an array, which must not be modified afterwards. */
     public void add(byte[] bytes) {
         if (bytes.length > 0) {
-            pieces.add(new Piece(bytes));
+            chunks.add(new Chunk(bytes));
             size += bytes.length;
         }
     }
@@ -41,22 +41,22 @@ public final class ByteQueue {
     }
 
     public void clear() {
-        pieces.clear();
+        chunks.clear();
         size = 0;
     }
 
     /** Removes the next {@code count} bytes. The queue must hold at least that many. */
-    public void take(int count, Taker taker) {
+    public void drain(int count, Sink sink) {
         size -= count;
-        int left = count;
-        while (left > 0) {
-            Piece first = pieces.getFirst();
-            int some = Math.min(left, first.bytes.length - first.at);
-            taker.take(first.bytes, first.at, first.at + some);
-            first.at += some;
-            left -= some;
+        int remaining = count;
+        while (remaining > 0) {
+            Chunk first = chunks.getFirst();
+            int length = Math.min(remaining, first.bytes.length - first.at);
+            sink.accept(first.bytes, first.at, first.at + length);
+            first.at += length;
+            remaining -= length;
             if (first.at == first.bytes.length) {
-                pieces.removeFirst();
+                chunks.removeFirst();
             }
         }
     }

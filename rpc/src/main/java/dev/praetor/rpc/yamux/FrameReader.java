@@ -77,15 +77,15 @@ final class FrameReader {
 
     private void frame(int version, int type, int flags, int id, int length) {
         if (version != Frames.VERSION) {
-            session.violated("invalid protocol version");
+            session.protocolError("invalid protocol version");
             return;
         }
         switch (type) {
             case Frames.DATA -> data(flags, id, length);
             case Frames.WINDOW_UPDATE -> window(flags, id, length);
-            case Frames.PING -> session.pinged(flags, length);
+            case Frames.PING -> session.onPing(flags, length);
             case Frames.GO_AWAY -> session.onGoAway(length);
-            default -> session.violated("invalid msg type");
+            default -> session.protocolError("invalid msg type");
         }
     }
 
@@ -94,7 +94,7 @@ final class FrameReader {
         if (target == null) {
             return;
         }
-        target.granted(length);
+        target.onWindowUpdate(length);
         if ((flags & Frames.FIN) != 0) {
             target.receivedFinish();
         }
@@ -105,8 +105,8 @@ final class FrameReader {
         if (session.isEnded()) {
             return;
         }
-        if (target != null && !target.take(length)) {
-            session.violated("recv window exceeded");
+        if (target != null && !target.consumeWindow(length)) {
+            session.protocolError("recv window exceeded");
             return;
         }
         stream = target;

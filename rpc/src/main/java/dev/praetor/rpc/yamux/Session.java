@@ -125,7 +125,7 @@ public final class Session {
         serveTurns();
     }
 
-    boolean takesData() {
+    boolean acceptsData() {
         return turns.isEmpty() && output.writable();
     }
 
@@ -151,14 +151,14 @@ public final class Session {
         streams.remove(stream.id());
         if (stream.isUnacknowledged()) {
             stream.acknowledge();
-            eased();
+            releaseBacklogSlot();
         }
     }
 
-    private void eased() {
+    private void releaseBacklogSlot() {
         unacknowledged--;
         if (!ended) {
-            listener.openingEased();
+            listener.backlogSlotFreed();
         }
     }
 
@@ -220,7 +220,7 @@ public final class Session {
     }
 
     /** Reports a protocol error to the peer and ends the session. */
-    void violated(String reason) {
+    void protocolError(String reason) {
         if (!ended) {
             output.header(Frames.GO_AWAY, 0, 0, PROTOCOL_ERROR);
             end(reason);
@@ -228,7 +228,7 @@ public final class Session {
     }
 
     /** Handles a ping frame. */
-    void pinged(int flags, int id) {
+    void onPing(int flags, int id) {
         if ((flags & Frames.SYN) == 0) {
             if (pinging && id == pingId) {
                 pinging = false;
@@ -253,7 +253,7 @@ public final class Session {
             }
             case PROTOCOL_ERROR -> end("yamux protocol error");
             case INTERNAL_ERROR -> end("remote yamux internal error");
-            default -> violated("unexpected go away received");
+            default -> protocolError("unexpected go away received");
         }
     }
 
@@ -271,7 +271,7 @@ public final class Session {
             return null;
         }
         if ((flags & Frames.ACK) != 0 && stream.isUnacknowledged() && stream.acknowledge()) {
-            eased();
+            releaseBacklogSlot();
         }
         if ((flags & Frames.RST) != 0) {
             stream.abort("connection reset");
@@ -283,11 +283,11 @@ public final class Session {
     private boolean accept(int id) {
         boolean odd = (id & 1) == 1;
         if (id == 0 || odd == dialer) {
-            violated("stream " + Integer.toUnsignedString(id) + " cannot be opened by the peer");
+            protocolError("stream " + Integer.toUnsignedString(id) + " cannot be opened by the peer");
             return false;
         }
         if (streams.containsKey(id)) {
-            violated("duplicate stream initiated");
+            protocolError("duplicate stream initiated");
             return false;
         }
         if (localGoAway || streams.size() >= settings.maxStreams()) {

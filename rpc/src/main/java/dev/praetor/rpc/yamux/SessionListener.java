@@ -12,7 +12,7 @@ public interface SessionListener {
     /**
      * Called when a locally opened stream is acknowledged or ends, which may make {@link Session#mayOpen} true again.
      */
-    default void openingEased() {}
+    default void backlogSlotFreed() {}
 
     /**
      * Called once when the session and all its streams have ended. The connection must be closed after the pending

@@ -86,11 +86,11 @@ public final class Stream {
     }
 
     /** Returns whether this many bytes would be written to the connection immediately. */
-    public boolean takesAtOnce(int size) {
+    public boolean canWriteImmediately(int size) {
         return phase == Phase.OPEN
                 && queue.isEmpty()
                 && size <= Math.min(sendWindow, Frames.MAX_DATA)
-                && session.takesData();
+                && session.acceptsData();
     }
 
     /** Sends two arrays in order and takes ownership of them. Does nothing unless the stream is open. */
@@ -99,7 +99,7 @@ public final class Stream {
             return;
         }
         int size = head.length + body.length;
-        if (size > 0 && takesAtOnce(size)) {
+        if (size > 0 && canWriteImmediately(size)) {
             sendWindow -= size;
             transmitted = true;
             Output output = session.output();
@@ -136,7 +136,7 @@ public final class Stream {
         waitingSince = session.now();
         Output output = session.output();
         output.header(Frames.DATA, 0, id, size);
-        queue.take(size, output::payload);
+        queue.drain(size, output::payload);
         takeTurn();
         if (queue.isEmpty()) {
             drained();
@@ -157,11 +157,11 @@ public final class Stream {
     public void consumed(int bytes) {
         if (phase == Phase.OPEN) {
             unannounced += bytes;
-            announce();
+            sendWindowUpdate();
         }
     }
 
-    private void announce() {
+    private void sendWindowUpdate() {
         if (unannounced >= Frames.INITIAL_WINDOW / 2 && !remoteFinished) {
             receiveWindow += unannounced;
             session.output().header(Frames.WINDOW_UPDATE, 0, id, unannounced);
@@ -233,12 +233,12 @@ public final class Stream {
     private void discard() {
         if (phase != Phase.ENDED) {
             unannounced = Frames.INITIAL_WINDOW - receiveWindow;
-            announce();
+            sendWindowUpdate();
         }
     }
 
     /** Deducts bytes from the receive window. Returns false if they exceed it. */
-    boolean take(int size) {
+    boolean consumeWindow(int size) {
         if (Integer.compareUnsigned(size, receiveWindow) > 0) {
             return false;
         }
@@ -246,7 +246,7 @@ public final class Stream {
         return true;
     }
 
-    void granted(int size) {
+    void onWindowUpdate(int size) {
         if (!queue.isEmpty()) {
             waitingSince = session.now();
         }
@@ -285,9 +285,9 @@ public final class Stream {
         if (phase == Phase.ENDED) {
             return;
         }
-        boolean received = phase == Phase.OPEN;
+        boolean wasOpen = phase == Phase.OPEN;
         end();
-        if (received) {
+        if (wasOpen) {
             handler.broken(reason);
         }
     }
@@ -304,9 +304,9 @@ public final class Stream {
             return false;
         }
         long stallNanos = settings.stallTimeout().toNanos();
-        boolean unfetched = !queue.isEmpty() && sendWindow <= 0 && waited >= stallNanos;
+        boolean sendStalled = !queue.isEmpty() && sendWindow <= 0 && waited >= stallNanos;
         boolean incomplete = phase == Phase.OPEN && inputAwaited && now - inputSince >= stallNanos;
-        if (unfetched || incomplete) {
+        if (sendStalled || incomplete) {
             session.output().header(Frames.WINDOW_UPDATE, Frames.RST, id, 0);
             abort("i/o deadline reached");
         } else if (phase == Phase.CLOSED && waited >= settings.closeTimeout().toNanos()) {

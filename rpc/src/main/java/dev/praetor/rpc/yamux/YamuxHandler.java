@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
 public final class YamuxHandler extends ChannelInboundHandlerAdapter implements Output {
 
     /** The size at which the buffer is passed to the channel, whose water marks then control writability. */
-    private static final int FULL = 64 * 1024;
+    private static final int FLUSH_THRESHOLD = 64 * 1024;
 
-    private static final int FIRST_SIZE = 2048;
+    private static final int INITIAL_SIZE = 2048;
 
     /**
      * The limit on output queued for an unwritable connection. Only replies to the peer's frames accumulate, so only a
      * flood reaches it.
      */
-    private static final long FLOOD = 8L << 20;
+    private static final long MAX_QUEUED_BYTES = 8L << 20;
 
     private final boolean dialer;
     private final YamuxSettings settings;
@@ -37,7 +37,7 @@ public final class YamuxHandler extends ChannelInboundHandlerAdapter implements 
     private @Nullable ByteBuf outbox;
     private @Nullable Future<?> nextTick;
     private boolean reading;
-    private boolean flushAwaited;
+    private boolean flushScheduled;
 
     /** Creates a handler whose session starts when it is added to a pipeline. */
     public YamuxHandler(boolean dialer, YamuxSettings settings, SessionListener listener) {
@@ -66,7 +66,7 @@ public final class YamuxHandler extends ChannelInboundHandlerAdapter implements 
     @Override
     public void handlerAdded(ChannelHandlerContext added) {
         context = added;
-        Session started = new Session(dialer, settings, this, new Closing(), System::nanoTime);
+        Session started = new Session(dialer, settings, this, new ClosingListener(), System::nanoTime);
         session = started;
         schedule(added.channel().eventLoop(), settings.keepAlive());
     }
@@ -109,7 +109,7 @@ public final class YamuxHandler extends ChannelInboundHandlerAdapter implements 
 
     @Override
     public void header(int type, int flags, int stream, int length) {
-        ByteBuf out = room();
+        ByteBuf out = outputBuffer();
         out.writeByte(Frames.VERSION);
         out.writeByte(type);
         out.writeShort(flags);
@@ -119,32 +119,32 @@ public final class YamuxHandler extends ChannelInboundHandlerAdapter implements 
 
     @Override
     public void payload(byte[] bytes, int from, int to) {
-        room().writeBytes(bytes, from, to - from);
+        outputBuffer().writeBytes(bytes, from, to - from);
     }
 
-    private ByteBuf room() {
+    private ByteBuf outputBuffer() {
         ByteBuf out = outbox;
-        if (out != null && out.readableBytes() >= FULL) {
+        if (out != null && out.readableBytes() >= FLUSH_THRESHOLD) {
             context().write(out);
             out = null;
         }
         if (out == null) {
-            out = context().alloc().directBuffer(FIRST_SIZE);
+            out = context().alloc().directBuffer(INITIAL_SIZE);
             outbox = out;
-            awaitFlush();
+            scheduleFlush();
         }
         return out;
     }
 
-    private void awaitFlush() {
-        if (!reading && !flushAwaited) {
-            flushAwaited = true;
+    private void scheduleFlush() {
+        if (!reading && !flushScheduled) {
+            flushScheduled = true;
             context().channel().eventLoop().execute(this::flush);
         }
     }
 
     private void flush() {
-        flushAwaited = false;
+        flushScheduled = false;
         ByteBuf out = outbox;
         if (out == null) {
             return;
@@ -152,7 +152,7 @@ public final class YamuxHandler extends ChannelInboundHandlerAdapter implements 
         outbox = null;
         ChannelHandlerContext current = context();
         current.writeAndFlush(out);
-        if (!current.channel().isWritable() && current.channel().bytesBeforeWritable() > FLOOD) {
+        if (!current.channel().isWritable() && current.channel().bytesBeforeWritable() > MAX_QUEUED_BYTES) {
             session().end("peer is not reading");
         }
     }
@@ -160,7 +160,7 @@ public final class YamuxHandler extends ChannelInboundHandlerAdapter implements 
     @Override
     public boolean writable() {
         ByteBuf out = outbox;
-        return context().channel().isWritable() && (out == null || out.readableBytes() < FULL);
+        return context().channel().isWritable() && (out == null || out.readableBytes() < FLUSH_THRESHOLD);
     }
 
     @Override
@@ -180,7 +180,7 @@ public final class YamuxHandler extends ChannelInboundHandlerAdapter implements 
     }
 
     /** Forwards events to the listener and closes the connection when the session ends. */
-    private final class Closing implements SessionListener {
+    private final class ClosingListener implements SessionListener {
 
         @Override
         public StreamHandler accepted(Stream stream) {
@@ -193,8 +193,8 @@ public final class YamuxHandler extends ChannelInboundHandlerAdapter implements 
         }
 
         @Override
-        public void openingEased() {
-            listener.openingEased();
+        public void backlogSlotFreed() {
+            listener.backlogSlotFreed();
         }
 
         @Override

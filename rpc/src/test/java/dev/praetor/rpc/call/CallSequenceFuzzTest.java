@@ -32,10 +32,10 @@ class CallSequenceFuzzTest {
 
     private final long seed = Long.getLong("praetor.seed", 1);
     private final MemoryBudget incoming = new MemoryBudget(1 << 20);
-    private int answeredInAll;
+    private int totalResponses;
 
     /** A fake stream that sends written data immediately or later. */
-    private final class World implements CallSink, CallHandler {
+    private final class Simulation implements CallSink, CallHandler {
         final Random random;
         final Deque<PendingReply<byte[]>> waiting = new ArrayDeque<>();
         final List<Long> responded = new ArrayList<>();
@@ -45,7 +45,7 @@ class CallSequenceFuzzTest {
         boolean drained = true;
         boolean ended;
 
-        World(long seed) {
+        Simulation(long seed) {
             random = new Random(seed);
             CallLimits limits = new CallLimits(5_000, incoming, new MemoryBudget(1 << 20));
             sequence = new CallSequence(this, ORIGIN, this, ImmediateEventExecutor.INSTANCE, RpcObserver.NONE, limits);
@@ -97,7 +97,7 @@ class CallSequenceFuzzTest {
             ended = true;
         }
 
-        void time() {
+        void advance() {
             if (random.nextBoolean() && !waiting.isEmpty()) {
                 waiting.remove().succeed(new byte[] {5});
             }
@@ -107,7 +107,7 @@ class CallSequenceFuzzTest {
             }
         }
 
-        void play() {
+        void run() {
             ByteBuf stream = Unpooled.buffer();
             int calls = random.nextInt(12);
             int damagedAt = random.nextInt(3) == 0 ? random.nextInt(12) : Integer.MAX_VALUE;
@@ -122,25 +122,25 @@ class CallSequenceFuzzTest {
             }
             int total = stream.readableBytes();
             while (stream.isReadable()) {
-                ByteBuf piece = stream.readSlice(1 + random.nextInt(Math.min(stream.readableBytes(), 400)));
-                sequence.data(piece, piece.readerIndex(), piece.writerIndex());
-                time();
+                ByteBuf fragment = stream.readSlice(1 + random.nextInt(Math.min(stream.readableBytes(), 400)));
+                sequence.data(fragment, fragment.readerIndex(), fragment.writerIndex());
+                advance();
             }
             for (int round = 0; round < 200; round++) {
-                time();
+                advance();
             }
-            int whole = Math.min(calls, damagedAt);
-            assertThat(responded).hasSizeGreaterThanOrEqualTo(whole);
-            for (int call = 0; call < whole; call++) {
+            int intact = Math.min(calls, damagedAt);
+            assertThat(responded).hasSizeGreaterThanOrEqualTo(intact);
+            for (int call = 0; call < intact; call++) {
                 assertThat(responded.get(call)).isEqualTo(call);
             }
             if (damagedAt >= calls) {
                 assertThat(consumed).isEqualTo(total);
                 assertThat(ended).isFalse();
             }
-            answeredInAll += responded.size();
+            totalResponses += responded.size();
             sequence.close();
-            assertThat(incoming.taken()).isZero();
+            assertThat(incoming.reserved()).isZero();
             assertThat(cancelled).isEqualTo(waiting.size());
         }
     }
@@ -149,8 +149,8 @@ class CallSequenceFuzzTest {
     void respondsInOrderAndReleasesMemoryAfterCorruption() {
         System.err.println("CallSequenceFuzzTest seed " + seed);
         for (int run = 0; run < Integer.getInteger("praetor.runs", 3000); run++) {
-            new World(seed * 1_000_003 + run).play();
+            new Simulation(seed * 1_000_003 + run).run();
         }
-        assertThat(answeredInAll).isGreaterThan(1000);
+        assertThat(totalResponses).isGreaterThan(1000);
     }
 }

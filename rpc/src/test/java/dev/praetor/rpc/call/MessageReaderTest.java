@@ -48,7 +48,7 @@ class MessageReaderTest {
                 }
             }
             assertThat(seen).isEqualTo(20);
-            assertThat(budget.taken()).isZero();
+            assertThat(budget.reserved()).isZero();
         }
     }
 
@@ -58,9 +58,9 @@ class MessageReaderTest {
         byte[] start = HexFormat.of().parseHex("80db10000000");
         reader.read(Unpooled.wrappedBuffer(start), 0, start.length);
 
-        assertThat(budget.taken()).isLessThan(2000);
+        assertThat(budget.reserved()).isLessThan(2000);
         reader.release();
-        assertThat(budget.taken()).isZero();
+        assertThat(budget.reserved()).isZero();
     }
 
     @Test
@@ -78,7 +78,7 @@ class MessageReaderTest {
 
         assertThatThrownBy(() -> reader.read(Unpooled.wrappedBuffer(start), 0, start.length))
                 .hasMessage("incomplete messages exceed their memory limit");
-        assertThat(small.taken()).isZero();
+        assertThat(small.reserved()).isZero();
     }
 
     private void assertRejected(int limit, String hex, String message) {

@@ -25,7 +25,7 @@ class ValueScannerTest {
         Random random = new Random(seed);
         for (int run = 0; run < 5000; run++) {
             ByteBuf out = Unpooled.buffer();
-            value(random, out, 0);
+            writeValue(random, out, 0);
             int end = out.readableBytes();
             out.writeBytes(new byte[random.nextInt(5)]);
             byte[] bytes = new byte[out.readableBytes()];
@@ -43,7 +43,7 @@ class ValueScannerTest {
                 found = scanner.scan(input, at, next);
                 if (found < 0) {
                     assertThat(next).as("scanned past the end").isLessThan(end + 1);
-                    assertThat(scanner.needs()).isLessThanOrEqualTo(end - next);
+                    assertThat(scanner.minRemainingBytes()).isLessThanOrEqualTo(end - next);
                 }
                 at = next;
             }
@@ -92,48 +92,49 @@ class ValueScannerTest {
         assertThat(scanner.scan(bytes, 5, 6)).isEqualTo(6);
     }
 
-    private static void value(Random random, ByteBuf out, int depth) {
+    private static void writeValue(Random random, ByteBuf out, int depth) {
         switch (random.nextInt(depth > 4 ? 12 : 16)) {
             case 0 -> out.writeByte(random.nextInt(0x80));
             case 1 -> out.writeByte(0xe0 + random.nextInt(32));
             case 2 -> out.writeByte(new int[] {0xc0, 0xc2, 0xc3}[random.nextInt(3)]);
-            case 3 -> raw(out, 0xa0, 0, random.nextInt(32));
-            case 4 -> raw(out, 0xd9, 1, random.nextInt(256));
-            case 5 -> raw(out, 0xda, 2, random.nextInt(700));
-            case 6 -> raw(out, random.nextBoolean() ? 0xdb : 0xc6, 4, random.nextInt(700));
-            case 7 -> raw(out, 0xc4, 1, random.nextInt(100));
-            case 8 -> raw(out, 0xc5, 2, random.nextInt(100));
+            case 3 -> writeRaw(out, 0xa0, 0, random.nextInt(32));
+            case 4 -> writeRaw(out, 0xd9, 1, random.nextInt(256));
+            case 5 -> writeRaw(out, 0xda, 2, random.nextInt(700));
+            case 6 -> writeRaw(out, random.nextBoolean() ? 0xdb : 0xc6, 4, random.nextInt(700));
+            case 7 -> writeRaw(out, 0xc4, 1, random.nextInt(100));
+            case 8 -> writeRaw(out, 0xc5, 2, random.nextInt(100));
             case 9 -> {
-                int which = random.nextInt(4);
-                out.writeByte((random.nextBoolean() ? 0xcc : 0xd0) + which).writeZero(1 << which);
+                int variant = random.nextInt(4);
+                out.writeByte((random.nextBoolean() ? 0xcc : 0xd0) + variant).writeZero(1 << variant);
             }
             case 10 -> out.writeByte(0xcb).writeDouble(random.nextDouble());
             case 11 -> {
-                int which = random.nextInt(5);
-                out.writeByte(0xd4 + which).writeZero(1 + (1 << which));
+                int variant = random.nextInt(5);
+                out.writeByte(0xd4 + variant).writeZero(1 + (1 << variant));
             }
-            case 12 -> many(random, out, 0x80, 0, 2, depth);
-            case 13 -> many(random, out, 0x90, 0, 1, depth);
-            case 14 -> many(random, out, random.nextBoolean() ? 0xdc : 0xde, 2, 0, depth);
-            default -> many(random, out, random.nextBoolean() ? 0xdd : 0xdf, 4, 0, depth);
+            case 12 -> writeContainer(random, out, 0x80, 0, 2, depth);
+            case 13 -> writeContainer(random, out, 0x90, 0, 1, depth);
+            case 14 -> writeContainer(random, out, random.nextBoolean() ? 0xdc : 0xde, 2, 0, depth);
+            default -> writeContainer(random, out, random.nextBoolean() ? 0xdd : 0xdf, 4, 0, depth);
         }
     }
 
-    private static void many(Random random, ByteBuf out, int type, int lengthBytes, int each, int depth) {
+    private static void writeContainer(
+            Random random, ByteBuf out, int type, int lengthBytes, int valuesPerEntry, int depth) {
         int count = random.nextInt(6);
-        int values = each == 0 ? (type == 0xdc || type == 0xdd ? 1 : 2) : each;
-        length(out, type, lengthBytes, count);
+        int values = valuesPerEntry == 0 ? (type == 0xdc || type == 0xdd ? 1 : 2) : valuesPerEntry;
+        writeLength(out, type, lengthBytes, count);
         for (int index = 0; index < count * values; index++) {
-            value(random, out, depth + 1);
+            writeValue(random, out, depth + 1);
         }
     }
 
-    private static void raw(ByteBuf out, int type, int lengthBytes, int size) {
-        length(out, type, lengthBytes, size);
+    private static void writeRaw(ByteBuf out, int type, int lengthBytes, int size) {
+        writeLength(out, type, lengthBytes, size);
         out.writeZero(size);
     }
 
-    private static void length(ByteBuf out, int type, int lengthBytes, int length) {
+    private static void writeLength(ByteBuf out, int type, int lengthBytes, int length) {
         switch (lengthBytes) {
             case 0 -> out.writeByte(type | length);
             case 1 -> out.writeByte(type).writeByte(length);

@@ -103,13 +103,13 @@ class ConnectionPoolTest {
     }
 
     @Test
-    void callOnAnEventLoopStaysThere() throws Exception {
+    void callCompletesOnTheCallersEventLoop() throws Exception {
         EventLoop loop = loops.of(1);
-        CompletableFuture<Boolean> present = new CompletableFuture<>();
+        CompletableFuture<Boolean> onLoop = new CompletableFuture<>();
         loop.execute(() ->
-                pool.call(server, "Test.Echo", BODY, LONG).whenDone(outcome -> present.complete(loop.inEventLoop())));
+                pool.call(server, "Test.Echo", BODY, LONG).whenDone(outcome -> onLoop.complete(loop.inEventLoop())));
 
-        assertThat(Calls.get(present)).isTrue();
+        assertThat(Calls.get(onLoop)).isTrue();
     }
 
     @Test
@@ -163,7 +163,7 @@ class ConnectionPoolTest {
 
         assertThat(failure).isInstanceOfSatisfying(CallFailedException.class, cause -> {
             assertThat(cause.sent()).isTrue();
-            assertThat(cause.prefixed()).isEqualTo("rpc error making call: i/o deadline reached");
+            assertThat(cause.prefixedMessage()).isEqualTo("rpc error making call: i/o deadline reached");
         });
         await().untilAtomic(calls.cancelled, Matchers.is(1));
     }
@@ -181,18 +181,18 @@ class ConnectionPoolTest {
 
     @Test
     void refusedConnectionReportsCallAsUnsent() throws Exception {
-        int free;
+        int freePort;
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            free = socket.getLocalPort();
+            freePort = socket.getLocalPort();
         }
-        ServerAddress nobody = new ServerAddress("dc1", "n1", new InetSocketAddress("127.0.0.1", free), false);
+        ServerAddress unreachable = new ServerAddress("dc1", "n1", new InetSocketAddress("127.0.0.1", freePort), false);
 
-        assertThat(Calls.failure(pool.call(nobody, "Test.Echo", BODY, LONG)))
+        assertThat(Calls.failure(pool.call(unreachable, "Test.Echo", BODY, LONG)))
                 .isInstanceOfSatisfying(CallFailedException.class, cause -> {
                     assertThat(cause.sent()).isFalse();
-                    assertThat(cause.prefixed())
-                            .isEqualTo("rpc error getting client: failed to get conn: dial tcp <nil>->127.0.0.1:" + free
-                                    + ": connect: connection refused");
+                    assertThat(cause.prefixedMessage())
+                            .isEqualTo("rpc error getting client: failed to get conn: dial tcp <nil>->127.0.0.1:"
+                                    + freePort + ": connect: connection refused");
                 });
         await().until(() -> pool.size() == 0);
     }
@@ -200,9 +200,9 @@ class ConnectionPoolTest {
     @Test
     void disconnectAfterRequestReportsCallAsSent() throws Exception {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            ServerAddress deaf =
+            ServerAddress unresponsive =
                     new ServerAddress("dc1", "n1", new InetSocketAddress("127.0.0.1", socket.getLocalPort()), false);
-            CompletableFuture<byte[]> reply = Calls.future(pool.call(deaf, "Test.Echo", BODY, LONG));
+            CompletableFuture<byte[]> reply = Calls.future(pool.call(unresponsive, "Test.Echo", BODY, LONG));
             try (Peer peer = new Peer(socket.accept())) {
                 peer.read(1 + 12 + 12 + 1);
             }
@@ -221,9 +221,10 @@ class ConnectionPoolTest {
     @Test
     void largeCallTimesOutWhenTheServerDoesNotRead() throws Exception {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            ServerAddress deaf =
+            ServerAddress unresponsive =
                     new ServerAddress("dc1", "n1", new InetSocketAddress("127.0.0.1", socket.getLocalPort()), false);
-            Throwable failure = Calls.failure(pool.call(deaf, "Test.Echo", raw(1_000_000, 3), Duration.ofMillis(300)));
+            Throwable failure =
+                    Calls.failure(pool.call(unresponsive, "Test.Echo", raw(1_000_000, 3), Duration.ofMillis(300)));
 
             assertThat(failure).hasMessage("i/o deadline reached");
         }
@@ -238,8 +239,8 @@ class ConnectionPoolTest {
             for (int index = 0; index < 256; index++) {
                 replies.add(Calls.future(pool.call(slow, "Test.Echo", BODY, LONG)));
             }
-            Reply<byte[]> one = pool.call(slow, "Test.Echo", BODY, Duration.ofMillis(300));
-            assertThat(Calls.failure(one))
+            Reply<byte[]> overflow = pool.call(slow, "Test.Echo", BODY, Duration.ofMillis(300));
+            assertThat(Calls.failure(overflow))
                     .isInstanceOfSatisfying(
                             CallFailedException.class,
                             cause -> assertThat(cause.sent()).isFalse());
@@ -271,11 +272,13 @@ class ConnectionPoolTest {
 
     @Test
     void idleConnectionIsClosed() throws Exception {
-        try (ConnectionPool hasty = new ConnectionPool(
+        try (ConnectionPool shortIdlePool = new ConnectionPool(
                 new Dialer(loops, TransportSecurity.PLAIN), new PoolSettings(2, Duration.ofMillis(50)))) {
-            assertThat(Calls.get(hasty.call(server, "Test.Echo", BODY, LONG))).isEqualTo(BODY);
-            await().until(() -> hasty.size() == 0);
-            assertThat(Calls.get(hasty.call(server, "Test.Echo", BODY, LONG))).isEqualTo(BODY);
+            assertThat(Calls.get(shortIdlePool.call(server, "Test.Echo", BODY, LONG)))
+                    .isEqualTo(BODY);
+            await().until(() -> shortIdlePool.size() == 0);
+            assertThat(Calls.get(shortIdlePool.call(server, "Test.Echo", BODY, LONG)))
+                    .isEqualTo(BODY);
         }
         assertThat(connections).hasValue(2);
     }

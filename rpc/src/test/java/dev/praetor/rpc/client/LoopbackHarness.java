@@ -57,10 +57,10 @@ final class LoopbackHarness {
                 () -> PortLimits.DEFAULT,
                 TransportSecurity.PLAIN,
                 RpcObserver.NONE);
-        InetSocketAddress own = port.bind(new InetSocketAddress("127.0.0.1", 0));
+        InetSocketAddress localAddress = port.bind(new InetSocketAddress("127.0.0.1", 0));
         String[] other = mode.split(":", -1);
         InetSocketAddress address =
-                other.length == 2 ? new InetSocketAddress(other[0], Integer.parseInt(other[1])) : own;
+                other.length == 2 ? new InetSocketAddress(other[0], Integer.parseInt(other[1])) : localAddress;
         ServerAddress server = new ServerAddress("dc1", "n1", address, false);
         for (int round = 0; round < 5; round++) {
             measure(server, callers, calls, foreign);
@@ -74,42 +74,42 @@ final class LoopbackHarness {
     private void measure(ServerAddress server, int callers, int calls, boolean foreign) throws Exception {
         Map<String, Long> before = cpu();
         long start = System.nanoTime();
-        AtomicInteger left = new AtomicInteger(calls);
+        AtomicInteger remaining = new AtomicInteger(calls);
         CountDownLatch done = new CountDownLatch(callers);
         try (java.util.concurrent.ExecutorService other = java.util.concurrent.Executors.newSingleThreadExecutor()) {
             java.util.concurrent.Executor executor = foreign ? other : clientLoops.of(0);
             for (int caller = 0; caller < callers; caller++) {
-                executor.execute(() -> next(server, left, done, foreign ? other : null));
+                executor.execute(() -> next(server, remaining, done, foreign ? other : null));
             }
             done.await();
         }
         double seconds = (System.nanoTime() - start) / 1e9;
         Map<String, Long> after = cpu();
-        StringBuilder text = new StringBuilder();
+        StringBuilder report = new StringBuilder();
         for (Map.Entry<String, Long> each : after.entrySet()) {
             double micros = (each.getValue() - before.getOrDefault(each.getKey(), 0L)) / 1e3 / calls;
             if (micros > 0.05) {
-                text.append(String.format("  %s %.2f", each.getKey(), micros));
+                report.append(String.format("  %s %.2f", each.getKey(), micros));
             }
         }
-        System.out.printf("%d callers: %.0f calls/s, us of CPU per call:%s%n", callers, calls / seconds, text);
+        System.out.printf("%d callers: %.0f calls/s, us of CPU per call:%s%n", callers, calls / seconds, report);
     }
 
     private void next(
             ServerAddress server,
-            AtomicInteger left,
+            AtomicInteger remaining,
             CountDownLatch done,
             java.util.concurrent.@org.jspecify.annotations.Nullable Executor executor) {
-        if (left.getAndDecrement() <= 0) {
+        if (remaining.getAndDecrement() <= 0) {
             done.countDown();
             return;
         }
         byte[] body = Arrays.copyOf(REQUEST, REQUEST.length);
         pool.call(server, "KVS.Get", body, Duration.ofSeconds(60)).whenDone(outcome -> {
             if (executor == null) {
-                next(server, left, done, null);
+                next(server, remaining, done, null);
             } else {
-                executor.execute(() -> next(server, left, done, executor));
+                executor.execute(() -> next(server, remaining, done, executor));
             }
         });
     }

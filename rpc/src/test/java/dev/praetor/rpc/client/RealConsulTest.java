@@ -98,7 +98,7 @@ class RealConsulTest {
         // The tls stanza was added in 1.12.
         return List.of(
                 "-hcl",
-                Consul.minorRelease() < 12
+                Consul.minorVersion() < 12
                         ? rules + files
                         : "tls { internal_rpc { " + rules + "} defaults { " + files + "} }");
     }
@@ -160,10 +160,10 @@ class RealConsulTest {
     void serverRespondsToOurCalls(String protocol) throws Exception {
         ServerAddress server = server(isSecure(protocol));
         ConnectionPool pool = pool(protocol);
-        byte[] none = {(byte) 0x80};
+        byte[] emptyBody = {(byte) 0x80};
 
-        assertThat(Calls.get(pool.call(server, "Status.Ping", none, LONG))).isEqualTo(none);
-        assertThat(new MsgpackReader(Calls.get(pool.call(server, "Status.Leader", none, LONG))).string())
+        assertThat(Calls.get(pool.call(server, "Status.Ping", emptyBody, LONG))).isEqualTo(emptyBody);
+        assertThat(new MsgpackReader(Calls.get(pool.call(server, "Status.Leader", emptyBody, LONG))).string())
                 .startsWith(ADVERTISED + ":");
         byte[] set = set("x".repeat(300_000));
         assertThat(Calls.get(pool.call(server, "KVS.Apply", set, LONG))).containsExactly(0xc2);
@@ -172,11 +172,11 @@ class RealConsulTest {
         assertThat((List<?>) found.get("Entries")).hasSize(1);
         long index = (Long) found.get("Index");
 
-        List<CompletableFuture<byte[]>> many = new ArrayList<>();
+        List<CompletableFuture<byte[]>> replies = new ArrayList<>();
         for (int count = 0; count < 500; count++) {
-            many.add(Calls.future(pool.call(server, "Status.Leader", none, LONG)));
+            replies.add(Calls.future(pool.call(server, "Status.Leader", emptyBody, LONG)));
         }
-        for (CompletableFuture<byte[]> each : many) {
+        for (CompletableFuture<byte[]> each : replies) {
             Calls.get(each);
         }
 
@@ -191,7 +191,7 @@ class RealConsulTest {
                         Duration.ofMillis(200))))
                 .isInstanceOf(CallFailedException.class);
         blocking.cancel();
-        assertThat(Calls.failure(pool.call(server, "Nope.Get", none, LONG)))
+        assertThat(Calls.failure(pool.call(server, "Nope.Get", emptyBody, LONG)))
                 .isInstanceOf(RemoteException.class)
                 .hasMessage("rpc: can't find service Nope.Get");
         assertThat(Calls.failure(pool.call(server, "KVS.Get", body(Map.of("Datacenter", "nowhere")), LONG)))
@@ -219,15 +219,15 @@ class RealConsulTest {
     void serverSavesAndRestoresASnapshot(String protocol) throws Exception {
         ServerAddress server = server(isSecure(protocol));
         SnapshotDialer dialer = new SnapshotDialer(new Dialer(loops, security(protocol)));
-        byte[] archive = await().ignoreExceptions().until(() -> save(dialer, server), saved -> saved.length > 1000);
-        assertThat(HexFormat.of().formatHex(archive, 0, 3)).isEqualTo("1f8b08");
+        byte[] snapshot = await().ignoreExceptions().until(() -> save(dialer, server), saved -> saved.length > 1000);
+        assertThat(HexFormat.of().formatHex(snapshot, 0, 3)).isEqualTo("1f8b08");
         if (isSecure(protocol)) {
             // The reset described at save() can also occur here, and a restore cannot simply be retried.
             return;
         }
         try (SnapshotExchange exchange = dialer.open(server)) {
             exchange.output().write(body(Map.of("AllowStale", false, "Datacenter", "dc1", "Op", 1L, "Token", "")));
-            exchange.output().write(archive);
+            exchange.output().write(snapshot);
             exchange.output().close();
             assertThat(map(exchange.readValue(10_000)).get("Error")).isEqualTo("");
             assertThat(exchange.input().read()).isEqualTo(-1);
@@ -239,7 +239,7 @@ class RealConsulTest {
     void clientAgentWorksThroughOurPort(String protocol) throws Exception {
         ServerAddress server = server(isSecure(protocol));
         ConnectionPool pool = pool(protocol);
-        TransportSecurity own = isSecure(protocol) ? TestTls.of("server", protocol) : TransportSecurity.PLAIN;
+        TransportSecurity portSecurity = isSecure(protocol) ? TestTls.of("server", protocol) : TransportSecurity.PLAIN;
         Set<String> methods = ConcurrentHashMap.newKeySet();
         CallHandler calls = (method, body, origin) -> {
             methods.add(method);
@@ -249,9 +249,9 @@ class RealConsulTest {
                 loops,
                 new PortServices(calls)
                         .takeover(PortProtocol.GRPC, relay(server, security(protocol)))
-                        .archives(forwardSnapshots(server, security(protocol))),
+                        .snapshots(forwardSnapshots(server, security(protocol))),
                 () -> PortLimits.DEFAULT,
-                own,
+                portSecurity,
                 RpcObserver.NONE);
         open.add(port);
         port.bind(new InetSocketAddress(ADVERTISED, server.address().getPort()));
@@ -286,10 +286,10 @@ class RealConsulTest {
         assertThat(agent.get("/v1/kv/none?dc=nowhere")).endsWith("No path to datacenter");
         agent.put("/v1/agent/service/register", "{\"Name\":\"web\",\"Port\":80}");
         await().until(() -> agent.get("/v1/catalog/service/web").contains("\"web\""));
-        byte[] archive = await().until(() -> agent.bytes("/v1/snapshot"), saved -> saved.length > 1000);
-        assertThat(HexFormat.of().formatHex(archive, 0, 3)).isEqualTo("1f8b08");
+        byte[] snapshot = await().until(() -> agent.bytes("/v1/snapshot"), saved -> saved.length > 1000);
+        assertThat(HexFormat.of().formatHex(snapshot, 0, 3)).isEqualTo("1f8b08");
         if (!isSecure(protocol)) {
-            assertThat(agent.put("/v1/snapshot", archive)).isEmpty();
+            assertThat(agent.put("/v1/snapshot", snapshot)).isEmpty();
             assertThat(agent.put("/v1/snapshot", new byte[10]))
                     .contains("failed to decompress snapshot: gzip: invalid header");
         }
@@ -300,12 +300,12 @@ class RealConsulTest {
     private SnapshotRpcHandler forwardSnapshots(ServerAddress server, TransportSecurity security) {
         SnapshotDialer dialer = new SnapshotDialer(new Dialer(loops, security));
         return exchange -> {
-            try (SnapshotExchange onwards = dialer.open(server)) {
-                onwards.output().write(exchange.readValue(10_000));
-                exchange.input().transferTo(onwards.output());
-                onwards.output().close();
-                exchange.output().write(onwards.readValue(10_000));
-                onwards.input().transferTo(exchange.output());
+            try (SnapshotExchange upstream = dialer.open(server)) {
+                upstream.output().write(exchange.readValue(10_000));
+                exchange.input().transferTo(upstream.output());
+                upstream.output().close();
+                exchange.output().write(upstream.readValue(10_000));
+                upstream.input().transferTo(exchange.output());
             } catch (CallFailedException cause) {
                 throw new IOException(cause);
             }

@@ -66,7 +66,7 @@ class PortFuzzTest {
         Random random = new Random(seed);
         FakeCalls calls = new FakeCalls();
         Loops loops = Loops.create(1);
-        PortServices services = new PortServices(calls).archives(exchange -> exchange.readValue(1000));
+        PortServices services = new PortServices(calls).snapshots(exchange -> exchange.readValue(1000));
         try (loops;
                 ServerPort port = new ServerPort(
                         loops,

@@ -137,7 +137,7 @@ class SecurePortTest {
         assertThat(Calls.failure(pool(TestTls.of("client", "TLSv1.3")).call(server, "Test.Echo", BODY, LONG)))
                 .isInstanceOfSatisfying(CallFailedException.class, cause -> {
                     assertThat(cause.sent()).isFalse();
-                    assertThat(cause.prefixed()).startsWith("rpc error getting client: failed to get conn: ");
+                    assertThat(cause.prefixedMessage()).startsWith("rpc error getting client: failed to get conn: ");
                 });
     }
 
@@ -187,10 +187,10 @@ class SecurePortTest {
     @Test
     void selectsGrpcByProtocolByteOrAlpn() throws Exception {
         ServerAddress server = port(TestTls.of("client", "TLSv1.3"));
-        Peer announced = new Peer(tls(server, "client", 3));
-        assertThat(announced.send((byte) 8, (byte) 'a').read(1)).containsExactly('a');
-        Peer named = new Peer(tls(server, "client", -1, "consul/rpc-grpc"));
-        assertThat(named.send((byte) 'a').read(1)).containsExactly('a');
+        Peer byProtocolByte = new Peer(tls(server, "client", 3));
+        assertThat(byProtocolByte.send((byte) 8, (byte) 'a').read(1)).containsExactly('a');
+        Peer byAlpn = new Peer(tls(server, "client", -1, "consul/rpc-grpc"));
+        assertThat(byAlpn.send((byte) 'a').read(1)).containsExactly('a');
     }
 
     @Test

@@ -109,7 +109,7 @@ class ServerPortTest {
         out.writeBytes(hex("82a3536571"));
         out.write(sequence);
         out.writeBytes(hex("ad536572766963654d6574686f64"));
-        text(out, method);
+        writeString(out, method);
         out.writeBytes(hex(body));
         return out.toByteArray();
     }
@@ -117,16 +117,16 @@ class ServerPortTest {
     private static byte[] reply(String error, String method, int sequence, String body) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.writeBytes(hex("83a54572726f72"));
-        text(out, error);
+        writeString(out, error);
         out.writeBytes(hex("a3536571"));
         out.write(sequence);
         out.writeBytes(hex("ad536572766963654d6574686f64"));
-        text(out, method);
+        writeString(out, method);
         out.writeBytes(hex(body));
         return out.toByteArray();
     }
 
-    private static void text(ByteArrayOutputStream out, String text) {
+    private static void writeString(ByteArrayOutputStream out, String text) {
         if (text.length() < 32) {
             out.write(0xa0 | text.length());
         } else {

@@ -19,8 +19,8 @@ class CloseNotifyInterceptorTest {
     private static final int ALERT = 21;
     private static final int DATA = 23;
 
-    private final CloseNotifyInterceptor end = new CloseNotifyInterceptor();
-    private final EmbeddedChannel channel = new EmbeddedChannel(end);
+    private final CloseNotifyInterceptor interceptor = new CloseNotifyInterceptor();
+    private final EmbeddedChannel channel = new EmbeddedChannel(interceptor);
     private final AtomicInteger notified = new AtomicInteger();
 
     private static byte[] record(int type, int size) {
@@ -34,7 +34,7 @@ class CloseNotifyInterceptorTest {
         return bytes;
     }
 
-    private static byte[] joined(byte[]... parts) {
+    private static byte[] concat(byte[]... parts) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (byte[] part : parts) {
             all.writeBytes(part);
@@ -42,7 +42,7 @@ class CloseNotifyInterceptorTest {
         return all.toByteArray();
     }
 
-    private byte[] passed() {
+    private byte[] readForwarded() {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (ByteBuf next = channel.readInbound(); next != null; next = channel.readInbound()) {
             byte[] bytes = new byte[next.readableBytes()];
@@ -56,10 +56,10 @@ class CloseNotifyInterceptorTest {
     @Test
     void forwardsEverythingWithoutAListener() {
         byte[] all =
-                joined(record(22, 300), record(DATA, 0), record(ALERT, 26), record(DATA, 20_000), record(ALERT, 2));
+                concat(record(22, 300), record(DATA, 0), record(ALERT, 26), record(DATA, 20_000), record(ALERT, 2));
         channel.writeInbound(Unpooled.wrappedBuffer(all));
 
-        assertThat(passed()).isEqualTo(all);
+        assertThat(readForwarded()).isEqualTo(all);
         assertThat(channel.finish()).isFalse();
     }
 
@@ -72,25 +72,25 @@ class CloseNotifyInterceptorTest {
             EmbeddedChannel each = new EmbeddedChannel();
             CloseNotifyInterceptor watched = new CloseNotifyInterceptor();
             AtomicInteger received = new AtomicInteger();
-            watched.emit(received::incrementAndGet);
+            watched.onCloseNotify(received::incrementAndGet);
             each.pipeline().addLast(watched);
-            byte[] data = joined(
+            byte[] data = concat(
                     record(DATA, random.nextInt(600)), record(DATA, random.nextInt(3)), record(22, random.nextInt(40)));
-            byte[] all = joined(data, record(ALERT, 26), record(DATA, 3));
+            byte[] all = concat(data, record(ALERT, 26), record(DATA, 3));
             int at = 0;
-            ByteArrayOutputStream through = new ByteArrayOutputStream();
+            ByteArrayOutputStream forwarded = new ByteArrayOutputStream();
             while (at < all.length) {
                 int to = Math.min(all.length, at + 1 + random.nextInt(1 + random.nextInt(300)));
                 each.writeInbound(Unpooled.copiedBuffer(all, at, to - at));
                 at = to;
                 for (ByteBuf next = each.readInbound(); next != null; next = each.readInbound()) {
                     while (next.isReadable()) {
-                        through.write(next.readByte());
+                        forwarded.write(next.readByte());
                     }
                     next.release();
                 }
             }
-            assertThat(through.toByteArray()).isEqualTo(data);
+            assertThat(forwarded.toByteArray()).isEqualTo(data);
             assertThat(received).hasValue(1);
             assertThat(each.finish()).isFalse();
         }
@@ -101,13 +101,13 @@ class CloseNotifyInterceptorTest {
         channel.pipeline().addLast(new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext context, Object message) {
-                end.emit(notified::incrementAndGet);
+                interceptor.onCloseNotify(notified::incrementAndGet);
                 context.fireChannelRead(message);
             }
         });
-        channel.writeInbound(Unpooled.wrappedBuffer(joined(record(DATA, 7), record(ALERT, 26))));
+        channel.writeInbound(Unpooled.wrappedBuffer(concat(record(DATA, 7), record(ALERT, 26))));
 
-        assertThat(passed()).isEqualTo(record(DATA, 7));
+        assertThat(readForwarded()).isEqualTo(record(DATA, 7));
         assertThat(notified).hasValue(1);
     }
 
@@ -117,14 +117,14 @@ class CloseNotifyInterceptorTest {
             @Override
             public void channelRead(ChannelHandlerContext context, Object message) {
                 if (channel.pipeline().get(CloseNotifyInterceptor.class) != null) {
-                    channel.pipeline().remove(end);
+                    channel.pipeline().remove(interceptor);
                 }
                 context.fireChannelRead(message);
             }
         });
-        byte[] all = joined(record(DATA, 7), record(ALERT, 26), record(DATA, 9));
+        byte[] all = concat(record(DATA, 7), record(ALERT, 26), record(DATA, 9));
         channel.writeInbound(Unpooled.wrappedBuffer(all));
 
-        assertThat(passed()).isEqualTo(all);
+        assertThat(readForwarded()).isEqualTo(all);
     }
 }

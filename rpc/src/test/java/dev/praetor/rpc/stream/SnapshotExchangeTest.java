@@ -59,7 +59,7 @@ class SnapshotExchangeTest {
     }
 
     private ServerAddress port(TransportSecurity security, SnapshotRpcHandler handler) throws IOException {
-        PortServices services = new PortServices(new FakeCalls()).archives(handler);
+        PortServices services = new PortServices(new FakeCalls()).snapshots(handler);
         ServerPort port = new ServerPort(loops, services, () -> PortLimits.DEFAULT, security, RpcObserver.NONE);
         open.add(port);
         return new ServerAddress("dc1", "n1", port.bind(new InetSocketAddress("127.0.0.1", 0)), true);
@@ -104,10 +104,10 @@ class SnapshotExchangeTest {
     @MethodSource("transports")
     void restoredSnapshotFollowsTheRequest(TransportSecurity security) throws Exception {
         byte[] snapshot = snapshot();
-        AtomicReference<byte[]> got = new AtomicReference<>();
+        AtomicReference<byte[]> received = new AtomicReference<>();
         ServerAddress server = port(security, exchange -> {
             exchange.readValue(1000);
-            got.set(exchange.input().readAllBytes());
+            received.set(exchange.input().readAllBytes());
             exchange.output().write(REPLY);
         });
         try (SnapshotExchange exchange = dial(server, security)) {
@@ -118,7 +118,7 @@ class SnapshotExchangeTest {
             assertThat(exchange.readValue(1000)).isEqualTo(REPLY);
             assertThat(exchange.input().read()).isEqualTo(-1);
         }
-        assertThat(Arrays.equals(got.get(), snapshot)).isTrue();
+        assertThat(Arrays.equals(received.get(), snapshot)).isTrue();
     }
 
     @ParameterizedTest
@@ -135,7 +135,7 @@ class SnapshotExchangeTest {
                     exchange.output().write(snapshot());
                 }
                 exchange.output().close();
-            } catch (IOException held) {
+            } catch (IOException ignored) {
                 // The peer may respond without reading everything.
             }
             assertThat(exchange.readValue(1000)).isEqualTo(REPLY);

@@ -30,17 +30,17 @@ public final class Consul implements AutoCloseable {
      */
     public Consul(Path directory, String name, String address, String... arguments)
             throws IOException, InterruptedException {
-        String program = program();
+        String binary = binary();
         int port = freePort(address);
         http = "http://" + address + ":" + port;
-        List<String> command = new ArrayList<>(List.of(program, "agent", "-node", name, "-client", address));
+        List<String> command = new ArrayList<>(List.of(binary, "agent", "-node", name, "-client", address));
         command.addAll(List.of("-http-port", "" + port, "-dns-port", "-1", "-grpc-port", "-1"));
-        if (minorRelease() < 10) {
+        if (minorVersion() < 10) {
             System.err.println("SKIPPED: a Consul before 1.10 lacks flags that are used here");
             Assumptions.abort("CONSUL_BINARY is older than 1.10");
         }
         // This flag was added in 1.14, and older releases reject it.
-        if (minorRelease() >= 14) {
+        if (minorVersion() >= 14) {
             command.addAll(List.of("-grpc-tls-port", "-1"));
         }
         command.addAll(List.of(arguments));
@@ -50,23 +50,23 @@ public final class Consul implements AutoCloseable {
                 .start();
     }
 
-    private static String program() {
-        String program = System.getenv("CONSUL_BINARY");
-        if (program == null) {
+    private static String binary() {
+        String binary = System.getenv("CONSUL_BINARY");
+        if (binary == null) {
             System.err.println("SKIPPED: no CONSUL_BINARY, so no test with a real Consul");
         }
-        Assumptions.assumeTrue(program != null, "CONSUL_BINARY names no program");
-        return program;
+        Assumptions.assumeTrue(binary != null, "CONSUL_BINARY names no program");
+        return binary;
     }
 
     /** Returns the binary's minor version, or 21 if it does not report one. */
-    public static int minorRelease() throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(program(), "version")
+    public static int minorVersion() throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(binary(), "version")
                 .redirectErrorStream(true)
                 .start();
-        String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         process.waitFor();
-        Matcher release = Pattern.compile("v(\\d+)\\.(\\d+)\\.").matcher(text);
+        Matcher release = Pattern.compile("v(\\d+)\\.(\\d+)\\.").matcher(output);
         return release.find() ? Integer.parseInt(release.group(2)) : 21;
     }
 

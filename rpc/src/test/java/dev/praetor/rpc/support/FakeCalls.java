@@ -14,9 +14,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FakeCalls implements CallHandler {
 
     /** A received call. */
-    public record Seen(String method, byte[] body, CallOrigin origin) {}
+    public record ReceivedCall(String method, byte[] body, CallOrigin origin) {}
 
-    public final List<Seen> seen = new CopyOnWriteArrayList<>();
+    public final List<ReceivedCall> seen = new CopyOnWriteArrayList<>();
     public final AtomicInteger cancelled = new AtomicInteger();
     /** The pending calls, in arrival order. */
     public final List<PendingReply<byte[]>> waiting = new CopyOnWriteArrayList<>();
@@ -26,7 +26,7 @@ public final class FakeCalls implements CallHandler {
     /** Registers {@code Test.Echo}, which returns its argument, and {@code Test.Wait}, which stays pending. */
     public FakeCalls() {
         on("Test.Echo", (method, body, origin) -> Reply.of(body));
-        on("Test.Wait", (method, body, origin) -> waits());
+        on("Test.Wait", (method, body, origin) -> pendingReply());
     }
 
     public FakeCalls on(String method, CallHandler handler) {
@@ -34,7 +34,7 @@ public final class FakeCalls implements CallHandler {
         return this;
     }
 
-    private Reply<byte[]> waits() {
+    private Reply<byte[]> pendingReply() {
         PendingReply<byte[]> reply = new PendingReply<>(cancelled::incrementAndGet);
         waiting.add(reply);
         return reply;
@@ -42,7 +42,7 @@ public final class FakeCalls implements CallHandler {
 
     @Override
     public Reply<byte[]> call(String method, byte[] body, CallOrigin origin) {
-        seen.add(new Seen(method, body, origin));
+        seen.add(new ReceivedCall(method, body, origin));
         CallHandler handler = methods.get(method);
         if (handler == null) {
             return Reply.failed(new dev.praetor.rpc.RefusedCallException("rpc: can't find service " + method));

@@ -92,17 +92,17 @@ public record TestTls(SSLContext incoming, SSLContext outgoing, boolean isRequir
     }
 
     @Override
-    public boolean offered() {
+    public boolean acceptsNativeTls() {
         return true;
     }
 
     @Override
-    public boolean required() {
+    public boolean isRequired() {
         return isRequired;
     }
 
     @Override
-    public SSLEngine incoming(Start start) {
+    public SSLEngine newServerEngine(Start start) {
         SSLEngine engine = incoming.createSSLEngine();
         engine.setUseClientMode(false);
         engine.setNeedClientAuth(isRequired && start != Start.INSECURE);
@@ -111,12 +111,12 @@ public record TestTls(SSLContext incoming, SSLContext outgoing, boolean isRequir
     }
 
     @Override
-    public boolean outgoing(ServerAddress server) {
+    public boolean usesTls(ServerAddress server) {
         return true;
     }
 
     @Override
-    public SSLEngine connecting(ServerAddress server) {
+    public SSLEngine newClientEngine(ServerAddress server) {
         SSLEngine engine =
                 outgoing.createSSLEngine("server.dc1.consul", server.address().getPort());
         engine.setUseClientMode(true);
@@ -126,7 +126,7 @@ public record TestTls(SSLContext incoming, SSLContext outgoing, boolean isRequir
 
     @Override
     public String reason(SSLException failure) {
-        return TlsFailure.text(failure);
+        return TlsFailure.describe(failure);
     }
 
     @Override
@@ -135,8 +135,10 @@ public record TestTls(SSLContext incoming, SSLContext outgoing, boolean isRequir
             if (session == null) {
                 return "no TLS";
             }
-            X509Certificate shown = (X509Certificate) session.getPeerCertificates()[0];
-            return shown.getSubjectX500Principal().getName().equals("CN=server.dc1.consul") ? null : "not a server";
+            X509Certificate peerCertificate = (X509Certificate) session.getPeerCertificates()[0];
+            return peerCertificate.getSubjectX500Principal().getName().equals("CN=server.dc1.consul")
+                    ? null
+                    : "not a server";
         } catch (SSLPeerUnverifiedException cause) {
             return "no certificate";
         }

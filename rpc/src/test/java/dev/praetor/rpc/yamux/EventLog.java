@@ -52,7 +52,7 @@ final class EventLog implements SessionListener {
     }
 
     @Override
-    public void openingEased() {
+    public void backlogSlotFreed() {
         events.add("eased");
     }
 
@@ -61,7 +61,7 @@ final class EventLog implements SessionListener {
         events.add("ended " + reason);
     }
 
-    List<String> take() {
+    List<String> drain() {
         List<String> taken = List.copyOf(events);
         events.clear();
         return taken;

@@ -42,7 +42,7 @@ final class FrameLog implements Output {
     }
 
     /** Returns the frames written since the last call. */
-    List<String> take() {
+    List<String> drain() {
         List<String> taken = List.copyOf(frames);
         frames.clear();
         bytes.clear();

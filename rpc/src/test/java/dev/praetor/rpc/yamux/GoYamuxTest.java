@@ -36,18 +36,18 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class GoYamuxTest {
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     @TempDir
     static Path directory;
 
     private final Loops loops = Loops.create(1);
-    private Path program;
+    private Path binary;
 
     @BeforeEach
     void build() throws Exception {
-        program = directory.resolve("yamux");
-        if (Files.exists(program)) {
+        binary = directory.resolve("yamux");
+        if (Files.exists(binary)) {
             return;
         }
         for (String file : List.of("main.go", "go.mod", "go.sum")) {
@@ -58,7 +58,7 @@ class GoYamuxTest {
         Path log = directory.resolve("build.log");
         Process process;
         try {
-            process = new ProcessBuilder("go", "build", "-o", program.toString(), ".")
+            process = new ProcessBuilder("go", "build", "-o", binary.toString(), ".")
                     .directory(directory.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile())
@@ -91,7 +91,7 @@ class GoYamuxTest {
     /** Echoes its input, and extends the receive window only after the echo has been sent. */
     private static final class Echo implements StreamHandler {
         private final Stream stream;
-        private int owed;
+        private int unacknowledgedBytes;
         private boolean finished;
 
         Echo(Stream stream) {
@@ -102,8 +102,8 @@ class GoYamuxTest {
         public void data(ByteBuf bytes, int from, int to) {
             byte[] copy = new byte[to - from];
             bytes.getBytes(from, copy);
-            stream.write(copy, NOTHING);
-            owed += copy.length;
+            stream.write(copy, EMPTY);
+            unacknowledgedBytes += copy.length;
             if (stream.pending() == 0) {
                 drained();
             }
@@ -111,8 +111,8 @@ class GoYamuxTest {
 
         @Override
         public void drained() {
-            int used = owed;
-            owed = 0;
+            int used = unacknowledgedBytes;
+            unacknowledgedBytes = 0;
             stream.consumed(used);
             if (finished) {
                 stream.close();
@@ -157,8 +157,8 @@ class GoYamuxTest {
                 .bind(new InetSocketAddress("127.0.0.1", 0))
                 .sync()
                 .channel();
-        int number = ((InetSocketAddress) port.localAddress()).getPort();
-        Process go = new ProcessBuilder(program.toString(), "client", "127.0.0.1:" + number)
+        int portNumber = ((InetSocketAddress) port.localAddress()).getPort();
+        Process go = new ProcessBuilder(binary.toString(), "client", "127.0.0.1:" + portNumber)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try (BufferedReader out =
@@ -174,19 +174,19 @@ class GoYamuxTest {
     /** Sends random bytes and collects the echo. */
     private static final class Caller implements StreamHandler {
         final byte[] sent;
-        final byte[] got;
+        final byte[] received;
         Stream stream;
         int size;
 
         Caller(Random random) {
             sent = new byte[random.nextInt(random.nextInt(4) == 0 ? 1_500_000 : 3000)];
             random.nextBytes(sent);
-            got = new byte[sent.length];
+            received = new byte[sent.length];
         }
 
         @Override
         public void data(ByteBuf bytes, int from, int to) {
-            bytes.getBytes(from, got, size, to - from);
+            bytes.getBytes(from, received, size, to - from);
             size += to - from;
             stream.consumed(to - from);
         }
@@ -200,7 +200,7 @@ class GoYamuxTest {
         }
 
         boolean isEchoed() {
-            return size == sent.length && Arrays.equals(sent, got);
+            return size == sent.length && Arrays.equals(sent, received);
         }
     }
 
@@ -209,12 +209,12 @@ class GoYamuxTest {
         long seed = Long.getLong("praetor.seed", 1);
         System.err.println("GoYamuxTest seed " + seed);
         Random random = new Random(seed);
-        Process go = new ProcessBuilder(program.toString(), "server")
+        Process go = new ProcessBuilder(binary.toString(), "server")
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try (BufferedReader out =
                 new BufferedReader(new InputStreamReader(go.getInputStream(), StandardCharsets.UTF_8))) {
-            int number = Integer.parseInt(out.readLine());
+            int portNumber = Integer.parseInt(out.readLine());
             CompletableFuture<String> ended = new CompletableFuture<>();
             YamuxHandler handler = new YamuxHandler(true, YamuxSettings.DEFAULT, new SessionListener() {
                 @Override
@@ -231,7 +231,7 @@ class GoYamuxTest {
                     .group(loops.group())
                     .channel(loops.channel())
                     .handler(handler)
-                    .connect("127.0.0.1", number)
+                    .connect("127.0.0.1", portNumber)
                     .sync()
                     .channel();
             List<Caller> callers = new ArrayList<>();
@@ -240,7 +240,7 @@ class GoYamuxTest {
                         for (int count = 0; count < 100; count++) {
                             Caller caller = new Caller(random);
                             caller.stream = handler.session().open(caller);
-                            caller.stream.write(caller.sent, NOTHING);
+                            caller.stream.write(caller.sent, EMPTY);
                             callers.add(caller);
                         }
                     })

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  */
 class SessionModelTest {
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     private final long seed = Long.getLong("praetor.seed", 1);
 
@@ -29,7 +29,7 @@ class SessionModelTest {
     void deliversWrittenDataUnderRandomInterleavings() {
         System.err.println("SessionModelTest seed " + seed);
         for (int run = 0; run < Integer.getInteger("praetor.runs", 60); run++) {
-            new World(seed * 1_000_003 + run).play();
+            new World(seed * 1_000_003 + run).run();
         }
     }
 
@@ -98,19 +98,19 @@ class SessionModelTest {
         void write(int size) {
             byte[] bytes = content(written, size);
             written += size;
-            stream.write(bytes, NOTHING);
+            stream.write(bytes, EMPTY);
         }
 
         static byte[] content(long offset, int size) {
             byte[] bytes = new byte[size];
             for (int index = 0; index < size; index++) {
-                bytes[index] = at(offset + index);
+                bytes[index] = byteAt(offset + index);
             }
             return bytes;
         }
 
-        static byte at(long number) {
-            return (byte) (number * 31 + (number >> 8) * 7);
+        static byte byteAt(long offsetInStream) {
+            return (byte) (offsetInStream * 31 + (offsetInStream >> 8) * 7);
         }
 
         @Override
@@ -148,7 +148,7 @@ class SessionModelTest {
             ends = new End[] {new End("dialer", true, clock), new End("acceptor", false, clock)};
         }
 
-        void play() {
+        void run() {
             for (int step = 0; step < 1500; step++) {
                 step();
             }
@@ -165,20 +165,20 @@ class SessionModelTest {
                     }
                 }
                 case 1, 2, 3 ->
-                    some(end, streamEnd -> {
+                    withRandomStream(end, streamEnd -> {
                         if (!streamEnd.closed && streamEnd.stream.pending() < 1_000_000) {
                             streamEnd.write(random.nextInt(random.nextInt(10) == 0 ? 400_000 : 3000));
                         }
                     });
                 case 4 ->
-                    some(end, streamEnd -> {
+                    withRandomStream(end, streamEnd -> {
                         if (random.nextInt(4) == 0) {
                             streamEnd.closed = true;
                             streamEnd.stream.close();
                         }
                     });
                 case 5 ->
-                    some(end, streamEnd -> {
+                    withRandomStream(end, streamEnd -> {
                         if (random.nextInt(40) == 0) {
                             resets = true;
                             streamEnd.broken = true;
@@ -186,7 +186,7 @@ class SessionModelTest {
                             streamEnd.stream.reset();
                         }
                     });
-                case 6, 7 -> some(end, this::read);
+                case 6, 7 -> withRandomStream(end, this::read);
                 case 8 -> {
                     end.writable = random.nextBoolean();
                     if (end.writable) {
@@ -197,11 +197,11 @@ class SessionModelTest {
                     clock.advance(Duration.ofMillis(random.nextInt(50)));
                     end.session.tick();
                 }
-                default -> carry(end, ends[end == ends[0] ? 1 : 0], 1 + random.nextInt(30_000));
+                default -> transfer(end, ends[end == ends[0] ? 1 : 0], 1 + random.nextInt(30_000));
             }
         }
 
-        void some(End end, java.util.function.Consumer<StreamEnd> action) {
+        void withRandomStream(End end, java.util.function.Consumer<StreamEnd> action) {
             List<StreamEnd> all = new ArrayList<>(end.streamEnds.values());
             if (!all.isEmpty()) {
                 action.accept(all.get(random.nextInt(all.size())));
@@ -209,18 +209,18 @@ class SessionModelTest {
         }
 
         void read(StreamEnd streamEnd) {
-            int some = random.nextInt(streamEnd.unread + 1);
-            streamEnd.unread -= some;
-            streamEnd.stream.consumed(some);
+            int consumed = random.nextInt(streamEnd.unread + 1);
+            streamEnd.unread -= consumed;
+            streamEnd.stream.consumed(consumed);
         }
 
-        void carry(End from, End to, int max) {
+        void transfer(End from, End to, int max) {
             int size = Math.min(max, from.pipe.readableBytes());
-            ByteBuf piece = from.pipe.readBytes(size);
+            ByteBuf chunk = from.pipe.readBytes(size);
             from.pipe.discardSomeReadBytes();
-            to.session.receive(piece);
-            assertThat(piece.isReadable()).isFalse();
-            piece.release();
+            to.session.receive(chunk);
+            assertThat(chunk.isReadable()).isFalse();
+            chunk.release();
         }
 
         void settle() {
@@ -235,7 +235,7 @@ class SessionModelTest {
             }
             for (int round = 0; round < 400; round++) {
                 for (int side = 0; side < 2; side++) {
-                    carry(ends[side], ends[1 - side], Integer.MAX_VALUE);
+                    transfer(ends[side], ends[1 - side], Integer.MAX_VALUE);
                     for (StreamEnd streamEnd : ends[side].streamEnds.values()) {
                         streamEnd.stream.consumed(streamEnd.unread);
                         streamEnd.unread = 0;
@@ -247,31 +247,31 @@ class SessionModelTest {
         void check() {
             for (int side = 0; side < 2; side++) {
                 for (Map.Entry<Integer, StreamEnd> each : ends[side].streamEnds.entrySet()) {
-                    StreamEnd mine = each.getValue();
+                    StreamEnd local = each.getValue();
                     StreamEnd other = ends[1 - side].streamEnds.get(each.getKey());
-                    if (other == null || mine.broken || other.broken) {
+                    if (other == null || local.broken || other.broken) {
                         assertThat(resets).isTrue();
                         continue;
                     }
-                    assertThat(other.read).isLessThanOrEqualTo(mine.written);
+                    assertThat(other.read).isLessThanOrEqualTo(local.written);
                     if (!other.closed) {
-                        assertThat(other.read).isEqualTo(mine.written);
-                        assertThat(other.finished).isEqualTo(mine.closed);
+                        assertThat(other.read).isEqualTo(local.written);
+                        assertThat(other.finished).isEqualTo(local.closed);
                     }
                 }
             }
             for (End each : ends) {
                 each.streamEnds.values().forEach(streamEnd -> streamEnd.stream.close());
             }
-            settleQuietly();
+            flushPipes();
             assertThat(ends[0].session.streams()).isZero();
             assertThat(ends[1].session.streams()).isZero();
         }
 
-        void settleQuietly() {
+        void flushPipes() {
             for (int round = 0; round < 400; round++) {
-                carry(ends[0], ends[1], Integer.MAX_VALUE);
-                carry(ends[1], ends[0], Integer.MAX_VALUE);
+                transfer(ends[0], ends[1], Integer.MAX_VALUE);
+                transfer(ends[1], ends[0], Integer.MAX_VALUE);
             }
         }
     }

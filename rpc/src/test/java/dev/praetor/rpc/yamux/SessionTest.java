@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Tests each rule of the yamux protocol (wire-rpc.md section 2). */
 class SessionTest {
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     private final ManualClock clock = new ManualClock();
     private final FrameLog out = new FrameLog();
@@ -35,18 +35,18 @@ class SessionTest {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    private Stream opened() {
+    private Stream openStream() {
         Stream stream = dialer.open(events.handler(1));
         dialer.receive(frame(Frames.WINDOW_UPDATE, Frames.ACK, stream.id(), 0));
-        out.take();
-        events.take();
+        out.drain();
+        events.drain();
         return stream;
     }
 
-    private Stream acceptedOne() {
+    private Stream acceptStream() {
         acceptor.receive(frame(Frames.WINDOW_UPDATE, Frames.SYN, 1, 0));
-        out.take();
-        events.take();
+        out.drain();
+        events.drain();
         return events.accepted.getFirst();
     }
 
@@ -70,15 +70,15 @@ class SessionTest {
     void acknowledgesInboundStream() {
         acceptor.receive(frame(Frames.WINDOW_UPDATE, Frames.SYN, 1, 0));
 
-        assertThat(out.take()).containsExactly("window ACK 1 0");
-        assertThat(events.take()).containsExactly("1 accepted");
+        assertThat(out.drain()).containsExactly("window ACK 1 0");
+        assertThat(events.drain()).containsExactly("1 accepted");
     }
 
     @Test
     void acceptsSynAndFinOnDataFrames() {
         acceptor.receive(data(1, Frames.SYN | Frames.FIN, bytes("hi")));
 
-        assertThat(events.take()).containsExactly("1 accepted", "1 data hi", "1 finished");
+        assertThat(events.drain()).containsExactly("1 accepted", "1 data hi", "1 finished");
     }
 
     @Test
@@ -86,48 +86,48 @@ class SessionTest {
         acceptor.receive(frame(Frames.WINDOW_UPDATE, Frames.SYN, 1, 1000));
         Stream stream = events.accepted.getFirst();
 
-        stream.write(new byte[Frames.INITIAL_WINDOW + 1000], NOTHING);
+        stream.write(new byte[Frames.INITIAL_WINDOW + 1000], EMPTY);
 
         assertThat(stream.pending()).isZero();
     }
 
     @Test
     void stopsAtTheWindowAndResumesAfterAnUpdate() {
-        Stream stream = opened();
+        Stream stream = openStream();
         stream.write(new byte[Frames.INITIAL_WINDOW], new byte[10]);
 
-        assertThat(out.take()).containsExactly("data 1 65536", "data 1 65536", "data 1 65536", "data 1 65536");
+        assertThat(out.drain()).containsExactly("data 1 65536", "data 1 65536", "data 1 65536", "data 1 65536");
         assertThat(stream.pending()).isEqualTo(10);
 
         dialer.receive(frame(Frames.WINDOW_UPDATE, 0, 1, 4));
         dialer.receive(frame(Frames.WINDOW_UPDATE, 0, 1, 100));
 
-        assertThat(out.take()).containsExactly("data 1 4", "data 1 6");
-        assertThat(events.take()).containsExactly("1 drained");
+        assertThat(out.drain()).containsExactly("data 1 4", "data 1 6");
+        assertThat(events.drain()).containsExactly("1 drained");
     }
 
     @Test
     void sendsWindowUpdateAfterHalfTheWindowIsConsumed() {
-        Stream stream = acceptedOne();
+        Stream stream = acceptStream();
         stream.consumed(Frames.INITIAL_WINDOW / 2 - 1);
-        assertThat(out.take()).isEmpty();
+        assertThat(out.drain()).isEmpty();
 
         stream.consumed(1);
 
-        assertThat(out.take()).containsExactly("window 1 131072");
+        assertThat(out.drain()).containsExactly("window 1 131072");
     }
 
     @Test
     void endsSessionWhenPeerExceedsTheWindow() {
-        acceptedOne();
+        acceptStream();
         events.consumes = false;
         acceptor.receive(data(1, 0, new byte[Frames.INITIAL_WINDOW]));
-        events.take();
+        events.drain();
 
         acceptor.receive(data(1, 0, new byte[1]));
 
-        assertThat(out.take()).containsExactly("away 0 1");
-        assertThat(events.take()).containsExactly("1 broken recv window exceeded", "ended recv window exceeded");
+        assertThat(out.drain()).containsExactly("away 0 1");
+        assertThat(events.drain()).containsExactly("1 broken recv window exceeded", "ended recv window exceeded");
     }
 
     @Test
@@ -135,127 +135,127 @@ class SessionTest {
         acceptor.receive(data(1, 0, bytes("lost")));
         acceptor.receive(frame(Frames.WINDOW_UPDATE, Frames.SYN, 3, 0));
 
-        assertThat(events.take()).containsExactly("3 accepted");
+        assertThat(events.drain()).containsExactly("3 accepted");
     }
 
     @Test
     void streamEndsWhenBothSidesClosed() {
-        Stream stream = opened();
+        Stream stream = openStream();
         stream.close();
-        assertThat(out.take()).containsExactly("window FIN 1 0");
+        assertThat(out.drain()).containsExactly("window FIN 1 0");
         assertThat(dialer.streams()).isOne();
 
         dialer.receive(frame(Frames.WINDOW_UPDATE, Frames.FIN, 1, 0));
 
         assertThat(dialer.streams()).isZero();
-        assertThat(events.take()).isEmpty();
+        assertThat(events.drain()).isEmpty();
     }
 
     @Test
     void canWriteAfterPeerSendsFin() {
-        Stream stream = acceptedOne();
+        Stream stream = acceptStream();
         acceptor.receive(frame(Frames.WINDOW_UPDATE, Frames.FIN, 1, 0));
-        stream.write(bytes("late"), NOTHING);
+        stream.write(bytes("late"), EMPTY);
         stream.close();
 
-        assertThat(out.take()).containsExactly("data 1 4", "window FIN 1 0");
+        assertThat(out.drain()).containsExactly("data 1 4", "window FIN 1 0");
         assertThat(acceptor.streams()).isZero();
     }
 
     @Test
     void closeSendsQueuedDataFirst() {
-        Stream stream = opened();
-        stream.write(new byte[Frames.INITIAL_WINDOW + 1], NOTHING);
-        out.take();
+        Stream stream = openStream();
+        stream.write(new byte[Frames.INITIAL_WINDOW + 1], EMPTY);
+        out.drain();
         stream.close();
-        assertThat(out.take()).isEmpty();
+        assertThat(out.drain()).isEmpty();
 
         dialer.receive(frame(Frames.WINDOW_UPDATE, 0, 1, 1));
 
-        assertThat(out.take()).containsExactly("data 1 1", "window FIN 1 0");
+        assertThat(out.drain()).containsExactly("data 1 1", "window FIN 1 0");
     }
 
     @Test
     void closedStreamKeepsSendingWindowUpdates() {
-        Stream stream = opened();
+        Stream stream = openStream();
         stream.close();
-        out.take();
+        out.drain();
 
         dialer.receive(data(1, 0, new byte[Frames.INITIAL_WINDOW / 2]));
 
-        assertThat(out.take()).containsExactly("window 1 131072");
-        assertThat(events.take()).isEmpty();
+        assertThat(out.drain()).containsExactly("window 1 131072");
+        assertThat(events.drain()).isEmpty();
     }
 
     @Test
     void resetByPeerEndsStream() {
-        Stream stream = opened();
+        Stream stream = openStream();
         dialer.receive(frame(Frames.WINDOW_UPDATE, Frames.RST, 1, 0));
 
-        assertThat(events.take()).containsExactly("1 broken connection reset");
-        stream.write(bytes("x"), NOTHING);
-        assertThat(out.take()).isEmpty();
+        assertThat(events.drain()).containsExactly("1 broken connection reset");
+        stream.write(bytes("x"), EMPTY);
+        assertThat(out.drain()).isEmpty();
         assertThat(dialer.streams()).isZero();
     }
 
     @Test
     void resetSendsRst() {
-        opened().reset();
+        openStream().reset();
 
-        assertThat(out.take()).containsExactly("window RST 1 0");
+        assertThat(out.drain()).containsExactly("window RST 1 0");
         assertThat(dialer.streams()).isZero();
     }
 
     @Test
     void closedStreamIsResetAfterFiveMinutes() {
-        opened().close();
-        out.take();
-        pass(Duration.ofMinutes(5).plusSeconds(5));
+        openStream().close();
+        out.drain();
+        advance(Duration.ofMinutes(5).plusSeconds(5));
 
-        assertThat(out.take()).contains("window RST 1 0");
+        assertThat(out.drain()).contains("window RST 1 0");
         assertThat(dialer.streams()).isZero();
     }
 
     @Test
     void streamThatIsNotAcknowledgedEndsSessionAfter75Seconds() {
         dialer.open(events.handler(1));
-        pass(Duration.ofSeconds(74));
+        advance(Duration.ofSeconds(74));
         assertThat(dialer.isEnded()).isFalse();
-        pass(Duration.ofSeconds(7));
+        advance(Duration.ofSeconds(7));
 
         assertThat(dialer.isEnded()).isTrue();
     }
 
     @Test
     void resetsStreamThatGetsNoWindowUpdate() {
-        Stream stream = opened();
-        stream.write(new byte[Frames.INITIAL_WINDOW + 1], NOTHING);
-        pass(Duration.ofSeconds(36));
+        Stream stream = openStream();
+        stream.write(new byte[Frames.INITIAL_WINDOW + 1], EMPTY);
+        advance(Duration.ofSeconds(36));
 
-        assertThat(events.take()).contains("1 broken i/o deadline reached");
+        assertThat(events.drain()).contains("1 broken i/o deadline reached");
         assertThat(dialer.isEnded()).isFalse();
     }
 
     @Test
     void resetsStreamThatStallsMidMessage() {
-        Stream stream = acceptedOne();
+        Stream stream = acceptStream();
         stream.awaitInput(true);
-        passAccepting(Duration.ofSeconds(36));
+        advanceAcceptor(Duration.ofSeconds(36));
 
-        assertThat(out.take()).contains("window RST 1 0");
-        assertThat(events.take()).contains("1 broken i/o deadline reached");
+        assertThat(out.drain()).contains("window RST 1 0");
+        assertThat(events.drain()).contains("1 broken i/o deadline reached");
     }
 
     /** Advances time as the session's owner would, responding to pings. */
-    private void pass(Duration time) {
-        pass(dialer, time);
+    private void advance(Duration time) {
+        advance(dialer, time);
     }
 
-    private void passAccepting(Duration time) {
-        pass(acceptor, time);
+    private void advanceAcceptor(Duration time) {
+        advance(acceptor, time);
     }
 
-    private void pass(Session session, Duration time) {
+    private void advance(Session session, Duration time) {
         long end = clock.nanoTime() + time.toNanos();
         int ping = 0;
         while (clock.nanoTime() < end) {
@@ -276,16 +276,16 @@ class SessionTest {
         assertThat(dialer.tick()).isEqualTo(Duration.ofSeconds(30));
         clock.advance(Duration.ofSeconds(30));
         assertThat(dialer.tick()).isEqualTo(Duration.ofSeconds(10));
-        assertThat(out.take()).containsExactly("ping SYN 0 1");
+        assertThat(out.drain()).containsExactly("ping SYN 0 1");
         dialer.receive(frame(Frames.PING, Frames.ACK, 0, 1));
 
         clock.advance(Duration.ofSeconds(30));
         dialer.tick();
-        assertThat(out.take()).containsExactly("ping SYN 0 2");
+        assertThat(out.drain()).containsExactly("ping SYN 0 2");
         clock.advance(Duration.ofSeconds(10));
         dialer.tick();
 
-        assertThat(events.take()).containsExactly("ended keepalive timeout");
+        assertThat(events.drain()).containsExactly("ended keepalive timeout");
     }
 
     @Test
@@ -303,7 +303,7 @@ class SessionTest {
     void respondsToPings() {
         acceptor.receive(frame(Frames.PING, Frames.SYN, 0, 99));
 
-        assertThat(out.take()).containsExactly("ping ACK 0 99");
+        assertThat(out.drain()).containsExactly("ping ACK 0 99");
     }
 
     @Test
@@ -312,26 +312,26 @@ class SessionTest {
         for (int id = 0; id < 1000; id++) {
             acceptor.receive(frame(Frames.PING, Frames.SYN, 0, id));
         }
-        assertThat(out.take()).isEmpty();
+        assertThat(out.drain()).isEmpty();
         out.writable = true;
         acceptor.writable();
 
-        assertThat(out.take()).hasSize(8).first().isEqualTo("ping ACK 0 0");
+        assertThat(out.drain()).hasSize(8).first().isEqualTo("ping ACK 0 0");
     }
 
     @Test
     void streamsTakeTurns() {
-        Stream first = opened();
+        Stream first = openStream();
         Stream second = dialer.open(events.handler(3));
-        out.take();
+        out.drain();
         out.writable = false;
-        first.write(new byte[100_000], NOTHING);
-        second.write(new byte[100_000], NOTHING);
-        assertThat(out.take()).isEmpty();
+        first.write(new byte[100_000], EMPTY);
+        second.write(new byte[100_000], EMPTY);
+        assertThat(out.drain()).isEmpty();
         out.writable = true;
         dialer.writable();
 
-        assertThat(out.take()).containsExactly("data 1 65536", "data 3 65536", "data 1 34464", "data 3 34464");
+        assertThat(out.drain()).containsExactly("data 1 65536", "data 3 65536", "data 1 34464", "data 3 34464");
     }
 
     @Test
@@ -344,7 +344,7 @@ class SessionTest {
 
         dialer.receive(frame(Frames.WINDOW_UPDATE, Frames.ACK, 1, 0));
 
-        assertThat(events.take()).containsExactly("eased");
+        assertThat(events.drain()).containsExactly("eased");
         assertThat(dialer.mayOpen()).isTrue();
     }
 
@@ -353,41 +353,41 @@ class SessionTest {
         for (int count = 0; count < YamuxSettings.DEFAULT.maxStreams(); count++) {
             acceptor.receive(frame(Frames.WINDOW_UPDATE, Frames.SYN, 1 + 2 * count, 0));
         }
-        out.take();
+        out.drain();
         acceptor.receive(frame(Frames.WINDOW_UPDATE, Frames.SYN, 99_999, 0));
 
-        assertThat(out.take()).containsExactly("window RST 99999 0");
+        assertThat(out.drain()).containsExactly("window RST 99999 0");
         assertThat(acceptor.isEnded()).isFalse();
     }
 
     @Test
     void goAwayRejectsNewStreamsAndKeepsExistingOnes() {
-        acceptedOne();
+        acceptStream();
         acceptor.goAway();
         acceptor.receive(frame(Frames.WINDOW_UPDATE, Frames.SYN, 3, 0));
         acceptor.receive(data(1, 0, bytes("on")));
 
-        assertThat(out.take()).containsExactly("away 0 0", "window RST 3 0");
-        assertThat(events.take()).containsExactly("1 data on");
+        assertThat(out.drain()).containsExactly("away 0 0", "window RST 3 0");
+        assertThat(events.drain()).containsExactly("1 data on");
     }
 
     @Test
     void peerGoAwayPreventsNewStreams() {
-        Stream stream = opened();
+        Stream stream = openStream();
         dialer.receive(frame(Frames.GO_AWAY, 0, 0, 0));
 
-        assertThat(events.take()).containsExactly("going away");
+        assertThat(events.drain()).containsExactly("going away");
         assertThat(dialer.isUsable()).isFalse();
-        stream.write(bytes("x"), NOTHING);
-        assertThat(out.take()).containsExactly("data 1 1");
+        stream.write(bytes("x"), EMPTY);
+        assertThat(out.drain()).containsExactly("data 1 1");
     }
 
     @Test
     void peerErrorEndsSession() {
-        opened();
+        openStream();
         dialer.receive(frame(Frames.GO_AWAY, 0, 0, 1));
 
-        assertThat(events.take()).containsExactly("1 broken yamux protocol error", "ended yamux protocol error");
+        assertThat(events.drain()).containsExactly("1 broken yamux protocol error", "ended yamux protocol error");
     }
 
     @Test
@@ -406,10 +406,10 @@ class SessionTest {
     private void assertBroken(ByteBuf bytes, String reason) {
         EventLog received = new EventLog();
         Session session = new Session(false, YamuxSettings.DEFAULT, out, received, clock::nanoTime);
-        out.take();
+        out.drain();
         session.receive(bytes);
 
-        assertThat(out.take()).endsWith("away 0 1");
+        assertThat(out.drain()).endsWith("away 0 1");
         assertThat(received.events).endsWith("ended " + reason);
     }
 }

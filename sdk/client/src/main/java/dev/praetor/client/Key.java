@@ -61,11 +61,11 @@ public final class Key<T> {
      * @throws IllegalArgumentException if the type or one of its components is not supported
      */
     public static <T> Key<T> json(String name, Class<T> type) {
-        JsonAdapter<T> form = JsonAdapters.of(type);
+        JsonAdapter<T> adapter = JsonAdapters.of(type);
         return of(
                 name,
-                value -> JsonText.write(form.write(value)).getBytes(StandardCharsets.UTF_8),
-                bytes -> JsonAdapters.read(form, new String(bytes, StandardCharsets.UTF_8)));
+                value -> JsonText.write(adapter.write(value)).getBytes(StandardCharsets.UTF_8),
+                bytes -> JsonAdapters.read(adapter, new String(bytes, StandardCharsets.UTF_8)));
     }
 
     /**

@@ -331,10 +331,10 @@ public interface PraetorClient extends AutoCloseable {
         /**
          * Sets the timeout of a single call. The default is 5 seconds.
          *
-         * @param ofOneCall the timeout
+         * @param timeout the timeout
          * @return this builder
          */
-        Builder timeout(Duration ofOneCall);
+        Builder timeout(Duration timeout);
 
         /**
          * Caches the values of watches on disk, so that the application can start while no agent is reachable.

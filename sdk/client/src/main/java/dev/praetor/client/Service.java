@@ -67,24 +67,24 @@ public final class Service {
      * Sets the service ID. The default combines the name, host and port, so a restarted application replaces its
      * previous registration. Without a port, the process ID is used instead.
      *
-     * @param own the ID, unique per agent
+     * @param newId the ID, unique per agent
      * @return a modified copy
      */
-    public Service id(String own) {
-        return new Service(name, own, address, port, tags, meta, checks, weights);
+    public Service id(String newId) {
+        return new Service(name, newId, address, port, tags, meta, checks, weights);
     }
 
     /**
      * Sets the port.
      *
-     * @param number the port, from 1 to 65535
+     * @param newPort the port, from 1 to 65535
      * @return a modified copy
      */
-    public Service port(int number) {
-        if (number < 1 || number > 65_535) {
-            throw new IllegalArgumentException("The port must be between 1 and 65535, got " + number + ".");
+    public Service port(int newPort) {
+        if (newPort < 1 || newPort > 65_535) {
+            throw new IllegalArgumentException("The port must be between 1 and 65535, got " + newPort + ".");
         }
-        return new Service(name, id, address, number, tags, meta, checks, weights);
+        return new Service(name, id, address, newPort, tags, meta, checks, weights);
     }
 
     /**
@@ -115,9 +115,9 @@ public final class Service {
      * @return a modified copy
      */
     public Service meta(String key, String value) {
-        Map<String, String> more = new LinkedHashMap<>(meta);
-        more.put(key, value);
-        return new Service(name, id, address, port, tags, Collections.unmodifiableMap(more), checks, weights);
+        Map<String, String> copy = new LinkedHashMap<>(meta);
+        copy.put(key, value);
+        return new Service(name, id, address, port, tags, Collections.unmodifiableMap(copy), checks, weights);
     }
 
     /**
@@ -145,10 +145,10 @@ public final class Service {
         return new Service(name, id, address, port, tags, meta, checks, new Weights(passing, warning));
     }
 
-    private static <T> List<T> with(List<T> some, T another) {
-        List<T> more = new ArrayList<>(some);
-        more.add(another);
-        return List.copyOf(more);
+    private static <T> List<T> with(List<T> list, T element) {
+        List<T> copy = new ArrayList<>(list);
+        copy.add(element);
+        return List.copyOf(copy);
     }
 
     /**

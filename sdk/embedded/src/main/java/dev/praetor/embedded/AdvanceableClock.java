@@ -21,29 +21,29 @@ final class AdvanceableClock implements Clock, OwnedTimers {
 
     private record Task(long due, long sequence, Runnable action) {}
 
-    private final TreeSet<Task> waiting =
+    private final TreeSet<Task> tasks =
             new TreeSet<>(Comparator.comparingLong(Task::due).thenComparingLong(Task::sequence));
     private final long origin = System.nanoTime();
     private final ExecutorService thread = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("timers").factory());
-    private volatile long ahead;
+    private volatile long offsetNanos;
     private long sequence;
-    private boolean working;
+    private boolean taskRunning;
     private boolean closed;
 
     AdvanceableClock() {
-        thread.execute(this::work);
+        thread.execute(this::runTasks);
     }
 
     @Override
     public long wallMillis() {
-        return System.currentTimeMillis() + ahead / NANOS_PER_MILLI;
+        return System.currentTimeMillis() + offsetNanos / NANOS_PER_MILLI;
     }
 
     /** Starts at 0, so that times can be compared directly. */
     @Override
     public long nanoTime() {
-        return System.nanoTime() - origin + ahead;
+        return System.nanoTime() - origin + offsetNanos;
     }
 
     @Override
@@ -56,18 +56,18 @@ final class AdvanceableClock implements Clock, OwnedTimers {
             // As with real timers, a task that is scheduled during shutdown never runs.
             return () -> {};
         }
-        waiting.add(task);
-        if (task.equals(waiting.first())) {
+        tasks.add(task);
+        if (task.equals(tasks.first())) {
             notifyAll();
         }
         return () -> cancel(task);
     }
 
     private synchronized void cancel(Task task) {
-        waiting.remove(task);
+        tasks.remove(task);
     }
 
-    private void work() {
+    private void runTasks() {
         for (Task task = next(); task != null; task = next()) {
             Tasks.run("timer", task.action());
         }
@@ -75,16 +75,17 @@ final class AdvanceableClock implements Clock, OwnedTimers {
 
     /** Waits for the next due task. Returns {@code null} once closed. */
     private synchronized @Nullable Task next() {
-        working = false;
+        taskRunning = false;
         notifyAll();
         try {
             while (!closed) {
-                long rest = waiting.isEmpty() ? Long.MAX_VALUE : waiting.first().due() - nanoTime();
-                if (rest <= 0) {
-                    working = true;
-                    return waiting.pollFirst();
+                long remaining =
+                        tasks.isEmpty() ? Long.MAX_VALUE : tasks.first().due() - nanoTime();
+                if (remaining <= 0) {
+                    taskRunning = true;
+                    return tasks.pollFirst();
                 }
-                wait(rest == Long.MAX_VALUE ? 0 : rest / NANOS_PER_MILLI + 1);
+                wait(remaining == Long.MAX_VALUE ? 0 : remaining / NANOS_PER_MILLI + 1);
             }
         } catch (InterruptedException stopped) {
             closed = true;
@@ -98,30 +99,30 @@ final class AdvanceableClock implements Clock, OwnedTimers {
      *
      * @return whether there is such a task
      */
-    synchronized boolean push(long end) throws InterruptedException {
+    synchronized boolean advanceToNextTask(long end) throws InterruptedException {
         awaitDue();
-        boolean more = !waiting.isEmpty() && waiting.first().due() <= end;
-        long target = more ? waiting.first().due() : end;
-        ahead += Math.max(0, target - nanoTime());
+        boolean more = !tasks.isEmpty() && tasks.first().due() <= end;
+        long target = more ? tasks.first().due() : end;
+        offsetNanos += Math.max(0, target - nanoTime());
         notifyAll();
         return more;
     }
 
     /** Waits until no task is due or running. Returns whether it had to wait. */
     synchronized boolean awaitDue() throws InterruptedException {
-        boolean any = false;
-        while (!closed && (working || !waiting.isEmpty() && waiting.first().due() <= nanoTime())) {
-            any = true;
+        boolean waited = false;
+        while (!closed && (taskRunning || !tasks.isEmpty() && tasks.first().due() <= nanoTime())) {
+            waited = true;
             wait();
         }
-        return any;
+        return waited;
     }
 
     @Override
     public void close() {
         synchronized (this) {
             closed = true;
-            waiting.clear();
+            tasks.clear();
             notifyAll();
         }
         thread.close();

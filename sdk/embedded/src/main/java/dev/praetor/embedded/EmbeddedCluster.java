@@ -53,7 +53,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         final String name;
         final String id;
         int port;
-        Set<String> marked = Set.of();
+        Set<String> markedServices = Set.of();
         volatile @Nullable EmbeddedServer server;
 
         Slot(String name, String id) {
@@ -62,14 +62,14 @@ public final class EmbeddedCluster implements AutoCloseable {
         }
     }
 
-    private final AdvanceableClock time = new AdvanceableClock();
+    private final AdvanceableClock clock = new AdvanceableClock();
     private final TaskTracker work = new TaskTracker();
     private final MemoryGossip gossip = new MemoryGossip();
     private final LocalCluster consensus;
     private final List<Slot> slots;
     private final List<String> configuration;
     private volatile String datacenter = "";
-    private @Nullable Mark first;
+    private @Nullable Mark firstMark;
     private @Nullable Mark mark;
     private final Deque<SavedMark> savedMarks = new ArrayDeque<>();
 
@@ -85,24 +85,23 @@ public final class EmbeddedCluster implements AutoCloseable {
     public EmbeddedCluster(int servers, List<String> configuration) {
         this.configuration = List.copyOf(configuration);
         this.slots = IntStream.range(0, servers)
-                .mapToObj(
-                        number -> new Slot("server-" + number, UUID.randomUUID().toString()))
+                .mapToObj(index -> new Slot("server-" + index, UUID.randomUUID().toString()))
                 .toList();
         this.consensus = new LocalCluster(
                 IntStream.range(0, servers)
-                        .mapToObj(number -> new Member(slots.get(number).id, "127.0.0.1:" + serverPort(number), true))
+                        .mapToObj(index -> new Member(slots.get(index).id, "127.0.0.1:" + serverPort(index), true))
                         .toList(),
-                time,
-                time,
+                clock,
+                clock,
                 ELECTION_TIMEOUT);
     }
 
-    private static int serverPort(int number) {
-        return FIRST_SERVER_PORT + SERVER_PORT_STEP * number;
+    private static int serverPort(int index) {
+        return FIRST_SERVER_PORT + SERVER_PORT_STEP * index;
     }
 
-    AdvanceableClock time() {
-        return time;
+    AdvanceableClock clock() {
+        return clock;
     }
 
     TaskTracker work() {
@@ -123,13 +122,13 @@ public final class EmbeddedCluster implements AutoCloseable {
      * @return the loopback port of its HTTP API
      * @throws IllegalArgumentException if the configuration is invalid
      */
-    public int start(int number) {
-        Slot slot = slots.get(number);
+    public int start(int index) {
+        Slot slot = slots.get(index);
         if (slot.server != null) {
             return slot.port;
         }
         try {
-            RuntimeConfig config = configuration(number, slot);
+            RuntimeConfig config = configuration(index, slot);
             datacenter = config.node().datacenter();
             EmbeddedServer server = new EmbeddedServer(this, config, slot.id);
             slot.server = server;
@@ -142,13 +141,13 @@ public final class EmbeddedCluster implements AutoCloseable {
         }
     }
 
-    private RuntimeConfig configuration(int number, Slot slot) throws ConfigException {
+    private RuntimeConfig configuration(int index, Slot slot) throws ConfigException {
         Map<String, Object> ports = Map.of(
                 "http", 1L,
                 "dns", -1L,
                 "grpc", -1L,
                 "grpc_tls", -1L,
-                "server", (long) serverPort(number));
+                "server", (long) serverPort(index));
         Map<String, Object> overrides = Map.of(
                 "ports",
                 ports,
@@ -167,8 +166,8 @@ public final class EmbeddedCluster implements AutoCloseable {
     }
 
     /** Stops a server without a graceful leave, like a crash. Does nothing if the server is not running. */
-    public void stop(int number) {
-        Slot slot = slots.get(number);
+    public void stop(int index) {
+        Slot slot = slots.get(index);
         EmbeddedServer running = slot.server;
         if (running != null) {
             slot.server = null;
@@ -177,24 +176,24 @@ public final class EmbeddedCluster implements AutoCloseable {
     }
 
     /** Partitions a server from the other servers. Clients can still reach it. */
-    public void isolate(int number) {
-        Slot slot = slots.get(number);
-        gossip.cut(slot.name, true);
+    public void isolate(int index) {
+        Slot slot = slots.get(index);
+        gossip.setPartitioned(slot.name, true);
         consensus.isolate(List.of(slot.id));
     }
 
     /** Removes all partitions. */
     public void heal() {
-        slots.forEach(slot -> gossip.cut(slot.name, false));
+        slots.forEach(slot -> gossip.setPartitioned(slot.name, false));
         consensus.heal();
     }
 
     /** Advances the clock. Returns once all due timers and the work they trigger have finished. */
     public void advance(Duration step) throws InterruptedException {
-        long end = time.nanoTime() + step.toNanos();
+        long end = clock.nanoTime() + step.toNanos();
         do {
             settle();
-        } while (time.push(end));
+        } while (clock.advanceToNextTask(end));
         settle();
     }
 
@@ -203,8 +202,8 @@ public final class EmbeddedCluster implements AutoCloseable {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SETTLE_TIMEOUT_SECONDS);
         boolean busy = true;
         while (busy) {
-            busy = time.awaitDue();
-            busy |= work.awaitEnd(deadline);
+            busy = clock.awaitDue();
+            busy |= work.awaitIdle(deadline);
         }
     }
 
@@ -213,19 +212,19 @@ public final class EmbeddedCluster implements AutoCloseable {
         settle();
         Mark now = new Mark(leader().log().snapshot());
         mark = now;
-        if (first == null) {
-            first = now;
+        if (firstMark == null) {
+            firstMark = now;
         }
         for (Slot slot : slots) {
             EmbeddedServer running = slot.server;
-            slot.marked = running == null ? Set.of() : running.services();
+            slot.markedServices = running == null ? Set.of() : running.services();
         }
     }
 
     /** Saves the last {@link #mark}, so that {@link #popMark} can return to it after later ones. */
     public void pushMark() {
-        savedMarks.push(
-                new SavedMark(mark, slots.stream().map(slot -> slot.marked).toList()));
+        savedMarks.push(new SavedMark(
+                mark, slots.stream().map(slot -> slot.markedServices).toList()));
     }
 
     /** Makes the most recently saved mark the last one again. Changes no data. */
@@ -235,8 +234,8 @@ public final class EmbeddedCluster implements AutoCloseable {
             throw new IllegalArgumentException("no mark was saved");
         }
         mark = saved.mark();
-        for (int number = 0; number < slots.size(); number++) {
-            slots.get(number).marked = saved.services().get(number);
+        for (int index = 0; index < slots.size(); index++) {
+            slots.get(index).markedServices = saved.services().get(index);
         }
     }
 
@@ -248,7 +247,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         for (Slot slot : slots) {
             EmbeddedServer running = slot.server;
             if (running != null) {
-                running.removeRegistrations(slot.marked);
+                running.removeRegistrations(slot.markedServices);
             }
         }
         restore(mark);
@@ -261,7 +260,7 @@ public final class EmbeddedCluster implements AutoCloseable {
 
     /** Restores the data of the first {@link #mark}, keeping the current registrations. */
     public void clearData() throws InterruptedException {
-        restore(first);
+        restore(firstMark);
     }
 
     private void restore(@Nullable Mark to) throws InterruptedException {
@@ -290,7 +289,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         for (int election = 0; election < MAX_ELECTIONS; election++) {
             for (Slot slot : slots) {
                 EmbeddedServer running = slot.server;
-                if (running != null && running.leads()) {
+                if (running != null && running.isLeader()) {
                     return running;
                 }
             }
@@ -301,11 +300,11 @@ public final class EmbeddedCluster implements AutoCloseable {
 
     /** Returns the handler for RPCs from one server to another, or {@code null} if the target is unreachable. */
     @Nullable
-    CallHandler calls(String from, String to) {
+    CallHandler callHandler(String from, String to) {
         for (Slot slot : slots) {
             EmbeddedServer server = slot.server;
-            if (slot.name.equals(to) && server != null && gossip.reaches(from, to)) {
-                return server.calls();
+            if (slot.name.equals(to) && server != null && gossip.canReach(from, to)) {
+                return server.callHandler();
             }
         }
         return null;
@@ -314,12 +313,12 @@ public final class EmbeddedCluster implements AutoCloseable {
     /** Returns the nominal RPC address of a server. */
     @Nullable
     ServerAddress address(String id) {
-        for (int number = 0; number < slots.size(); number++) {
-            if (slots.get(number).id.equals(id)) {
+        for (int index = 0; index < slots.size(); index++) {
+            if (slots.get(index).id.equals(id)) {
                 return new ServerAddress(
                         datacenter,
-                        slots.get(number).name,
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), serverPort(number)),
+                        slots.get(index).name,
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), serverPort(index)),
                         false);
             }
         }
@@ -333,9 +332,9 @@ public final class EmbeddedCluster implements AutoCloseable {
     /** Stops all servers. Idempotent. */
     @Override
     public void close() {
-        for (int number = 0; number < slots.size(); number++) {
-            stop(number);
+        for (int index = 0; index < slots.size(); index++) {
+            stop(index);
         }
-        time.close();
+        clock.close();
     }
 }

@@ -72,8 +72,8 @@ final class EmbeddedServer implements ClusterEnvironment, AutoCloseable {
                             () -> {},
                             cluster::failed,
                             LogSystem.current(),
-                            new Time(cluster.time(), new SharedTimers(cluster.time())),
-                            cluster.work().counted(blocking),
+                            new Time(cluster.clock(), new SharedTimers(cluster.clock())),
+                            cluster.work().track(blocking),
                             this));
         } catch (StartException failure) {
             stopThreads();
@@ -88,7 +88,7 @@ final class EmbeddedServer implements ClusterEnvironment, AutoCloseable {
 
     /** Returns the handler for RPCs from other servers, or {@code null} until the server has started. */
     @Nullable
-    CallHandler calls() {
+    CallHandler callHandler() {
         ServerNode started = node;
         return started == null ? null : started.calls();
     }
@@ -150,7 +150,7 @@ final class EmbeddedServer implements ClusterEnvironment, AutoCloseable {
 
     private ExecutorService threads(String name, int count) {
         ExecutorService created = cluster.work()
-                .counted(Executors.newFixedThreadPool(
+                .track(Executors.newFixedThreadPool(
                         count, Thread.ofPlatform().daemon().name(name + "-", 0).factory()));
         threads.add(created);
         return created;
@@ -158,7 +158,7 @@ final class EmbeddedServer implements ClusterEnvironment, AutoCloseable {
 
     private ServerLinks links(String name) {
         return new ServerLinks(
-                new MemoryCalls(other -> cluster.calls(name, other)),
+                new MemoryCalls(other -> cluster.callHandler(name, other)),
                 server -> {
                     throw CallFailedException.unconnected(
                             "embedded servers accept snapshot requests only on the leader", null);
@@ -173,8 +173,8 @@ final class EmbeddedServer implements ClusterEnvironment, AutoCloseable {
     }
 
     /** Removes everything that clients registered with this agent, except for the given services. */
-    void removeRegistrations(Set<String> kept) {
-        agent.removeRegistrations(kept);
+    void removeRegistrations(Set<String> retained) {
+        agent.removeRegistrations(retained);
     }
 
     /** Resynchronizes the agent after its data was replaced and the clock was advanced. */
@@ -182,7 +182,7 @@ final class EmbeddedServer implements ClusterEnvironment, AutoCloseable {
         agent.resume();
     }
 
-    boolean leads() {
+    boolean isLeader() {
         ServerNode started = node;
         return started != null && started.consensus().leadership().leading();
     }

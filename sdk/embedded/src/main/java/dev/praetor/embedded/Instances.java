@@ -37,7 +37,8 @@ final class Instances {
                         && (check.serviceId().isEmpty() || check.serviceId().equals(service.id())))
                 .toList();
         String status = WORST_FIRST.stream()
-                .filter(word -> checks.stream().anyMatch(check -> check.status().equals(word)))
+                .filter(candidate ->
+                        checks.stream().anyMatch(check -> check.status().equals(candidate)))
                 .findFirst()
                 .orElse("passing");
         String reasons = checks.stream()

@@ -35,8 +35,8 @@ public final class Main {
     private static String respond(Requests requests, List<String> words) {
         try {
             return "ok " + URLEncoder.encode(requests.apply(words), StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException | IllegalStateException refused) {
-            return "failed " + URLEncoder.encode(String.valueOf(refused.getMessage()), StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException | IllegalStateException failure) {
+            return "failed " + URLEncoder.encode(String.valueOf(failure.getMessage()), StandardCharsets.UTF_8);
         }
     }
 }

@@ -16,7 +16,7 @@ import java.util.UUID;
 final class Mark {
 
     private final StateSnapshot state;
-    private byte[] written = {};
+    private byte[] serialized = {};
 
     Mark(StateSnapshot state) {
         this.state = state;
@@ -29,13 +29,13 @@ final class Mark {
      */
     void restore(Consensus leader) {
         try {
-            if (written.length == 0) {
+            if (serialized.length == 0) {
                 ByteArrayOutputStream out = new ByteArrayOutputStream();
                 StateStreamWriter.write(state, out);
-                written = out.toByteArray();
+                serialized = out.toByteArray();
             }
             new RestoreProposals(leader, leader.leadership().term())
-                    .restore(UUID.randomUUID().toString(), new ByteArrayInputStream(written));
+                    .restore(UUID.randomUUID().toString(), new ByteArrayInputStream(serialized));
         } catch (IOException e) {
             throw new IllegalStateException(e.getMessage(), e);
         }

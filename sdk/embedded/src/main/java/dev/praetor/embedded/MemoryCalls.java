@@ -18,24 +18,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * In-memory RPC between the servers of one JVM. As on a network, results are passed as bytes and errors as strings.
  *
- * @param reachable returns a server's RPC handler by node name, or {@code null} if it is unreachable
+ * @param handlers returns a server's RPC handler by node name, or {@code null} if it is unreachable
  */
-record MemoryCalls(Function<String, @Nullable CallHandler> reachable) implements CallClient {
+record MemoryCalls(Function<String, @Nullable CallHandler> handlers) implements CallClient {
 
     private static final CallOrigin ORIGIN =
             new CallOrigin(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), false);
 
     @Override
     public Reply<byte[]> call(ServerAddress server, String method, byte[] body, Duration timeout) {
-        CallHandler handler = reachable.apply(server.nodeName());
+        CallHandler handler = handlers.apply(server.nodeName());
         if (handler == null) {
             return Reply.failed(CallFailedException.unconnected(
                     "failed to get conn: dial tcp " + server.hostAndPort() + ": connect: connection refused", null));
         }
         Reply<byte[]> response = handler.call(method, body, ORIGIN);
-        PendingReply<byte[]> carried = new PendingReply<>(response::cancel);
-        response.whenDone(outcome -> carried.complete(overTheWire(outcome)));
-        return carried;
+        PendingReply<byte[]> relayed = new PendingReply<>(response::cancel);
+        response.whenDone(outcome -> relayed.complete(overTheWire(outcome)));
+        return relayed;
     }
 
     private static Outcome<byte[]> overTheWire(Outcome<byte[]> outcome) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class MemoryGossip {
 
     private final Map<String, MemoryPool> pools = new LinkedHashMap<>();
-    private final Set<String> cutOff = new HashSet<>();
+    private final Set<String> partitioned = new HashSet<>();
 
     /** Adds a new or returning member. */
     synchronized MemoryPool join(Member self, PoolHub hub) {
@@ -31,15 +31,15 @@ final class MemoryGossip {
     }
 
     /** Partitions a member or reconnects it. */
-    synchronized void cut(String name, boolean cut) {
-        if (cut ? cutOff.add(name) : cutOff.remove(name)) {
+    synchronized void setPartitioned(String name, boolean isPartitioned) {
+        if (isPartitioned ? partitioned.add(name) : partitioned.remove(name)) {
             refresh();
         }
     }
 
     /** Returns whether there is no partition between two members. Both must be running. */
-    synchronized boolean reaches(String from, String to) {
-        return from.equals(to) || !cutOff.contains(from) && !cutOff.contains(to);
+    synchronized boolean canReach(String from, String to) {
+        return from.equals(to) || !partitioned.contains(from) && !partitioned.contains(to);
     }
 
     /** Updates every member's view after a change in tags or liveness. */
@@ -54,34 +54,34 @@ final class MemoryGossip {
     private void updateView(MemoryPool viewer) {
         Map<String, Member> before = new LinkedHashMap<>();
         viewer.members().forEach(member -> before.put(member.name(), member));
-        List<Member> now = new ArrayList<>();
+        List<Member> view = new ArrayList<>();
         List<MemberEvent> events = new ArrayList<>();
         for (MemoryPool other : pools.values()) {
             Member member = other.self();
             MemberStatus status = status(viewer, other, before.get(member.name()));
             Member seen = new Member(member.name(), member.address(), member.tags(), status, member.versions());
-            now.add(seen);
-            Member known = before.remove(seen.name());
-            if (known == null || known.status() != status) {
+            view.add(seen);
+            Member previous = before.remove(seen.name());
+            if (previous == null || previous.status() != status) {
                 events.add(new MemberEvent(kind(status), seen));
-            } else if (!known.tags().equals(seen.tags())) {
+            } else if (!previous.tags().equals(seen.tags())) {
                 events.add(new MemberEvent(MemberEvent.Kind.UPDATED, seen));
             }
         }
-        before.values().forEach(gone -> events.add(new MemberEvent(MemberEvent.Kind.REAPED, gone)));
-        viewer.see(now);
+        before.values().forEach(reaped -> events.add(new MemberEvent(MemberEvent.Kind.REAPED, reaped)));
+        viewer.setView(view);
         events.forEach(viewer.hub()::member);
     }
 
     /** A member that left keeps that status, even for members that were partitioned from it. */
-    private MemberStatus status(MemoryPool viewer, MemoryPool other, @Nullable Member known) {
+    private MemberStatus status(MemoryPool viewer, MemoryPool other, @Nullable Member previous) {
         if (other.self().status() == MemberStatus.LEFT) {
             return MemberStatus.LEFT;
         }
-        if (other.isOpen() && reaches(viewer.self().name(), other.self().name())) {
+        if (other.isOpen() && canReach(viewer.self().name(), other.self().name())) {
             return MemberStatus.ALIVE;
         }
-        return known != null && known.status() == MemberStatus.LEFT ? MemberStatus.LEFT : MemberStatus.FAILED;
+        return previous != null && previous.status() == MemberStatus.LEFT ? MemberStatus.LEFT : MemberStatus.FAILED;
     }
 
     private static MemberEvent.Kind kind(MemberStatus status) {
@@ -111,7 +111,7 @@ final class MemoryGossip {
     /** Delivers a user event to every member that the sender can reach, including itself. */
     synchronized void event(String sender, UserEvent event) {
         for (MemoryPool pool : pools.values()) {
-            if (pool.isOpen() && reaches(sender, pool.self().name())) {
+            if (pool.isOpen() && canReach(sender, pool.self().name())) {
                 pool.hub().event(event);
             }
         }

@@ -23,15 +23,15 @@ final class MemoryPool implements Pool {
     private final MemoryGossip gossip;
     private final PoolHub hub;
     /** Holds this member's own state. */
-    private final SingleMemberPool own;
+    private final SingleMemberPool local;
 
-    private volatile List<Member> seen = List.of();
+    private volatile List<Member> view = List.of();
     private volatile boolean open = true;
 
     MemoryPool(MemoryGossip gossip, Member self, PoolHub hub) {
         this.gossip = gossip;
         this.hub = hub;
-        this.own = new SingleMemberPool(self, new PoolListener() {
+        this.local = new SingleMemberPool(self, new PoolListener() {
             @Override
             public void member(MemberEvent event) {}
 
@@ -51,46 +51,46 @@ final class MemoryPool implements Pool {
         return open;
     }
 
-    void see(List<Member> members) {
-        seen = List.copyOf(members);
+    void setView(List<Member> members) {
+        view = List.copyOf(members);
     }
 
     void markLeft() {
-        own.leave().cancel();
+        local.leave().cancel();
     }
 
     @Override
     public Member self() {
-        return own.self();
+        return local.self();
     }
 
     @Override
     public List<Member> members() {
-        return seen;
+        return view;
     }
 
     @Override
     public int aliveMembers() {
-        return (int) seen.stream()
+        return (int) view.stream()
                 .filter(member -> member.status() == MemberStatus.ALIVE)
                 .count();
     }
 
     @Override
     public Reply<Integer> join(List<String> addresses, boolean ignoreOldEvents) {
-        return own.join(addresses, ignoreOldEvents);
+        return local.join(addresses, ignoreOldEvents);
     }
 
     @Override
     public Reply<Void> leave() {
-        Reply<Void> done = own.leave();
+        Reply<Void> done = local.leave();
         gossip.refresh();
         return done;
     }
 
     @Override
-    public void present(boolean present) {
-        own.present(present);
+    public void setVisible(boolean present) {
+        local.setVisible(present);
     }
 
     @Override
@@ -99,61 +99,61 @@ final class MemoryPool implements Pool {
     }
 
     @Override
-    public Reply<Duration> untilForgotten(String name) {
-        return own.untilForgotten(name);
+    public Reply<Duration> timeUntilReaped(String name) {
+        return local.timeUntilReaped(name);
     }
 
     @Override
     public Reply<Void> event(String name, byte[] payload, boolean coalesce) {
-        return own.event(name, payload, coalesce);
+        return local.event(name, payload, coalesce);
     }
 
     @Override
     public Reply<Void> tags(Map<String, String> tags) {
-        Reply<Void> done = own.tags(tags);
+        Reply<Void> done = local.tags(tags);
         gossip.refresh();
         return done;
     }
 
     @Override
     public Coord coordinate() {
-        return own.coordinate();
+        return local.coordinate();
     }
 
     /** All members are at the origin. */
     @Override
     public @Nullable Coord coordinate(String name) {
-        return seen.stream().anyMatch(member -> member.name().equals(name)) ? Coordinates.origin() : null;
+        return view.stream().anyMatch(member -> member.name().equals(name)) ? Coordinates.origin() : null;
     }
 
     @Override
     public Reply<KeyringResult> installKey(String key, int relayFactor) {
-        return own.installKey(key, relayFactor);
+        return local.installKey(key, relayFactor);
     }
 
     @Override
     public Reply<KeyringResult> useKey(String key, int relayFactor) {
-        return own.useKey(key, relayFactor);
+        return local.useKey(key, relayFactor);
     }
 
     @Override
     public Reply<KeyringResult> removeKey(String key, int relayFactor) {
-        return own.removeKey(key, relayFactor);
+        return local.removeKey(key, relayFactor);
     }
 
     @Override
     public Reply<KeyringResult> listKeys(int relayFactor) {
-        return own.listKeys(relayFactor);
+        return local.listKeys(relayFactor);
     }
 
     @Override
     public boolean encrypted() {
-        return own.encrypted();
+        return local.encrypted();
     }
 
     @Override
     public Map<String, String> stats() {
-        return own.stats();
+        return local.stats();
     }
 
     @Override

@@ -58,16 +58,17 @@ public final class Requests implements Function<List<String>, String> {
         }
     }
 
-    private String execute(String request, List<String> rest) throws InterruptedException {
+    private String execute(String request, List<String> arguments) throws InterruptedException {
         switch (request) {
-            case "cluster" -> cluster = new EmbeddedCluster(number(rest), rest.subList(1, rest.size()));
+            case "cluster" ->
+                cluster = new EmbeddedCluster(parseNumber(arguments), arguments.subList(1, arguments.size()));
             case "start" -> {
-                return Integer.toString(cluster().start(number(rest)));
+                return Integer.toString(cluster().start(parseNumber(arguments)));
             }
-            case "stop" -> cluster().stop(number(rest));
-            case "isolate" -> cluster().isolate(number(rest));
+            case "stop" -> cluster().stop(parseNumber(arguments));
+            case "isolate" -> cluster().isolate(parseNumber(arguments));
             case "heal" -> cluster().heal();
-            case "advance" -> cluster().advance(Duration.ofNanos(Long.parseLong(rest.getFirst())));
+            case "advance" -> cluster().advance(Duration.ofNanos(Long.parseLong(arguments.getFirst())));
             case "settle" -> cluster().settle();
             case "mark" -> cluster().mark();
             case "push-mark" -> cluster().pushMark();
@@ -76,7 +77,7 @@ public final class Requests implements Function<List<String>, String> {
             case "reset-data" -> cluster().resetData();
             case "clear-data" -> cluster().clearData();
             case "command" -> {
-                return command(rest.getFirst(), rest.get(1), rest.subList(2, rest.size()));
+                return runCommand(arguments.getFirst(), arguments.get(1), arguments.subList(2, arguments.size()));
             }
             case "instances" -> {
                 return cluster().instances();
@@ -101,13 +102,13 @@ public final class Requests implements Function<List<String>, String> {
         return created;
     }
 
-    private static int number(List<String> words) {
+    private static int parseNumber(List<String> words) {
         return Integer.parseInt(words.getFirst());
     }
 
-    private static String command(String address, String token, List<String> words) {
-        ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
+    private static String runCommand(String address, String token, List<String> words) {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
         int code = CommandLine.run(
                 words,
                 new Terminal(
@@ -115,7 +116,7 @@ public final class Requests implements Function<List<String>, String> {
                         out,
                         out,
                         Map.of("CONSUL_HTTP_ADDR", address, "CONSUL_HTTP_TOKEN", token)));
-        String text = printed.toString(StandardCharsets.UTF_8);
+        String text = output.toString(StandardCharsets.UTF_8);
         if (code != 0) {
             throw new IllegalArgumentException(
                     "the command \"" + String.join(" ", words) + "\" exited with status " + code + ": " + text.strip());

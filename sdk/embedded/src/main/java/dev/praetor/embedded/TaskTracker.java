@@ -14,8 +14,8 @@ final class TaskTracker {
     private int tasks;
 
     /** Wraps an executor so that its tasks are counted. Shutting down the wrapper shuts down the executor. */
-    ExecutorService counted(ExecutorService executor) {
-        return new Counted(executor);
+    ExecutorService track(ExecutorService executor) {
+        return new TrackedExecutor(executor);
     }
 
     private synchronized void begin() {
@@ -36,23 +36,23 @@ final class TaskTracker {
      *     streaming
      * @return whether there were tasks and they finished before the deadline
      */
-    synchronized boolean awaitEnd(long deadline) throws InterruptedException {
-        boolean any = tasks > 0;
+    synchronized boolean awaitIdle(long deadline) throws InterruptedException {
+        boolean hadTasks = tasks > 0;
         while (tasks > 0) {
-            long rest = deadline - System.nanoTime();
-            if (rest <= 0) {
+            long remaining = deadline - System.nanoTime();
+            if (remaining <= 0) {
                 return false;
             }
-            TimeUnit.NANOSECONDS.timedWait(this, rest);
+            TimeUnit.NANOSECONDS.timedWait(this, remaining);
         }
-        return any;
+        return hadTasks;
     }
 
-    private final class Counted extends AbstractExecutorService {
+    private final class TrackedExecutor extends AbstractExecutorService {
 
         private final ExecutorService executor;
 
-        Counted(ExecutorService executor) {
+        TrackedExecutor(ExecutorService executor) {
             this.executor = executor;
         }
 
@@ -67,9 +67,9 @@ final class TaskTracker {
                         end();
                     }
                 });
-            } catch (RuntimeException refused) {
+            } catch (RuntimeException rejected) {
                 end();
-                throw refused;
+                throw rejected;
             }
         }
 
@@ -81,9 +81,9 @@ final class TaskTracker {
         /** Stops counting the tasks that never ran. */
         @Override
         public List<Runnable> shutdownNow() {
-            List<Runnable> left = executor.shutdownNow();
-            left.forEach(task -> end());
-            return left;
+            List<Runnable> neverRun = executor.shutdownNow();
+            neverRun.forEach(task -> end());
+            return neverRun;
         }
 
         @Override

@@ -189,10 +189,10 @@ class EmbeddedClusterTest {
             cluster.start(2);
             assertThat(threads()).hasSizeGreaterThan(before.size());
         }
-        Set<Thread> left = new HashSet<>(threads());
-        left.removeAll(before);
-        left.removeIf(thread -> thread.getName().startsWith("globalEventExecutor") || !isStillAlive(thread));
-        assertThat(left).isEmpty();
+        Set<Thread> leaked = new HashSet<>(threads());
+        leaked.removeAll(before);
+        leaked.removeIf(thread -> thread.getName().startsWith("globalEventExecutor") || !isStillAlive(thread));
+        assertThat(leaked).isEmpty();
     }
 
     /** Returns whether a thread is still alive after waiting for it to exit. */

@@ -124,9 +124,9 @@ final class PraetorExtension
     }
 
     private static void closeOwnScope(ExtensionContext context) {
-        ServerScope own = context.getStore(NAMESPACE).remove(ServerScope.class, ServerScope.class);
-        if (own != null) {
-            own.close();
+        ServerScope ownScope = context.getStore(NAMESPACE).remove(ServerScope.class, ServerScope.class);
+        if (ownScope != null) {
+            ownScope.close();
         }
     }
 

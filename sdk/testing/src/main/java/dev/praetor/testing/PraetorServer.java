@@ -146,10 +146,10 @@ public final class PraetorServer extends ServersInField {
      *
      * @param service the service name
      * @param port the instance's port on 127.0.0.1
-     * @param life the TTL, measured by the {@link #clock}, after which the instance turns critical
+     * @param ttl the TTL, measured by the {@link #clock}, after which the instance turns critical
      */
-    public void register(String service, int port, Duration life) {
-        servers.register(service, port, life);
+    public void register(String service, int port, Duration ttl) {
+        servers.register(service, port, ttl);
     }
 
     /**

@@ -56,7 +56,7 @@ public final class ServerAssert {
      * @return this assertion
      */
     public ServerAssert hasHealthyService(String name) {
-        return holds(
+        return awaitCondition(
                 () -> instances().stream().anyMatch(each -> each.isHealthy(name)),
                 () -> "the service " + name + " has no healthy instance. " + describeInstances());
     }
@@ -68,7 +68,7 @@ public final class ServerAssert {
      * @return this assertion
      */
     public ServerAssert hasNoHealthyService(String name) {
-        return holds(
+        return awaitCondition(
                 () -> instances().stream().noneMatch(each -> each.isHealthy(name)),
                 () -> "the service " + name + " has a healthy instance. " + describeInstances());
     }
@@ -80,7 +80,7 @@ public final class ServerAssert {
      * @return this assertion
      */
     public ServerAssert hasService(String name) {
-        return holds(
+        return awaitCondition(
                 () -> instances().stream().anyMatch(each -> each.service().equals(name)),
                 () -> "the service " + name + " is not registered. " + describeInstances());
     }
@@ -92,7 +92,7 @@ public final class ServerAssert {
      * @return this assertion
      */
     public ServerAssert hasNoService(String name) {
-        return holds(
+        return awaitCondition(
                 () -> instances().stream().noneMatch(each -> each.service().equals(name)),
                 () -> "the service " + name + " is registered. " + describeInstances());
     }
@@ -105,7 +105,7 @@ public final class ServerAssert {
      * @return this assertion
      */
     public ServerAssert hasKey(String key, String value) {
-        return holds(
+        return awaitCondition(
                 () -> Objects.equals(server.client().keys().get(key).orElse(null), value),
                 () -> "the key " + key + " is not \"" + value + "\". " + describeKeys(key));
     }
@@ -117,15 +117,15 @@ public final class ServerAssert {
      * @return this assertion
      */
     public ServerAssert hasNoKey(String key) {
-        return holds(
+        return awaitCondition(
                 () -> server.client().keys().get(key).isEmpty(),
                 () -> "the key " + key + " exists. " + describeKeys(key));
     }
 
-    private ServerAssert holds(BooleanSupplier statement, Supplier<String> failure) {
-        long end = System.nanoTime() + timeout.toNanos();
-        while (!statement.getAsBoolean()) {
-            if (System.nanoTime() - end >= 0 || Thread.currentThread().isInterrupted()) {
+    private ServerAssert awaitCondition(BooleanSupplier condition, Supplier<String> failure) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - deadline >= 0 || Thread.currentThread().isInterrupted()) {
                 throw new AssertionError(failure.get());
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());

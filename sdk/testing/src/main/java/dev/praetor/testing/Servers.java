@@ -82,17 +82,17 @@ final class Servers implements AutoCloseable {
             List<String> cluster = new ArrayList<>(List.of("cluster", Integer.toString(count)));
             cluster.addAll(configuration);
             created.call(cluster.toArray(new String[0]));
-            int[] opened = new int[count];
-            for (int number = 0; number < count; number++) {
-                opened[number] = Integer.parseInt(created.call("start", Integer.toString(number)));
+            int[] startedPorts = new int[count];
+            for (int index = 0; index < count; index++) {
+                startedPorts[index] = Integer.parseInt(created.call("start", Integer.toString(index)));
             }
             created.call("settle");
             for (String command : commands) {
-                run(created, opened[0], command);
+                run(created, startedPorts[0], command);
             }
             created.call("mark");
             outerClasses.forEach(outer -> created.call("push-mark"));
-            ports = opened;
+            ports = startedPorts;
         } catch (RuntimeException failure) {
             created.close();
             throw failure;
@@ -115,33 +115,33 @@ final class Servers implements AutoCloseable {
         return start().call(words);
     }
 
-    synchronized int port(int number) {
+    synchronized int port(int index) {
         start();
-        if (number < 0 || number >= count) {
-            throw new IllegalArgumentException("servers are numbered from 0 to " + (count - 1) + ", got " + number);
+        if (index < 0 || index >= count) {
+            throw new IllegalArgumentException("servers are numbered from 0 to " + (count - 1) + ", got " + index);
         }
-        return ports[number];
+        return ports[index];
     }
 
-    URI uri(int number) {
-        return URI.create("http://127.0.0.1:" + port(number));
+    URI uri(int index) {
+        return URI.create("http://127.0.0.1:" + port(index));
     }
 
-    synchronized PraetorClient client(int number) {
-        String address = uri(number).toString();
-        return clients.computeIfAbsent(number, any -> {
+    synchronized PraetorClient client(int index) {
+        String address = uri(index).toString();
+        return clients.computeIfAbsent(index, any -> {
             PraetorClient.Builder builder = PraetorClient.builder().addresses(address);
             return (token.isEmpty() ? builder : builder.token(token)).build();
         });
     }
 
     /** Registers an instance with a passing TTL check. */
-    void register(String service, int port, Duration life) {
+    void register(String service, int port, Duration ttl) {
         String id = service + "-" + port;
-        String definition = "{\"Name\": " + quoted(service) + ", \"ID\": " + quoted(id)
+        String definition = "{\"Name\": " + quote(service) + ", \"ID\": " + quote(id)
                 + ", \"Port\": " + port
                 + ", \"Address\": \"127.0.0.1\", \"Check\": {\"Status\": \"passing\", \"TTL\": \""
-                + life.toMillis() + "ms\"}}";
+                + ttl.toMillis() + "ms\"}}";
         String reason = put("/v1/agent/service/register", definition);
         if (!reason.isEmpty()) {
             throw new IllegalArgumentException("the server rejected the service " + service + ": " + reason);
@@ -172,14 +172,14 @@ final class Servers implements AutoCloseable {
     }
 
     /** Returns a JSON string literal. */
-    private static String quoted(String text) {
+    private static String quote(String text) {
         StringBuilder out = new StringBuilder("\"");
         for (int at = 0; at < text.length(); at++) {
-            char letter = text.charAt(at);
-            if (letter == '"' || letter == '\\' || letter < ' ') {
-                out.append(String.format("\\u%04x", (int) letter));
+            char character = text.charAt(at);
+            if (character == '"' || character == '\\' || character < ' ') {
+                out.append(String.format("\\u%04x", (int) character));
             } else {
-                out.append(letter);
+                out.append(character);
             }
         }
         return out.append('"').toString();
@@ -254,8 +254,8 @@ final class Servers implements AutoCloseable {
     /** Tests may leave servers stopped or partitioned. */
     private void repair(Host running) {
         if (count > 1) {
-            for (int number = 0; number < count; number++) {
-                running.call("start", Integer.toString(number));
+            for (int index = 0; index < count; index++) {
+                running.call("start", Integer.toString(index));
             }
             running.call("heal");
         }

@@ -23,10 +23,10 @@ final class SharedServers {
     /** Returns the server for these settings, reset for a new class. The caller holds the lock on the properties. */
     PraetorServer serverFor(List<String> properties, List<String> commands, Supplier<PraetorServer> factory) {
         List<List<String>> key = List.of(properties, List.copyOf(commands));
-        PraetorServer known = servers.get(key);
-        if (known != null) {
-            known.servers.beginClass();
-            return known;
+        PraetorServer existing = servers.get(key);
+        if (existing != null) {
+            existing.servers.beginClass();
+            return existing;
         }
         PraetorServer created = factory.get();
         created.servers.keepApplications();
@@ -55,8 +55,8 @@ final class SharedServers {
     }
 
     /** A fork-join worker may pick up another class while it waits for its own tests; it must not wait for itself. */
-    private static boolean conflict(Lock held, Lock expected) {
-        return !held.thread().equals(expected.thread()) && !Collections.disjoint(held.names(), expected.names());
+    private static boolean conflict(Lock held, Lock requested) {
+        return !held.thread().equals(requested.thread()) && !Collections.disjoint(held.names(), requested.names());
     }
 
     private synchronized void unlock(Lock lock) {

@@ -17,24 +17,24 @@ final class ShellWords {
         boolean started = false;
         char quote = 0;
         for (int at = 0; at < line.length(); at++) {
-            char letter = line.charAt(at);
+            char character = line.charAt(at);
             if (quote != 0) {
-                if (letter == quote) {
+                if (character == quote) {
                     quote = 0;
                 } else {
-                    word.append(letter);
+                    word.append(character);
                 }
-            } else if (letter == '\'' || letter == '"') {
-                quote = letter;
+            } else if (character == '\'' || character == '"') {
+                quote = character;
                 started = true;
-            } else if (Character.isWhitespace(letter)) {
+            } else if (Character.isWhitespace(character)) {
                 if (started) {
                     words.add(word.toString());
                     word.setLength(0);
                     started = false;
                 }
             } else {
-                word.append(letter);
+                word.append(character);
                 started = true;
             }
         }

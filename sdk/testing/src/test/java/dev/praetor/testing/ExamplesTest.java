@@ -29,8 +29,8 @@ class ExamplesTest {
     private static final Path SOURCES = Path.of("src/main/java/dev/praetor/testing");
     private static final Path PAGE = Path.of("../../docs/testing.md");
 
-    private static final String BEGIN = "{@snippet lang = java :\n";
-    private static final Pattern IN_PAGE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
+    private static final String SNIPPET_START = "{@snippet lang = java :\n";
+    private static final Pattern CODE_BLOCK = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
 
     private static final String IMPORTS = """
         import static dev.praetor.testing.PraetorAssertions.assertThat;
@@ -43,16 +43,17 @@ class ExamplesTest {
         """;
 
     @Test
-    void allPass(@TempDir Path directory) throws IOException {
-        List<String> examples = IN_PAGE.matcher(Files.readString(PAGE))
+    void allExamplesPass(@TempDir Path directory) throws IOException {
+        List<String> examples = CODE_BLOCK
+                .matcher(Files.readString(PAGE))
                 .results()
                 .map(found -> found.group(1))
                 .collect(Collectors.toCollection(ArrayList::new));
         try (Stream<Path> files = Files.list(SOURCES)) {
             for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
                 String text = Files.readString(file);
-                for (int at = text.indexOf(BEGIN); at >= 0; at = text.indexOf(BEGIN, at + 1)) {
-                    examples.add(code(text.substring(at + BEGIN.length())));
+                for (int at = text.indexOf(SNIPPET_START); at >= 0; at = text.indexOf(SNIPPET_START, at + 1)) {
+                    examples.add(code(text.substring(at + SNIPPET_START.length())));
                 }
             }
         }
@@ -62,11 +63,11 @@ class ExamplesTest {
 
         List<String> arguments = new ArrayList<>(List.of(
                 "-proc:none", "-nowarn", "-cp", System.getProperty("java.class.path"), "-d", directory.toString()));
-        for (int number = 0; number < examples.size(); number++) {
-            Path source = directory.resolve("Example" + number + ".java");
+        for (int index = 0; index < examples.size(); index++) {
+            Path source = directory.resolve("Example" + index + ".java");
             Files.writeString(
                     source,
-                    "package example" + number + ";\n" + imports(examples.get(number)) + test(examples.get(number)));
+                    "package example" + index + ";\n" + imports(examples.get(index)) + test(examples.get(index)));
             arguments.add(source.toString());
         }
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))

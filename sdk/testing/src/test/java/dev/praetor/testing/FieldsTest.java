@@ -16,7 +16,7 @@ class FieldsTest {
     private static final String TOKEN = "11111111-2222-3333-4444-555555555555";
 
     @RegisterExtension
-    static final PraetorServer OF_CLASS = PraetorServer.create()
+    static final PraetorServer CLASS_SERVER = PraetorServer.create()
             .withAccessControl(TOKEN)
             .withConfiguration("service { name = \"configured\" }")
             .withConsulCommand("kv put app/colour blue");
@@ -25,23 +25,23 @@ class FieldsTest {
     static final PraetorCluster CLUSTER = PraetorCluster.of(3);
 
     @RegisterExtension
-    final PraetorServer ofTest = PraetorServer.create().withConfiguration("{\"datacenter\": \"east\"}");
+    final PraetorServer testServer = PraetorServer.create().withConfiguration("{\"datacenter\": \"east\"}");
 
     @Test
     void settingsSurviveReset() {
-        OF_CLASS.client().keys().put("app/colour", "red");
-        OF_CLASS.reset();
-        assertThat(OF_CLASS).hasKey("app/colour", "blue").hasHealthyService("configured");
-        try (PraetorClient stranger =
-                PraetorClient.builder().addresses(OF_CLASS.uri().toString()).build()) {
-            assertThatThrownBy(() -> stranger.keys().put("a", "1")).isInstanceOf(RefusedException.class);
+        CLASS_SERVER.client().keys().put("app/colour", "red");
+        CLASS_SERVER.reset();
+        assertThat(CLASS_SERVER).hasKey("app/colour", "blue").hasHealthyService("configured");
+        try (PraetorClient anonymous =
+                PraetorClient.builder().addresses(CLASS_SERVER.uri().toString()).build()) {
+            assertThatThrownBy(() -> anonymous.keys().put("a", "1")).isInstanceOf(RefusedException.class);
         }
     }
 
     @Test
     void instanceFieldHasItsOwnSettings() {
-        assertThat(ofTest.run("catalog datacenters").strip()).isEqualTo("east");
-        assertThat(ofTest.log()).contains("cluster leadership acquired");
+        assertThat(testServer.run("catalog datacenters").strip()).isEqualTo("east");
+        assertThat(testServer.log()).contains("cluster leadership acquired");
     }
 
     @Test

@@ -48,13 +48,13 @@ class PraetorServerTest {
     void failedAssertionShowsActualState(PraetorServer server, PraetorClient client) {
         server.register("web", 8080, Duration.ofSeconds(10));
         client.keys().put("app/colour", "blue");
-        ServerAssert atOnce = assertThat(server).within(Duration.ZERO);
-        assertThatThrownBy(() -> atOnce.hasHealthyService("orders"))
+        ServerAssert immediate = assertThat(server).within(Duration.ZERO);
+        assertThatThrownBy(() -> immediate.hasHealthyService("orders"))
                 .isInstanceOf(AssertionError.class)
                 .hasMessage("the service orders has no healthy instance. Registered instances:\n"
                         + "  consul: consul at port 8300 is passing\n"
                         + "  web: web-8080 at port 8080 is passing");
-        assertThatThrownBy(() -> atOnce.hasKey("app/colour", "red"))
+        assertThatThrownBy(() -> immediate.hasKey("app/colour", "red"))
                 .hasMessage("the key app/colour is not \"red\". Keys under \"app/\": {app/colour=blue}");
     }
 

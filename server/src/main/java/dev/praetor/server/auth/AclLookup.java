@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public interface AclLookup {
 
     /** An empty lookup. */
-    AclLookup NOTHING = new AclLookup() {
+    AclLookup EMPTY = new AclLookup() {
         @Override
         public @Nullable ACLPolicy policy(String id) {
             return null;
@@ -36,16 +36,16 @@ public interface AclLookup {
     /** Whether every policy and role linked to the token exists, including the policies of its roles. */
     default boolean hasAll(ACLToken token) {
         return hasPolicies(token.policies())
-                && orNone(token.roles()).stream()
+                && orEmpty(token.roles()).stream()
                         .map(link -> role(link.id()))
                         .allMatch(role -> role != null && hasPolicies(role.policies()));
     }
 
     private boolean hasPolicies(@Nullable List<ACLLink> links) {
-        return orNone(links).stream().allMatch(link -> policy(link.id()) != null);
+        return orEmpty(links).stream().allMatch(link -> policy(link.id()) != null);
     }
 
-    private static List<ACLLink> orNone(@Nullable List<ACLLink> links) {
+    private static List<ACLLink> orEmpty(@Nullable List<ACLLink> links) {
         return links == null ? List.of() : links;
     }
 

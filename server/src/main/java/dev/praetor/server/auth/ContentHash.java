@@ -92,12 +92,12 @@ public final class ContentHash {
         return this;
     }
 
-    private void addTemplated(ACLTemplatedPolicy use) {
-        add(use.templateId()).add(use.templateName());
-        if (use.templateVariables() != null) {
-            add(use.templateVariables().name());
+    private void addTemplated(ACLTemplatedPolicy templatedPolicy) {
+        add(templatedPolicy.templateId()).add(templatedPolicy.templateName());
+        if (templatedPolicy.templateVariables() != null) {
+            add(templatedPolicy.templateVariables().name());
         }
-        addAll(use.datacenters());
+        addAll(templatedPolicy.datacenters());
     }
 
     private Bytes finish() {

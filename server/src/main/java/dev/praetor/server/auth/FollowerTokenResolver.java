@@ -76,12 +76,12 @@ public final class FollowerTokenResolver implements TokenResolver {
         return !token.isEmpty() && token.length() <= MAX_SECRET_LENGTH && leader.isRemote() && !local.has(token);
     }
 
-    private void await(String token, Duration pause, PendingReply<Permissions> permissions) {
-        if (local.has(token) || pause.compareTo(MAX_BACKOFF) > 0) {
+    private void await(String token, Duration backoff, PendingReply<Permissions> permissions) {
+        if (local.has(token) || backoff.compareTo(MAX_BACKOFF) > 0) {
             resolve(token, permissions);
             return;
         }
-        timers.schedule(pause, () -> await(token, pause.multipliedBy(2), permissions));
+        timers.schedule(backoff, () -> await(token, backoff.multipliedBy(2), permissions));
     }
 
     private void resolve(String token, PendingReply<Permissions> permissions) {

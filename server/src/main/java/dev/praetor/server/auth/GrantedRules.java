@@ -70,17 +70,18 @@ public final class GrantedRules {
 
     /** The same identity can be granted several times, for different datacenters. Such grants add up. */
     private static ACLPolicy mergeDatacenters(ACLPolicy first, ACLPolicy second) {
-        List<String> some = first.datacenters();
-        List<String> others = second.datacenters();
-        if (some == null || some.isEmpty()) {
+        List<String> firstDatacenters = first.datacenters();
+        List<String> secondDatacenters = second.datacenters();
+        if (firstDatacenters == null || firstDatacenters.isEmpty()) {
             return first;
         }
-        if (others == null || others.isEmpty()) {
+        if (secondDatacenters == null || secondDatacenters.isEmpty()) {
             return second;
         }
         return ACLPolicyBuilder.from(first)
-                .datacenters(
-                        Stream.concat(some.stream(), others.stream()).distinct().toList())
+                .datacenters(Stream.concat(firstDatacenters.stream(), secondDatacenters.stream())
+                        .distinct()
+                        .toList())
                 .build();
     }
 
@@ -110,17 +111,17 @@ public final class GrantedRules {
     }
 
     private RuleSet parse(String rules) {
-        RuleSet known = parsed.get(rules);
-        if (known != null) {
-            return known;
+        RuleSet cached = parsed.get(rules);
+        if (cached != null) {
+            return cached;
         }
-        RuleSet read;
+        RuleSet ruleSet;
         try {
-            read = RuleSet.parse(rules);
-        } catch (RulesException damaged) {
-            throw new RpcException(String.valueOf(damaged.getMessage()));
+            ruleSet = RuleSet.parse(rules);
+        } catch (RulesException invalid) {
+            throw new RpcException(String.valueOf(invalid.getMessage()));
         }
-        parsed.put(rules, read, 2L * rules.length() + read.retainedBytes());
-        return read;
+        parsed.put(rules, ruleSet, 2L * rules.length() + ruleSet.retainedBytes());
+        return ruleSet;
     }
 }

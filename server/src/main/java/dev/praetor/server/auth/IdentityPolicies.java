@@ -39,13 +39,13 @@ public final class IdentityPolicies {
         for (ACLNodeIdentity node : orEmpty(nodes)) {
             policies.add(policy(PolicyTemplate.NODE, node.nodeName(), List.of(node.datacenter())));
         }
-        for (ACLTemplatedPolicy use : orEmpty(templated)) {
-            PolicyTemplate template = PolicyTemplate.of(use.templateName());
+        for (ACLTemplatedPolicy templatedPolicy : orEmpty(templated)) {
+            PolicyTemplate template = PolicyTemplate.of(templatedPolicy.templateName());
             if (template != null) {
-                String name = use.templateVariables() == null
+                String name = templatedPolicy.templateVariables() == null
                         ? ""
-                        : use.templateVariables().name();
-                policies.add(policy(template, name, use.datacenters()));
+                        : templatedPolicy.templateVariables().name();
+                policies.add(policy(template, name, templatedPolicy.datacenters()));
             }
         }
         return policies;

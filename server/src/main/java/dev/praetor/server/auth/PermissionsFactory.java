@@ -50,7 +50,7 @@ public final class PermissionsFactory {
     }
 
     /** Returns the authorizer for the default policy. */
-    public Authorizer byDefault() {
+    public Authorizer defaultAuthorizer() {
         return allowByDefault ? Authorizer.byDefault() : Authorizer.nothing();
     }
 
@@ -59,9 +59,9 @@ public final class PermissionsFactory {
     }
 
     private Authorizer authorizer(List<RuleSet> sets) {
-        Authorizer known = authorizers.get(sets);
-        if (known != null) {
-            return known;
+        Authorizer cached = authorizers.get(sets);
+        if (cached != null) {
+            return cached;
         }
         Authorizer created = Authorizer.of(sets, allowByDefault);
         authorizers.put(sets, created, created.retainedBytes() + (long) Long.BYTES * sets.size());

@@ -24,7 +24,7 @@ public final class StateTokenResolver implements TokenResolver {
 
     private final Supplier<StateSnapshot> state;
     private final Clock clock;
-    private final PermissionsFactory granted;
+    private final PermissionsFactory factory;
     private final CacheBudget.Cache<String, CacheEntry> tokens;
 
     /** A token's resolved permissions and their inputs. The row is held weakly, so that deleting the token frees it. */
@@ -34,10 +34,10 @@ public final class StateTokenResolver implements TokenResolver {
             @Unsigned long roles,
             Permissions permissions) {
 
-        boolean isCurrent(ACLToken row, StateSnapshot now) {
+        boolean isCurrent(ACLToken row, StateSnapshot snapshot) {
             return token.refersTo(row)
-                    && policies == now.table(AclTables.POLICIES).lastChange()
-                    && roles == now.table(AclTables.ROLES).lastChange();
+                    && policies == snapshot.table(AclTables.POLICIES).lastChange()
+                    && roles == snapshot.table(AclTables.ROLES).lastChange();
         }
     }
 
@@ -54,38 +54,38 @@ public final class StateTokenResolver implements TokenResolver {
             Supplier<StateSnapshot> state, Clock clock, String datacenter, boolean allowByDefault, CacheBudget budget) {
         this.state = state;
         this.clock = clock;
-        this.granted = new PermissionsFactory(datacenter, allowByDefault, budget);
+        this.factory = new PermissionsFactory(datacenter, allowByDefault, budget);
         this.tokens = budget.newCache();
     }
 
     @Override
     public Permissions of(String token) {
         boolean anonymous = token.isEmpty() || token.equals(Builtin.ANONYMOUS_SECRET);
-        StateSnapshot now = state.get();
-        ACLToken row = row(now, anonymous ? Builtin.ANONYMOUS_SECRET : token);
+        StateSnapshot snapshot = state.get();
+        ACLToken row = row(snapshot, anonymous ? Builtin.ANONYMOUS_SECRET : token);
         if (row == null) {
             if (anonymous) {
-                return new Permissions(granted.byDefault(), "");
+                return new Permissions(factory.defaultAuthorizer(), "");
             }
-            throw unknown(token, now);
+            throw notFound(token, snapshot);
         }
         if (PermissionsFactory.isExpired(row, Instant.ofEpochMilli(clock.wallMillis()))) {
-            throw unknown(token, now);
+            throw notFound(token, snapshot);
         }
-        CacheEntry known = tokens.get(row.secretId());
-        if (known != null && known.isCurrent(row, now)) {
-            return known.permissions();
+        CacheEntry cached = tokens.get(row.secretId());
+        if (cached != null && cached.isCurrent(row, snapshot)) {
+            return cached.permissions();
         }
-        CacheEntry found = new CacheEntry(
+        CacheEntry entry = new CacheEntry(
                 new WeakReference<>(row),
-                now.table(AclTables.POLICIES).lastChange(),
-                now.table(AclTables.ROLES).lastChange(),
-                granted.of(AclLookup.in(now), row));
-        if (known != null && known.permissions().equals(found.permissions())) {
-            found = new CacheEntry(found.token(), found.policies(), found.roles(), known.permissions());
+                snapshot.table(AclTables.POLICIES).lastChange(),
+                snapshot.table(AclTables.ROLES).lastChange(),
+                factory.of(AclLookup.in(snapshot), row));
+        if (cached != null && cached.permissions().equals(entry.permissions())) {
+            entry = new CacheEntry(entry.token(), entry.policies(), entry.roles(), cached.permissions());
         }
-        tokens.put(row.secretId(), found, ENTRY_BYTES + row.secretId().length());
-        return found.permissions();
+        tokens.put(row.secretId(), entry, ENTRY_BYTES + row.secretId().length());
+        return entry.permissions();
     }
 
     /** Whether this server's state has a token, expired or not. */
@@ -109,9 +109,9 @@ public final class StateTokenResolver implements TokenResolver {
     }
 
     /** No token can exist before the ACL system is bootstrapped, and the error says so. */
-    private static RpcException unknown(String token, StateSnapshot now) {
+    private static RpcException notFound(String token, StateSnapshot snapshot) {
         RpcException rejection = TokenResolver.unknown(token);
-        return ApplyBootstrap.resetIndex(now) != 0
+        return ApplyBootstrap.resetIndex(snapshot) != 0
                 ? rejection
                 : new RpcException(
                         "ACL system must be bootstrapped before making any requests that require authorization: "

@@ -41,15 +41,15 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.autopilot");
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
-    private static final Duration RECONCILE = Duration.ofSeconds(10);
+    private static final Duration RECONCILE_INTERVAL = Duration.ofSeconds(10);
 
     private final String datacenter;
     private final String self;
     private final Consensus consensus;
     private final ServerDirectory directory;
     private final StatsPoller poller;
-    private final FailedServers failed;
-    private final AutopilotConfig initial;
+    private final FailedServers failedServers;
+    private final AutopilotConfig initialConfig;
     private final LeaderWrites writes;
     private final PeerRemoval peers;
     private final Clock clock;
@@ -58,7 +58,7 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
     private volatile AutopilotOverview overview = AutopilotOverview.NONE;
     private final List<Consumer<AutopilotOverview>> listeners = new CopyOnWriteArrayList<>();
     private volatile boolean closed;
-    private Timers.@Nullable Timeout next;
+    private Timers.@Nullable Timeout reconcileTimer;
     private boolean leading;
     private boolean promoting;
     /**
@@ -82,7 +82,7 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
      *
      * @param datacenter the local datacenter
      * @param self this server's node ID
-     * @param initial the configuration that the first leader writes
+     * @param initialConfig the configuration that the first leader writes
      * @param executor the leader's executor, which runs one task at a time
      */
     public Autopilot(
@@ -91,8 +91,8 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
             Consensus consensus,
             ServerDirectory directory,
             StatsSource source,
-            FailedServers failed,
-            AutopilotConfig initial,
+            FailedServers failedServers,
+            AutopilotConfig initialConfig,
             Clock clock,
             Timers timers,
             Executor executor) {
@@ -101,8 +101,8 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
         this.consensus = consensus;
         this.directory = directory;
         this.poller = new StatsPoller(source, executor, new PollRound());
-        this.failed = failed;
-        this.initial = initial;
+        this.failedServers = failedServers;
+        this.initialConfig = initialConfig;
         this.writes = new LeaderWrites(consensus);
         this.peers = new PeerRemoval(consensus, self);
         this.clock = clock;
@@ -154,7 +154,7 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
     /** Returns the effective configuration. Thread-safe. */
     public AutopilotConfig config() {
         AutopilotConfig stored = AutopilotTable.read(consensus.snapshot());
-        return stored == null ? initial : stored;
+        return stored == null ? initialConfig : stored;
     }
 
     @Override
@@ -167,20 +167,20 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
         leading = true;
         term = newTerm;
         LOG.info("reconciliation now enabled");
-        writeInitial();
+        writeInitialConfig();
         assess();
-        next = timers.schedule(RECONCILE, () -> executor.execute(this::reconcile));
+        reconcileTimer = timers.schedule(RECONCILE_INTERVAL, () -> executor.execute(this::reconcile));
     }
 
     @Override
     public void restored(long sameTerm) {
-        writeInitial();
+        writeInitialConfig();
     }
 
-    private void writeInitial() {
+    private void writeInitialConfig() {
         if (AutopilotTable.read(consensus.snapshot()) == null) {
             AutopilotSetConfigRequest request =
-                    new AutopilotSetConfigRequest(datacenter, initial, false, Responses.NO_TOKEN);
+                    new AutopilotSetConfigRequest(datacenter, initialConfig, false, Responses.NO_TOKEN);
             writes.write(term, MessageType.AUTOPILOT, request, LOG, "failed to initialize config", applied -> {});
         }
     }
@@ -189,8 +189,8 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
     public void stop() {
         leading = false;
         LOG.info("reconciliation now disabled");
-        if (next != null) {
-            next.cancel();
+        if (reconcileTimer != null) {
+            reconcileTimer.cancel();
         }
     }
 
@@ -248,8 +248,8 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
                 newest,
                 poller.stats(),
                 poller.missingFeatures(),
-                poller.silent());
-        AutopilotOverview current = assessment.after(overview, now());
+                poller.unresponsive());
+        AutopilotOverview current = assessment.evaluate(overview, now());
         overview = current;
         listeners.forEach(listener -> Tasks.run("autopilot_listener", () -> listener.accept(current)));
         poller.retain(overview.servers().keySet());
@@ -263,7 +263,7 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
         if (!leading) {
             return;
         }
-        next = timers.schedule(RECONCILE, () -> executor.execute(this::reconcile));
+        reconcileTimer = timers.schedule(RECONCILE_INTERVAL, () -> executor.execute(this::reconcile));
         assess();
         AutopilotDecisions.removals(overview, config(), self, now()).forEach(this::remove);
         promoteStable();
@@ -276,7 +276,7 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
                 .addKeyValue("address", server.address())
                 .log("Attempting removal of failed server node");
         if (server.status() == MemberStatus.FAILED) {
-            failed.remove(server.name());
+            failedServers.remove(server.name());
         }
         peers.remove(server.id(), _ -> {});
     }
@@ -293,10 +293,10 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
                 .log("Promoting server");
         consensus
                 .addMember(new Member(server.id(), server.address(), true))
-                .whenDone(outcome -> executor.execute(() -> promoted(server, outcome)));
+                .whenDone(outcome -> executor.execute(() -> onPromotionDone(server, outcome)));
     }
 
-    private void promoted(KnownServer server, Outcome<Void> outcome) {
+    private void onPromotionDone(KnownServer server, Outcome<Void> outcome) {
         promoting = false;
         if (outcome instanceof Outcome.Failure<Void>(Throwable cause)) {
             LOG.atError()

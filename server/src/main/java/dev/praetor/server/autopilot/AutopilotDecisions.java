@@ -12,7 +12,7 @@ import java.util.List;
 final class AutopilotDecisions {
 
     /** How long a voter may be down for a restart before it is removed. */
-    static final Duration RESTART = Duration.ofSeconds(30);
+    static final Duration RESTART_GRACE_PERIOD = Duration.ofSeconds(30);
 
     private AutopilotDecisions() {}
 
@@ -49,14 +49,14 @@ final class AutopilotDecisions {
         int voters = overview.voters().size();
         int budget = (voters - 1) / 2;
         List<KnownServer> removals = new ArrayList<>();
-        List<AutopilotOverview.Server> gone = overview.servers().values().stream()
+        List<AutopilotOverview.Server> dead = overview.servers().values().stream()
                 .filter(server -> !server.role().equals("none") && isGone(server.known()))
                 .filter(server -> !server.known().id().equals(self))
-                .filter(server -> !mayRestart(server, now))
+                .filter(server -> !mayBeRestarting(server, now))
                 .sorted(Comparator.comparing(server -> server.known().name()))
                 .toList();
-        for (AutopilotOverview.Server server : gone) {
-            if (server.votes()) {
+        for (AutopilotOverview.Server server : dead) {
+            if (server.isVoter()) {
                 if (budget == 0 || Long.compareUnsigned(voters - 1L, config.minQuorum()) < 0) {
                     continue;
                 }
@@ -68,10 +68,10 @@ final class AutopilotDecisions {
         return removals;
     }
 
-    private static boolean mayRestart(AutopilotOverview.Server server, Instant now) {
-        return server.votes()
+    private static boolean mayBeRestarting(AutopilotOverview.Server server, Instant now) {
+        return server.isVoter()
                 && server.known().status() == MemberStatus.FAILED
-                && Duration.between(server.stableSince(), now).compareTo(RESTART) < 0;
+                && Duration.between(server.stableSince(), now).compareTo(RESTART_GRACE_PERIOD) < 0;
     }
 
     private static boolean isGone(KnownServer server) {

@@ -43,13 +43,13 @@ public record AutopilotOverview(
             Instant stableSince) {
 
         /** Returns whether the server counts toward quorum. */
-        public boolean votes() {
+        public boolean isVoter() {
             return role.equals("leader") || role.equals("voter");
         }
 
         /** Returns whether clients may use the server. */
         public boolean isReady() {
-            return healthy || votes() && known.status() == MemberStatus.ALIVE && missingFeatures.isEmpty();
+            return healthy || isVoter() && known.status() == MemberStatus.ALIVE && missingFeatures.isEmpty();
         }
     }
 }

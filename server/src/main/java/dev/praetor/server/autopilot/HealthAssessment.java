@@ -22,31 +22,31 @@ import org.jspecify.annotations.Nullable;
  *
  * @param config the autopilot configuration
  * @param heartbeat the heartbeat interval of an idle leader
- * @param known this datacenter's servers according to gossip
+ * @param knownServers this datacenter's servers according to gossip
  * @param members the Raft configuration
  * @param leader the leader's ID, or empty if there is none
  * @param newest the log position to compare others against; the leader's if this process is the leader
  * @param stats the latest stats from each server, by ID
  * @param missingFeatures the features in use that each server lacks, by ID
- * @param silent the IDs of servers that did not respond to the last poll
+ * @param unresponsive the IDs of servers that did not respond to the last poll
  */
 record HealthAssessment(
         AutopilotConfig config,
         Duration heartbeat,
-        List<KnownServer> known,
+        List<KnownServer> knownServers,
         List<Member> members,
         String leader,
         ServerStats newest,
         Map<String, ServerStats> stats,
         Map<String, List<String>> missingFeatures,
-        Set<String> silent) {
+        Set<String> unresponsive) {
 
     /** Returns the current overview, given the previous one. */
-    AutopilotOverview after(AutopilotOverview previous, Instant now) {
+    AutopilotOverview evaluate(AutopilotOverview previous, Instant now) {
         Map<String, Member> configured =
                 members.stream().collect(Collectors.toMap(Member::id, Function.identity(), (first, second) -> first));
         SortedMap<String, AutopilotOverview.Server> servers = new TreeMap<>();
-        for (KnownServer server : known) {
+        for (KnownServer server : knownServers) {
             Member member = configured.remove(server.id());
             if (member != null || !server.isGone()) {
                 servers.put(server.id(), assess(server, member, previous, now));
@@ -57,10 +57,10 @@ record HealthAssessment(
             servers.put(member.id(), assess(unknown, member, previous, now));
         }
         long voters = servers.values().stream()
-                .filter(AutopilotOverview.Server::votes)
+                .filter(AutopilotOverview.Server::isVoter)
                 .count();
         long healthyVoters = servers.values().stream()
-                .filter(server -> server.votes() && server.healthy())
+                .filter(server -> server.isVoter() && server.healthy())
                 .count();
         boolean healthy = !servers.isEmpty() && servers.values().stream().allMatch(AutopilotOverview.Server::healthy);
         Instant since = previous.since();
@@ -96,7 +96,7 @@ record HealthAssessment(
     private boolean isHealthy(KnownServer server, ServerStats reported) {
         return server.status() == MemberStatus.ALIVE
                 && !server.inOtherCluster()
-                && !silent.contains(server.id())
+                && !unresponsive.contains(server.id())
                 && !reported.lastContact().isNegative()
                 && reported.lastContact().minus(heartbeat).compareTo(config.lastContactThreshold()) <= 0
                 && reported.lastTerm() >= newest.lastTerm()
@@ -109,7 +109,7 @@ record HealthAssessment(
 
     private static List<String> voters(SortedMap<String, AutopilotOverview.Server> servers) {
         return servers.values().stream()
-                .filter(AutopilotOverview.Server::votes)
+                .filter(AutopilotOverview.Server::isVoter)
                 .sorted(Comparator.comparing((AutopilotOverview.Server server) ->
                                 !server.role().equals("leader"))
                         .thenComparing(server -> server.known().name()))

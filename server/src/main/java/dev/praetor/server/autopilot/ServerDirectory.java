@@ -35,7 +35,7 @@ public final class ServerDirectory {
             if (server != null
                     && server.datacenter().equals(datacenter)
                     && rule.rejectionReason(server).isEmpty()) {
-                servers.add(known(server));
+                servers.add(toKnownServer(server));
             }
         }
         return servers;
@@ -52,7 +52,7 @@ public final class ServerDirectory {
         return meta == null ? Map.of() : meta;
     }
 
-    private KnownServer known(ServerMember server) {
+    private KnownServer toKnownServer(ServerMember server) {
         return new KnownServer(
                 server.id(),
                 server.name(),

@@ -32,10 +32,10 @@ public record ServerStats(Duration lastContact, long lastTerm, long lastIndex) {
 
     /** Converts the stats reported by another server. */
     static ServerStats of(dev.praetor.model.operator.RaftStats reported) {
-        return new ServerStats(contact(reported.lastContact()), reported.lastTerm(), reported.lastIndex());
+        return new ServerStats(parseLastContact(reported.lastContact()), reported.lastTerm(), reported.lastIndex());
     }
 
-    private static Duration contact(String text) {
+    private static Duration parseLastContact(String text) {
         if (text.equals(NEVER)) {
             return NEVER_CONTACT;
         }

@@ -31,7 +31,7 @@ final class StatsPoller {
     private final Map<String, ServerStats> stats = new HashMap<>();
     private final Map<String, List<String>> missingFeatures = new HashMap<>();
     /** The IDs of servers that did not respond to the last poll. */
-    private final Set<String> silent = new HashSet<>();
+    private final Set<String> unresponsive = new HashSet<>();
 
     private List<Runnable> waiting = new ArrayList<>();
     private int pending;
@@ -104,10 +104,10 @@ final class StatsPoller {
             case Outcome.Success<Report>(Report report) -> {
                 stats.put(server.id(), report.stats());
                 recordMissingFeatures(server, report.missingFeatures());
-                silent.remove(server.id());
+                unresponsive.remove(server.id());
             }
             case Outcome.Failure<Report>(Throwable cause) -> {
-                if (silent.add(server.id())) {
+                if (unresponsive.add(server.id())) {
                     LOG.atWarn()
                             .addKeyValue("server", server.name())
                             .addKeyValue("error", String.valueOf(cause.getMessage()))
@@ -143,14 +143,14 @@ final class StatsPoller {
     }
 
     /** Returns the IDs of servers that did not respond in the last round. */
-    Set<String> silent() {
-        return silent;
+    Set<String> unresponsive() {
+        return unresponsive;
     }
 
     /** Drops the state of all other servers. */
     void retain(Collection<String> ids) {
         stats.keySet().retainAll(ids);
         missingFeatures.keySet().retainAll(ids);
-        silent.retainAll(ids);
+        unresponsive.retainAll(ids);
     }
 }

@@ -21,16 +21,16 @@ public final class GuardedCalls {
     private static final String TOKEN_NOT_READY = "the token cannot be resolved yet";
 
     private final TokenResolver tokens;
-    private final BooleanSupplier prepared;
+    private final BooleanSupplier tokensReady;
     private final Set<Guarded> waiting = ConcurrentHashMap.newKeySet();
 
     /**
-     * @param prepared whether a leader has created the cluster's initial tokens, or the primary datacenter has been
+     * @param tokensReady whether a leader has created the cluster's initial tokens, or the primary datacenter has been
      *     queried for them. Until then, an unknown token may still appear.
      */
-    public GuardedCalls(TokenResolver tokens, BooleanSupplier prepared) {
+    public GuardedCalls(TokenResolver tokens, BooleanSupplier tokensReady) {
         this.tokens = tokens;
-        this.prepared = prepared;
+        this.tokensReady = tokensReady;
     }
 
     /**
@@ -43,7 +43,7 @@ public final class GuardedCalls {
         try {
             return tokens.of(token);
         } catch (RpcException rejected) {
-            throw prepared.getAsBoolean() ? rejected : new TryAgainException(String.valueOf(rejected.getMessage()));
+            throw tokensReady.getAsBoolean() ? rejected : new TryAgainException(String.valueOf(rejected.getMessage()));
         }
     }
 
@@ -51,9 +51,9 @@ public final class GuardedCalls {
      * Calls a method once with a token's permissions. Throws like {@link #initialPermissions} if the token may still appear.
      */
     public <Q, R> Reply<RpcResponse<R>> call(ServiceMethod<Q, R> service, Q request, String token) {
-        Reply<Permissions> requested = resolveAsync(token);
-        if (requested != null) {
-            return requested.then(permissions -> call(service, request, permissions));
+        Reply<Permissions> pending = resolveAsync(token);
+        if (pending != null) {
+            return pending.then(permissions -> call(service, request, permissions));
         }
         Permissions permissions;
         try {
@@ -65,11 +65,11 @@ public final class GuardedCalls {
     }
 
     private @Nullable Reply<Permissions> resolveAsync(String token) {
-        Reply<Permissions> requested = tokens.resolveAsync(token);
-        if (requested != null && !prepared.getAsBoolean()) {
+        Reply<Permissions> pending = tokens.resolveAsync(token);
+        if (pending != null && !tokensReady.getAsBoolean()) {
             throw new TryAgainException(TOKEN_NOT_READY);
         }
-        return requested;
+        return pending;
     }
 
     /** Calls a method that requires no permissions. */
@@ -91,19 +91,19 @@ public final class GuardedCalls {
         if (tokens == TokenResolver.OFF) {
             return call(service, request, Permissions.UNLIMITED);
         }
-        Reply<Permissions> requested = resolveAsync(token);
+        Reply<Permissions> pending = resolveAsync(token);
         GuardedRead<Q, R> read = new GuardedRead<>(this, service, request, token);
-        return requested == null ? read.start() : requested.then(_ -> read.start());
+        return pending == null ? read.start() : pending.then(_ -> read.start());
     }
 
     /**
      * Resolves a token's permissions for a long-running operation. Throws like {@link #initialPermissions}.
      *
-     * @param end notified when the permissions change, possibly before this method returns
+     * @param listener notified when the permissions change, possibly before this method returns
      */
     @SuppressWarnings("ReferenceEquality") // OFF is a singleton
-    public HeldPermissions hold(String token, HeldPermissions.EndListener end) {
-        HeldPermissions held = new HeldPermissions(this, token, initialPermissions(token), end);
+    public HeldPermissions hold(String token, HeldPermissions.EndListener listener) {
+        HeldPermissions held = new HeldPermissions(this, token, initialPermissions(token), listener);
         if (tokens != TokenResolver.OFF) {
             waiting.add(held);
             // The permissions may have changed before the listener was registered.

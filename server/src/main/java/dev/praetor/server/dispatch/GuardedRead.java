@@ -35,28 +35,28 @@ final class GuardedRead<Q, R> implements Guarded {
     }
 
     Reply<RpcResponse<R>> start() {
-        Permissions first;
+        Permissions initial;
         try {
-            first = calls.initialPermissions(token);
+            initial = calls.initialPermissions(token);
         } catch (RpcException rejected) {
             return Reply.failed(rejected);
         }
         calls.add(this);
-        read(first);
+        read(initial);
         return result;
     }
 
-    private void read(Permissions with) {
+    private void read(Permissions attempt) {
         synchronized (this) {
             if (abandoned) {
                 return;
             }
-            permissions = with;
+            permissions = attempt;
         }
-        Reply<RpcResponse<R>> reply = GuardedCalls.call(service, request, with);
+        Reply<RpcResponse<R>> reply = GuardedCalls.call(service, request, attempt);
         boolean stale;
         synchronized (this) {
-            stale = !isCurrent(with);
+            stale = !isCurrent(attempt);
             if (!stale) {
                 running = reply;
             }
@@ -65,33 +65,33 @@ final class GuardedRead<Q, R> implements Guarded {
             reply.cancel();
             return;
         }
-        reply.whenDone(outcome -> done(with, outcome));
+        reply.whenDone(outcome -> onAttemptDone(attempt, outcome));
     }
 
     /** Completes the query, unless the token's permissions have changed. */
-    private void done(Permissions with, Outcome<RpcResponse<R>> outcome) {
-        if (!take(with)) {
+    private void onAttemptDone(Permissions attempt, Outcome<RpcResponse<R>> outcome) {
+        if (!claim(attempt)) {
             return;
         }
         Reply<Permissions> refreshed = outcome instanceof Outcome.Success<RpcResponse<R>> ? calls.refresh(token) : null;
         if (refreshed == null) {
-            finish(with, outcome);
+            finish(attempt, outcome);
         } else {
-            refreshed.whenDone(_ -> finish(with, outcome));
+            refreshed.whenDone(_ -> finish(attempt, outcome));
         }
     }
 
-    private void finish(Permissions with, Outcome<RpcResponse<R>> outcome) {
+    private void finish(Permissions attempt, Outcome<RpcResponse<R>> outcome) {
         if (outcome instanceof Outcome.Success<RpcResponse<R>>) {
-            Permissions now;
+            Permissions current;
             try {
-                now = calls.permissions(token);
+                current = calls.permissions(token);
             } catch (RpcException rejected) {
                 end(new Outcome.Failure<>(rejected));
                 return;
             }
-            if (!isSame(now, with)) {
-                read(now.asNonBlocking());
+            if (!isSame(current, attempt)) {
+                read(current.asNonBlocking());
                 return;
             }
         }
@@ -99,12 +99,12 @@ final class GuardedRead<Q, R> implements Guarded {
     }
 
     @SuppressWarnings("ReferenceEquality") // each attempt has its own instance
-    private synchronized boolean isCurrent(Permissions with) {
-        return permissions == with;
+    private synchronized boolean isCurrent(Permissions attempt) {
+        return permissions == attempt;
     }
 
-    private static boolean isSame(Permissions now, Permissions with) {
-        return now.authorizer().equals(with.authorizer());
+    private static boolean isSame(Permissions current, Permissions attempt) {
+        return current.authorizer().equals(attempt.authorizer());
     }
 
     private void end(Outcome<RpcResponse<R>> outcome) {
@@ -115,34 +115,34 @@ final class GuardedRead<Q, R> implements Guarded {
     /** Runs the query again if the token's permissions have changed. */
     @Override
     public void recheck() {
-        Permissions with;
+        Permissions attempt;
         Reply<RpcResponse<R>> inFlight;
         synchronized (this) {
-            with = permissions;
+            attempt = permissions;
             inFlight = running;
         }
-        if (with == null || inFlight == null) {
+        if (attempt == null || inFlight == null) {
             return;
         }
-        Permissions now;
+        Permissions current;
         try {
-            now = calls.permissions(token);
+            current = calls.permissions(token);
         } catch (RpcException rejected) {
-            if (take(with)) {
+            if (claim(attempt)) {
                 inFlight.cancel();
                 end(new Outcome.Failure<>(rejected));
             }
             return;
         }
-        if (!isSame(now, with) && take(with)) {
+        if (!isSame(current, attempt) && claim(attempt)) {
             inFlight.cancel();
-            read(now.asNonBlocking());
+            read(current.asNonBlocking());
         }
     }
 
     /** Claims the right to complete the current attempt. Returns false if that attempt is no longer current. */
-    private synchronized boolean take(Permissions with) {
-        if (!isCurrent(with)) {
+    private synchronized boolean claim(Permissions attempt) {
+        if (!isCurrent(attempt)) {
             return false;
         }
         permissions = null;

@@ -12,7 +12,7 @@ public final class HeldPermissions implements Guarded, AutoCloseable {
     private final GuardedCalls calls;
     private final String token;
     private final Permissions permissions;
-    private final EndListener end;
+    private final EndListener listener;
     private final AtomicBoolean ended = new AtomicBoolean();
     private volatile Runnable cleanup = () -> {};
 
@@ -28,11 +28,11 @@ public final class HeldPermissions implements Guarded, AutoCloseable {
         void ended(@Nullable RpcException rejection);
     }
 
-    HeldPermissions(GuardedCalls calls, String token, Permissions permissions, EndListener end) {
+    HeldPermissions(GuardedCalls calls, String token, Permissions permissions, EndListener listener) {
         this.calls = calls;
         this.token = token;
         this.permissions = permissions;
-        this.end = end;
+        this.listener = listener;
     }
 
     public Permissions permissions() {
@@ -53,7 +53,7 @@ public final class HeldPermissions implements Guarded, AutoCloseable {
         }
         if (ended.compareAndSet(false, true)) {
             close();
-            end.ended(rejection);
+            listener.ended(rejection);
         }
     }
 

@@ -51,12 +51,12 @@ public final class StreamTokens {
     /**
      * Resolves the token of a new stream, waiting for the primary datacenter if the cached token is too old.
      *
-     * @param end is notified when the permissions change, which may happen before the reply completes
+     * @param listener is notified when the permissions change, which may happen before the reply completes
      * @throws TryAgainException if the token cannot be resolved yet
      */
-    public Reply<HeldPermissions> hold(GuardedCalls guard, String token, HeldPermissions.EndListener end) {
+    public Reply<HeldPermissions> hold(GuardedCalls guard, String token, HeldPermissions.EndListener listener) {
         ServiceMethod<String, HeldPermissions> open =
-                (_, _) -> Reply.of(new RpcResponse<>(track(token, guard.hold(token, end)), Encodings.NONE));
+                (_, _) -> Reply.of(new RpcResponse<>(track(token, guard.hold(token, listener)), Encodings.NONE));
         return guard.call(open, "", token).map(RpcResponse::value);
     }
 
@@ -109,8 +109,8 @@ public final class StreamTokens {
 
     /** The outcome may already be outdated, so it only selects the streams that resolve their token again. */
     private static void check(HeldPermissions held, Outcome<Permissions> outcome) {
-        if (!(outcome instanceof Outcome.Success<Permissions>(Permissions now)
-                && now.authorizer().equals(held.permissions().authorizer()))) {
+        if (!(outcome instanceof Outcome.Success<Permissions>(Permissions current)
+                && current.authorizer().equals(held.permissions().authorizer()))) {
             held.recheck();
         }
     }

@@ -34,29 +34,29 @@ public final class AclFilters {
                     permissions.allows(Resource.KEY, Access.READ, entry.key().array()));
 
     public static final AclFilter<List<Session>> SESSIONS =
-            rows(List.of(Resource.SESSION), (permissions, session) -> reads(permissions, session));
+            rows(List.of(Resource.SESSION), (permissions, session) -> canRead(permissions, session));
 
     public static final AclFilter<@Nullable Session> SESSION = new AclFilter<>(
             List.of(Resource.SESSION),
-            (permissions, session) -> session == null || reads(permissions, session) ? session : null);
+            (permissions, session) -> session == null || canRead(permissions, session) ? session : null);
 
     public static final AclFilter<List<Node>> NODES =
-            rows(List.of(Resource.NODE), (permissions, node) -> readsNode(permissions, node.node()));
+            rows(List.of(Resource.NODE), (permissions, node) -> canReadNode(permissions, node.node()));
 
     public static final AclFilter<List<Coordinate>> COORDINATES =
-            rows(List.of(Resource.NODE), (permissions, coordinate) -> readsNode(permissions, coordinate.node()));
+            rows(List.of(Resource.NODE), (permissions, coordinate) -> canReadNode(permissions, coordinate.node()));
 
     private static final List<Resource> CATALOG = List.of(Resource.NODE, Resource.SERVICE);
 
     public static final AclFilter<List<ServiceNode>> INSTANCES =
-            rows(CATALOG, (permissions, instance) -> reads(permissions, instance.node(), instance.serviceName()));
+            rows(CATALOG, (permissions, instance) -> canRead(permissions, instance.node(), instance.serviceName()));
 
     /** Service instances with their nodes and checks. */
     public static final AclFilter<List<CheckServiceNode>> HEALTHY_INSTANCES =
-            rows(CATALOG, (permissions, instance) -> reads(permissions, nodeOf(instance), serviceOf(instance)));
+            rows(CATALOG, (permissions, instance) -> canRead(permissions, nodeOf(instance), serviceOf(instance)));
 
     public static final AclFilter<List<HealthCheck>> CHECKS =
-            rows(CATALOG, (permissions, check) -> reads(permissions, check.node(), check.serviceName()));
+            rows(CATALOG, (permissions, check) -> canRead(permissions, check.node(), check.serviceName()));
 
     /** Service names with their tags. */
     public static final AclFilter<Map<String, List<String>>> SERVICE_NAMES =
@@ -78,26 +78,26 @@ public final class AclFilters {
 
     private AclFilters() {}
 
-    private static <E> AclFilter<List<E>> rows(List<Resource> resources, BiPredicate<Authorizer, E> reads) {
+    private static <E> AclFilter<List<E>> rows(List<Resource> resources, BiPredicate<Authorizer, E> isVisible) {
         return new AclFilter<>(
-                resources, (permissions, rows) -> Filters.keep(rows, row -> reads.test(permissions, row)));
+                resources, (permissions, rows) -> Filters.keep(rows, row -> isVisible.test(permissions, row)));
     }
 
-    private static boolean reads(Authorizer permissions, Session session) {
+    private static boolean canRead(Authorizer permissions, Session session) {
         return permissions.allows(Resource.SESSION, Access.READ, session.node());
     }
 
-    private static boolean readsNode(Authorizer permissions, String node) {
+    private static boolean canReadNode(Authorizer permissions, String node) {
         return permissions.allows(Resource.NODE, Access.READ, node);
     }
 
     /** Node checks have an empty service name. */
-    private static boolean readsService(Authorizer permissions, String service) {
+    private static boolean canReadService(Authorizer permissions, String service) {
         return service.isEmpty() || permissions.allows(Resource.SERVICE, Access.READ, service);
     }
 
-    private static boolean reads(Authorizer permissions, String node, String service) {
-        return readsNode(permissions, node) && readsService(permissions, service);
+    private static boolean canRead(Authorizer permissions, String node, String service) {
+        return canReadNode(permissions, node) && canReadService(permissions, service);
     }
 
     private static String nodeOf(CheckServiceNode instance) {
@@ -109,11 +109,11 @@ public final class AclFilters {
     }
 
     private static Map<String, List<String>> names(Authorizer permissions, Map<String, List<String>> services) {
-        if (services.keySet().stream().allMatch(name -> readsService(permissions, name))) {
+        if (services.keySet().stream().allMatch(name -> canReadService(permissions, name))) {
             return services;
         }
         Map<String, List<String>> visible = new LinkedHashMap<>(services);
-        visible.keySet().removeIf(name -> !readsService(permissions, name));
+        visible.keySet().removeIf(name -> !canReadService(permissions, name));
         return visible;
     }
 
@@ -121,16 +121,16 @@ public final class AclFilters {
         if (found == null || found.node() == null) {
             return found;
         }
-        if (!readsNode(permissions, found.node().node())) {
+        if (!canReadNode(permissions, found.node().node())) {
             return null;
         }
         Map<String, NodeService> services = found.services();
         if (services == null
-                || services.values().stream().allMatch(each -> readsService(permissions, each.service()))) {
+                || services.values().stream().allMatch(each -> canReadService(permissions, each.service()))) {
             return found;
         }
         Map<String, NodeService> visible = new LinkedHashMap<>(services);
-        visible.values().removeIf(each -> !readsService(permissions, each.service()));
+        visible.values().removeIf(each -> !canReadService(permissions, each.service()));
         return new NodeServices(found.node(), visible);
     }
 
@@ -139,17 +139,17 @@ public final class AclFilters {
         if (found.node() == null) {
             return found;
         }
-        if (!readsNode(permissions, found.node().node())) {
+        if (!canReadNode(permissions, found.node().node())) {
             return new NodeServiceList(null, null);
         }
         List<NodeService> services = found.services() == null
                 ? null
-                : Filters.keep(found.services(), each -> readsService(permissions, each.service()));
+                : Filters.keep(found.services(), each -> canReadService(permissions, each.service()));
         return services == found.services() ? found : new NodeServiceList(found.node(), services);
     }
 
     private static List<NodeInfo> nodes(Authorizer permissions, List<NodeInfo> nodes) {
-        List<NodeInfo> readable = Filters.keep(nodes, each -> readsNode(permissions, each.node()));
+        List<NodeInfo> readable = Filters.keep(nodes, each -> canReadNode(permissions, each.node()));
         List<NodeInfo> visible = readable.stream()
                 .map(each -> withVisibleParts(permissions, each))
                 .toList();
@@ -173,17 +173,17 @@ public final class AclFilters {
         if (node == null) {
             return null;
         }
-        return readsNode(permissions, node.node()) ? withVisibleParts(permissions, node) : null;
+        return canReadNode(permissions, node.node()) ? withVisibleParts(permissions, node) : null;
     }
 
     @SuppressWarnings("ReferenceEquality") // an unfiltered list is the same instance
     private static NodeInfo withVisibleParts(Authorizer permissions, NodeInfo node) {
         List<NodeService> services = node.services() == null
                 ? null
-                : Filters.keep(node.services(), each -> readsService(permissions, each.service()));
+                : Filters.keep(node.services(), each -> canReadService(permissions, each.service()));
         List<HealthCheck> checks = node.checks() == null
                 ? null
-                : Filters.keep(node.checks(), each -> readsService(permissions, each.serviceName()));
+                : Filters.keep(node.checks(), each -> canReadService(permissions, each.serviceName()));
         return services == node.services() && checks == node.checks()
                 ? node
                 : NodeInfoBuilder.from(node).services(services).checks(checks).build();

@@ -22,15 +22,15 @@ public final class CentralReads {
                 new Unwrapping<>(read.rule()),
                 read.assembly(),
                 read.listing(),
-                read.atOnce());
+                read.nonBlocking());
     }
 
     private record Filtering<T>(ViewRule<T, T> rule) implements ViewRule<Tracked<T>, Tracked<T>> {
 
         @Override
         @SuppressWarnings("ReferenceEquality") // a rule returns the same instance if it hides nothing
-        public Tracked<T> see(Tracked<T> result) {
-            T visible = rule.see(result.value());
+        public Tracked<T> apply(Tracked<T> result) {
+            T visible = rule.apply(result.value());
             return visible == result.value() ? result : new Tracked<>(visible, result.interest());
         }
 
@@ -43,8 +43,8 @@ public final class CentralReads {
     private record Unwrapping<T, V>(ViewRule<T, V> rule) implements ViewRule<Tracked<T>, V> {
 
         @Override
-        public V see(Tracked<T> result) {
-            return rule.see(result.value());
+        public V apply(Tracked<T> result) {
+            return rule.apply(result.value());
         }
 
         @Override

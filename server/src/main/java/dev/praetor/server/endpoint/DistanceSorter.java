@@ -72,15 +72,15 @@ public final class DistanceSorter {
 
     private static <T> List<T> sorted(
             List<T> list, Function<T, String> nodeOf, List<Coordinate> origin, StateSnapshot state) {
-        Map<String, Double> known = new HashMap<>();
-        List<RowDistance<T>> distant = new ArrayList<>(list.size());
+        Map<String, Double> distanceByNode = new HashMap<>();
+        List<RowDistance<T>> withDistances = new ArrayList<>(list.size());
         for (T row : list) {
-            double distance = known.computeIfAbsent(
+            double distance = distanceByNode.computeIfAbsent(
                     nodeOf.apply(row), node -> distance(origin, CoordinateTables.of(state, node)));
-            distant.add(new RowDistance<>(distance, row));
+            withDistances.add(new RowDistance<>(distance, row));
         }
-        distant.sort((left, right) -> Double.compare(left.distance(), right.distance()));
-        return distant.stream().map(RowDistance::row).toList();
+        withDistances.sort((left, right) -> Double.compare(left.distance(), right.distance()));
+        return withDistances.stream().map(RowDistance::row).toList();
     }
 
     /** Returns the distance within the network segment that both nodes share. Matches Consul's observed behavior. */

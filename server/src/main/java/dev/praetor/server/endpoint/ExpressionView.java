@@ -8,7 +8,7 @@ import java.util.List;
 public record ExpressionView<T>(Filter<T> filter) implements ViewRule<List<T>, List<T>> {
 
     @Override
-    public List<T> see(List<T> rows) {
+    public List<T> apply(List<T> rows) {
         return filter.isEmpty() ? rows : Filters.keep(rows, filter);
     }
 }

@@ -22,18 +22,18 @@ public final class Filters {
      * encoding.
      */
     public static <T> List<T> keep(List<T> values, Predicate<? super T> condition) {
-        List<T> kept = null;
+        List<T> matching = null;
         for (int index = 0; index < values.size(); index++) {
             T value = values.get(index);
             if (condition.test(value)) {
-                if (kept != null) {
-                    kept.add(value);
+                if (matching != null) {
+                    matching.add(value);
                 }
-            } else if (kept == null) {
-                kept = new ArrayList<>(values.subList(0, index));
+            } else if (matching == null) {
+                matching = new ArrayList<>(values.subList(0, index));
             }
         }
-        return kept == null ? values : List.copyOf(kept);
+        return matching == null ? values : List.copyOf(matching);
     }
 
     /**
@@ -63,7 +63,7 @@ public final class Filters {
 
     /**
      * Whether all expected tags are present, ignoring case (http-api.md row 73). The expected tags come from {@link
-     * #tags}.
+     * #normalizeTags}.
      */
     public static boolean hasTags(@Nullable List<String> tags, List<String> expected) {
         for (String tag : expected) {
@@ -75,7 +75,7 @@ public final class Filters {
     }
 
     /** Normalizes tags so that equivalent filters are equal. */
-    public static List<String> tags(List<String> expected) {
+    public static List<String> normalizeTags(List<String> expected) {
         return expected.stream()
                 .map(tag -> tag.toLowerCase(Locale.ROOT))
                 .distinct()

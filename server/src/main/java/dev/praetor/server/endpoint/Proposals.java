@@ -15,7 +15,7 @@ import dev.praetor.state.command.CommandType;
 /** Proposes client writes to the Raft log and reports failures in Consul's wording. Thread-safe. */
 public final class Proposals {
 
-    private static final String LOST = "leadership lost while committing log";
+    private static final String LEADERSHIP_LOST = "leadership lost while committing log";
 
     private final Consensus consensus;
 
@@ -43,13 +43,13 @@ public final class Proposals {
             return Reply.failed(new RpcException(tooLarge.text()));
         }
         return consensus.apply(new Command(type, request), Consensus.ANY_TERM).map(submission -> switch (submission) {
-            case Submission.Applied applied -> accepted(applied, errorPrefix);
-            case Submission.NotAccepted refused -> throw toException(refused, errorPrefix);
-            case Submission.Unknown unknown -> throw new RpcException(errorPrefix + LOST);
+            case Submission.Applied applied -> requireSuccess(applied, errorPrefix);
+            case Submission.NotAccepted notAccepted -> throw toException(notAccepted, errorPrefix);
+            case Submission.Unknown unknown -> throw new RpcException(errorPrefix + LEADERSHIP_LOST);
         });
     }
 
-    private static Submission.Applied accepted(Submission.Applied applied, String errorPrefix) {
+    private static Submission.Applied requireSuccess(Submission.Applied applied, String errorPrefix) {
         if (applied.result() instanceof ApplyError(String message)) {
             throw new RpcException(errorPrefix + message);
         }
@@ -57,10 +57,10 @@ public final class Proposals {
     }
 
     /** A leader rejects proposals when it is overloaded, and a retry would add to the load. */
-    private RuntimeException toException(Submission.NotAccepted refused, String errorPrefix) {
+    private RuntimeException toException(Submission.NotAccepted notAccepted, String errorPrefix) {
         if (consensus.leadership().leading()) {
-            return new RpcException(errorPrefix + refused.reason());
+            return new RpcException(errorPrefix + notAccepted.reason());
         }
-        return new NotLeaderException(refused.reason());
+        return new NotLeaderException(notAccepted.reason());
     }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The filters of a service instance query. Equivalent requests produce equal filters.
  *
- * @param tags the required tags, normalized by {@link Filters#tags}
+ * @param tags the required tags, normalized by {@link Filters#normalizeTags}
  * @param nodeMeta the required node metadata
  */
 public record ServiceFilter(List<String> tags, Map<String, String> nodeMeta) {
@@ -22,18 +22,18 @@ public record ServiceFilter(List<String> tags, Map<String, String> nodeMeta) {
         if (!request.tagFilter()) {
             return List.of();
         }
-        List<String> several = request.serviceTags();
-        if (several == null || several.isEmpty()) {
-            return Filters.tags(List.of(request.serviceTag()));
+        List<String> serviceTags = request.serviceTags();
+        if (serviceTags == null || serviceTags.isEmpty()) {
+            return Filters.normalizeTags(List.of(request.serviceTag()));
         }
-        return Filters.tags(several);
+        return Filters.normalizeTags(serviceTags);
     }
 
     public boolean isEmpty() {
         return tags.isEmpty() && nodeMeta.isEmpty();
     }
 
-    public boolean matches(@Nullable List<String> itsTags, @Nullable Map<String, String> itsNodeMeta) {
-        return Filters.hasTags(itsTags, tags) && Filters.hasMeta(itsNodeMeta, nodeMeta);
+    public boolean matches(@Nullable List<String> instanceTags, @Nullable Map<String, String> instanceNodeMeta) {
+        return Filters.hasTags(instanceTags, tags) && Filters.hasMeta(instanceNodeMeta, nodeMeta);
     }
 }

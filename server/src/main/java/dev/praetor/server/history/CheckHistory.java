@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
 public final class CheckHistory implements AutoCloseable {
 
     /** How often the file is written while there are changes. */
-    private static final Duration SAVE = Duration.ofMinutes(1);
+    private static final Duration SAVE_INTERVAL = Duration.ofMinutes(1);
 
     /** Shorter outages are ignored. */
-    private static final long SHORT_ABSENCE = Duration.ofSeconds(10).toMillis();
+    private static final long MIN_OUTAGE_MILLIS = Duration.ofSeconds(10).toMillis();
 
     /** How long after an outage the server may still be catching up on missed entries. */
-    private static final long CATCHING_UP = Duration.ofMinutes(1).toMillis();
+    private static final long CATCH_UP_MILLIS = Duration.ofMinutes(1).toMillis();
 
     private final Clock clock;
     private final Timers timers;
@@ -40,10 +40,10 @@ public final class CheckHistory implements AutoCloseable {
     private long lastOnline;
 
     /** When the server came back from a long outage, or 0 if it has since caught up. */
-    private long reappeared;
+    private long recoveredAt;
 
     private boolean online;
-    private boolean proposedHere;
+    private boolean proposedLocally;
     private Timers.@Nullable Timeout save;
     private boolean closed;
 
@@ -58,11 +58,11 @@ public final class CheckHistory implements AutoCloseable {
         this.timers = timers;
         this.blocking = blocking;
         this.file = new HistoryFile(directory);
-        KeptHistory kept = file.read();
-        this.times = new IndexTimes(kept.moments() == null ? List.of() : kept.moments());
-        this.statuses =
-                new StatusIndexes(kept.statuses() == null ? List.of() : kept.statuses(), kept.known(), kept.floor());
-        this.lastOnline = kept.savedMillis();
+        KeptHistory saved = file.read();
+        this.times = new IndexTimes(saved.moments() == null ? List.of() : saved.moments());
+        this.statuses = new StatusIndexes(
+                saved.statuses() == null ? List.of() : saved.statuses(), saved.known(), saved.floor());
+        this.lastOnline = saved.savedMillis();
     }
 
     /**
@@ -74,37 +74,37 @@ public final class CheckHistory implements AutoCloseable {
 
     /** Called when the leader changes or is lost. */
     public synchronized void leadership(Leadership leadership) {
-        boolean now = !leadership.leaderId().isEmpty();
+        boolean hasLeader = !leadership.leaderId().isEmpty();
         long millis = clock.wallMillis();
-        if (now && !online && millis - lastOnline > SHORT_ABSENCE) {
-            reappeared = millis;
+        if (hasLeader && !online && millis - lastOnline > MIN_OUTAGE_MILLIS) {
+            recoveredAt = millis;
         }
         if (online) {
             lastOnline = millis;
         }
-        online = now;
+        online = hasLeader;
     }
 
     /** Called after a command is applied, before {@link #committed}. */
-    public synchronized void applied(boolean here) {
-        proposedHere |= here;
+    public synchronized void applied(boolean local) {
+        proposedLocally |= local;
     }
 
     public synchronized void committed(StateSnapshot state, ChangeSet changes) {
-        reached(state.index(), proposedHere || isUpToDate());
-        proposedHere = false;
+        recordIndex(state.index(), proposedLocally || isUpToDate());
+        proposedLocally = false;
         statuses.changed(state, changes);
     }
 
     public synchronized void replaced(StateSnapshot state) {
-        reached(state.index(), false);
+        recordIndex(state.index(), false);
         statuses.replaced(state);
     }
 
-    private void reached(@Unsigned long index, boolean exact) {
+    private void recordIndex(@Unsigned long index, boolean exact) {
         times.reached(index, clock.wallMillis(), exact);
         if (save == null && !closed) {
-            save = timers.schedule(SAVE, () -> blocking.execute(this::save));
+            save = timers.schedule(SAVE_INTERVAL, () -> blocking.execute(this::save));
         }
     }
 
@@ -112,20 +112,20 @@ public final class CheckHistory implements AutoCloseable {
         if (!online) {
             return false;
         }
-        if (reappeared != 0 && clock.wallMillis() - reappeared > CATCHING_UP) {
-            reappeared = 0;
+        if (recoveredAt != 0 && clock.wallMillis() - recoveredAt > CATCH_UP_MILLIS) {
+            recoveredAt = 0;
         }
-        return reappeared == 0;
+        return recoveredAt == 0;
     }
 
     private void save() {
-        KeptHistory kept;
+        KeptHistory saved;
         synchronized (this) {
             save = null;
-            kept = new KeptHistory(
-                    times.moments(), statuses.statuses(), statuses.known(), statuses.floor(), clock.wallMillis());
+            saved = new KeptHistory(
+                    times.moments(), statuses.statuses(), statuses.lastIndex(), statuses.floor(), clock.wallMillis());
         }
-        file.write(kept);
+        file.write(saved);
     }
 
     /** Returns when a check in the given state entered its current status. */

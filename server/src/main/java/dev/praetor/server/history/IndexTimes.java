@@ -16,7 +16,7 @@ final class IndexTimes {
 
     private static final long SECOND = Duration.ofSeconds(1).toMillis();
     private static final long MINUTE = Duration.ofMinutes(1).toMillis();
-    private static final long QUARTER = Duration.ofMinutes(15).toMillis();
+    private static final long QUARTER_HOUR = Duration.ofMinutes(15).toMillis();
     private static final long HOUR = Duration.ofHours(1).toMillis();
     private static final long DAY = Duration.ofDays(1).toMillis();
     private static final long RETENTION = Duration.ofDays(30).toMillis();
@@ -33,8 +33,8 @@ final class IndexTimes {
     IndexTimes() {}
 
     /** Resumes from saved entries. */
-    IndexTimes(List<Moment> remembered) {
-        moments.addAll(remembered);
+    IndexTimes(List<Moment> saved) {
+        moments.addAll(saved);
     }
 
     /** Returns all entries in index order. */
@@ -55,7 +55,7 @@ final class IndexTimes {
         if (Long.compareUnsigned(index, last.index()) <= 0) {
             return;
         }
-        if (last.isAsGoodAs(now, exact, SECOND)) {
+        if (last.isEquivalentTo(now, exact, SECOND)) {
             moments.removeLast();
         }
         moments.add(new Moment(index, now, exact));
@@ -67,39 +67,40 @@ final class IndexTimes {
 
     private void compact(long now) {
         untilCompaction = COMPACTION_INTERVAL;
-        List<Moment> kept = new ArrayList<>();
+        List<Moment> retained = new ArrayList<>();
         int from = Math.max(0, moments.size() - MAX_ENTRIES);
-        boolean forgotten = from > 0;
+        boolean dropped = from > 0;
         for (int at = from; at < moments.size(); at++) {
             Moment instant = moments.get(at);
             Moment next = at + 1 < moments.size() ? moments.get(at + 1) : null;
             if (next != null && now - instant.millis() > RETENTION) {
-                forgotten = true;
-            } else if (next == null || !instant.isAsGoodAs(next.millis(), next.exact(), step(now - instant.millis()))) {
-                kept.add(instant);
+                dropped = true;
+            } else if (next == null
+                    || !instant.isEquivalentTo(next.millis(), next.exact(), resolution(now - instant.millis()))) {
+                retained.add(instant);
             }
         }
-        if (forgotten) {
+        if (dropped) {
             // The first entry now also covers the dropped indexes.
-            Moment first = kept.getFirst();
-            kept.set(0, new Moment(first.index(), first.millis(), false));
+            Moment first = retained.getFirst();
+            retained.set(0, new Moment(first.index(), first.millis(), false));
         }
-        moments = kept;
+        moments = retained;
     }
 
-    private static long step(long age) {
+    private static long resolution(long age) {
         if (age <= HOUR) {
             return SECOND;
         }
-        return age <= DAY ? MINUTE : QUARTER;
+        return age <= DAY ? MINUTE : QUARTER_HOUR;
     }
 
     /** Returns when an index was reached, or {@code null} if it has not been reached yet. */
     @Nullable
     Moment of(@Unsigned long index) {
-        int place = Collections.binarySearch(
+        int position = Collections.binarySearch(
                 moments, new Moment(index, 0, false), (one, other) -> Long.compareUnsigned(one.index(), other.index()));
-        int found = place < 0 ? -place - 1 : place;
+        int found = position < 0 ? -position - 1 : position;
         return found < moments.size() ? moments.get(found) : null;
     }
 }

@@ -13,7 +13,7 @@ import dev.praetor.model.wire.Unsigned;
 record Moment(@Unsigned long index, long millis, boolean exact) {
 
     /** Returns whether a later time is equivalent at the given resolution. */
-    boolean isAsGoodAs(long later, boolean laterExact, long step) {
-        return exact == laterExact && Math.floorDiv(millis, step) == Math.floorDiv(later, step);
+    boolean isEquivalentTo(long later, boolean laterExact, long resolution) {
+        return exact == laterExact && Math.floorDiv(millis, resolution) == Math.floorDiv(later, resolution);
     }
 }

@@ -25,7 +25,7 @@ final class StatusIndexes {
     private final Map<String, CheckStatus> statuses = new HashMap<>();
 
     /** The index of the last state seen. */
-    private @Unsigned long known;
+    private @Unsigned long lastIndex;
 
     /** The index of the last user snapshot restore. */
     private @Unsigned long floor;
@@ -33,9 +33,9 @@ final class StatusIndexes {
     StatusIndexes() {}
 
     /** Resumes from saved statuses. */
-    StatusIndexes(List<CheckStatus> statuses, @Unsigned long known, @Unsigned long floor) {
+    StatusIndexes(List<CheckStatus> statuses, @Unsigned long lastIndex, @Unsigned long floor) {
         statuses.forEach(each -> this.statuses.put(key(each.node(), each.checkId()), each));
-        this.known = known;
+        this.lastIndex = lastIndex;
         this.floor = floor;
     }
 
@@ -44,8 +44,8 @@ final class StatusIndexes {
     }
 
     @Unsigned
-    long known() {
-        return known;
+    long lastIndex() {
+        return lastIndex;
     }
 
     @Unsigned
@@ -58,7 +58,7 @@ final class StatusIndexes {
     }
 
     void changed(StateSnapshot state, ChangeSet changes) {
-        known = state.index();
+        lastIndex = state.index();
         for (CommandChanges command : changes.commands()) {
             command.forEach(CatalogTables.CHECKS, change -> changed(change, command.index()));
         }
@@ -68,9 +68,9 @@ final class StatusIndexes {
         HealthCheck before = change.before();
         HealthCheck after = change.after();
         if (after == null || after.status().equals(PASSING)) {
-            HealthCheck present = after == null ? before : after;
-            if (present != null) {
-                statuses.remove(key(present.node(), present.checkId()));
+            HealthCheck changedCheck = after == null ? before : after;
+            if (changedCheck != null) {
+                statuses.remove(key(changedCheck.node(), changedCheck.checkId()));
             }
             return;
         }
@@ -79,10 +79,10 @@ final class StatusIndexes {
         }
         @Unsigned long index = after.raftIndex().modifyIndex();
         // Session checks change status without changing their index.
-        boolean same = before != null && before.raftIndex().modifyIndex() == index;
+        boolean indexUnchanged = before != null && before.raftIndex().modifyIndex() == index;
         statuses.put(
                 key(after.node(), after.checkId()),
-                new CheckStatus(after.node(), after.checkId(), after.status(), same ? commandIndex : index));
+                new CheckStatus(after.node(), after.checkId(), after.status(), indexUnchanged ? commandIndex : index));
     }
 
     /**
@@ -94,16 +94,16 @@ final class StatusIndexes {
             statuses.clear();
         }
         floor = state.floor();
-        statuses.values().removeIf(each -> !holds(each, state));
-        known = state.index();
+        statuses.values().removeIf(each -> !isStillValid(each, state));
+        lastIndex = state.index();
     }
 
-    private boolean holds(CheckStatus status, StateSnapshot state) {
+    private boolean isStillValid(CheckStatus status, StateSnapshot state) {
         HealthCheck check = CatalogReads.check(state, status.node(), status.checkId());
         return check != null
                 && Long.compareUnsigned(status.index(), state.index()) <= 0
                 && check.status().equals(status.status())
-                && Long.compareUnsigned(check.raftIndex().modifyIndex(), known) <= 0;
+                && Long.compareUnsigned(check.raftIndex().modifyIndex(), lastIndex) <= 0;
     }
 
     /** Returns the index at which a check entered its status, or {@code null} if unknown. */

@@ -53,7 +53,7 @@ public final class LeaderTasks {
 
     /** Called when leadership changes; see {@link dev.praetor.consensus.Consensus#onLeadership}. */
     public void leadership(Leadership leadership) {
-        executor.execute(() -> follow(leadership));
+        executor.execute(() -> onLeadershipChange(leadership));
     }
 
     /** Called when the whole state is replaced. */
@@ -65,7 +65,7 @@ public final class LeaderTasks {
         });
     }
 
-    private void follow(Leadership leadership) {
+    private void onLeadershipChange(Leadership leadership) {
         if (leading && !(leadership.leading() && leadership.term() == term)) {
             stop();
         }

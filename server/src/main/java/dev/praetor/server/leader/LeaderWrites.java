@@ -26,15 +26,15 @@ public final class LeaderWrites {
     public void write(long term, CommandType type, Record request, Logger log, String failure, Consumer<Boolean> done) {
         consensus.apply(new Command(type, request), term).whenDone(outcome -> {
             String error = Submission.error(outcome);
-            if (!error.isEmpty() && leadsIn(term)) {
+            if (!error.isEmpty() && isLeaderIn(term)) {
                 log.atError().addKeyValue("error", error).log(failure);
             }
             done.accept(error.isEmpty());
         });
     }
 
-    private boolean leadsIn(long term) {
-        Leadership now = consensus.leadership();
-        return now.leading() && now.term() == term;
+    private boolean isLeaderIn(long term) {
+        Leadership leadership = consensus.leadership();
+        return leadership.leading() && leadership.term() == term;
     }
 }

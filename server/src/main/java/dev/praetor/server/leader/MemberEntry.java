@@ -137,7 +137,7 @@ record MemberEntry(
      * Returns a request that registers the member as alive. A changed address or ID is updated, keeping the node's
      * tagged addresses, metadata and locality.
      */
-    RegisterRequest alive(StateSnapshot state) {
+    RegisterRequest registerAlive(StateSnapshot state) {
         RegisterRequestBuilder request = registration(PASSING, ALIVE).service(service);
         Node registered = CatalogReads.node(state, node);
         if (registered != null && !isSameNode(registered)) {
@@ -149,7 +149,7 @@ record MemberEntry(
         return request.build();
     }
 
-    RegisterRequest failed() {
+    RegisterRequest registerFailed() {
         return registration(CRITICAL, FAILED).build();
     }
 

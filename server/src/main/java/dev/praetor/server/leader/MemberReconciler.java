@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
 public final class MemberReconciler implements LeaderTask, PoolListener {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
-    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
     private static final String FAILURE = "failed to reconcile member";
 
     private final String datacenter;
@@ -60,11 +60,11 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     private final Executor executor;
     private final Duration interval;
     /** The members being reconciled, by lower-case name. A true value requests another round afterwards. */
-    private final Map<String, Boolean> busy = new HashMap<>();
+    private final Map<String, Boolean> inProgress = new HashMap<>();
 
     private Timers.@Nullable Timeout next;
     /** Whether this server has led long enough to have seen all members. A freshly started server knows none. */
-    private boolean mayKnowAll;
+    private boolean hasSeenAllMembers;
 
     private boolean leading;
     private long term;
@@ -101,7 +101,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     @Override
     public void start(long newTerm) {
         leading = true;
-        mayKnowAll = false;
+        hasSeenAllMembers = false;
         term = newTerm;
         reconcile();
     }
@@ -118,7 +118,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         StateSnapshot state = consensus.snapshot();
         for (Member member : lan.members()) {
             if (member.status() == MemberStatus.ALIVE && isNameTaken(member, state)) {
-                consider(member.name());
+                reconcileMember(member.name());
             }
         }
     }
@@ -133,7 +133,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     @Override
     public void stop() {
         leading = false;
-        busy.clear();
+        inProgress.clear();
         if (next != null) {
             next.cancel();
         }
@@ -143,7 +143,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     public void member(MemberEvent event) {
         executor.execute(() -> {
             if (leading) {
-                consider(event.member().name());
+                reconcileMember(event.member().name());
             }
         });
     }
@@ -169,7 +169,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
                         LOG.atError()
                                 .addKeyValue("error", String.valueOf(cause.getMessage()))
                                 .log("failed to wait for barrier");
-                        scheduleReconcile(RETRY);
+                        scheduleReconcile(RETRY_DELAY);
                         return;
                     }
                     Tasks.run("reconcile", this::reconcileAll);
@@ -182,32 +182,32 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         Set<String> names = new HashSet<>();
         for (Member member : lan.members()) {
             names.add(Names.lower(member.name()));
-            consider(member.name());
+            reconcileMember(member.name());
         }
-        if (mayKnowAll) {
-            considerNonMembers(names);
+        if (hasSeenAllMembers) {
+            reconcileNonMembers(names);
         }
-        mayKnowAll = true;
+        hasSeenAllMembers = true;
         observer.recordDuration(Work.RECONCILE, clock.nanoTime() - started);
     }
 
-    private void considerNonMembers(Set<String> members) {
+    private void reconcileNonMembers(Set<String> members) {
         for (HealthCheck check :
                 new ListChecksInState("any", Map.of()).run(consensus.snapshot()).value()) {
             if (check.checkId().equals(HealthCheck.SERF_HEALTH) && !members.contains(Names.lower(check.node()))) {
-                consider(check.node());
+                reconcileMember(check.node());
             }
         }
     }
 
     /** Reconciles one member, or schedules another round if one is in progress. */
-    private void consider(String name) {
+    private void reconcileMember(String name) {
         String key = Names.lower(name);
-        if (busy.containsKey(key)) {
-            busy.put(key, true);
+        if (inProgress.containsKey(key)) {
+            inProgress.put(key, true);
             return;
         }
-        busy.put(key, false);
+        inProgress.put(key, false);
         long started = clock.nanoTime();
         long inTerm = term;
         Consumer<Boolean> finished = done -> executor.execute(() -> {
@@ -215,38 +215,38 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
                 return;
             }
             observer.recordDuration(Work.RECONCILE_MEMBER, clock.nanoTime() - started);
-            boolean again = Boolean.TRUE.equals(busy.remove(key));
-            if (again) {
-                consider(name);
+            boolean rerun = Boolean.TRUE.equals(inProgress.remove(key));
+            if (rerun) {
+                reconcileMember(name);
             } else if (!done) {
-                timers.schedule(RETRY, () -> executor.execute(() -> retry(name, inTerm)));
+                timers.schedule(RETRY_DELAY, () -> executor.execute(() -> retry(name, inTerm)));
             }
         });
-        if (!Tasks.run("reconcile_member", () -> step(name, finished))) {
+        if (!Tasks.run("reconcile_member", () -> reconcileOnce(name, finished))) {
             // Retried with the next event or periodic reconciliation.
-            busy.remove(key);
+            inProgress.remove(key);
         }
     }
 
     private void retry(String name, long inTerm) {
         if (leading && term == inTerm) {
-            consider(name);
+            reconcileMember(name);
         }
     }
 
     /**
      * @param done called on any thread with whether the member is fully reconciled
      */
-    private void step(String name, Consumer<Boolean> done) {
+    private void reconcileOnce(String name, Consumer<Boolean> done) {
         Member member = find(name);
         if (member == null) {
-            gone(name, done);
+            handleReaped(name, done);
             return;
         }
         ServerMember server = ServerMember.of(member);
-        boolean ours = member.tag("dc").equals(datacenter)
+        boolean isLocalAgent = member.tag("dc").equals(datacenter)
                 && (server != null || member.tag("role").equals("node"));
-        if (!ours) {
+        if (!isLocalAgent) {
             if (!PraetorTag.isSet(member)) {
                 LOG.atWarn().addKeyValue("member", member.name()).log("skipping reconcile of node");
             }
@@ -254,9 +254,9 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             return;
         }
         switch (member.status()) {
-            case ALIVE -> alive(member, server, done);
-            case FAILED -> failed(member, server, done);
-            case LEFT -> left(member.name(), member.tag("id"), server != null, "left", done);
+            case ALIVE -> handleAlive(member, server, done);
+            case FAILED -> handleFailed(member, server, done);
+            case LEFT -> handleLeft(member.name(), member.tag("id"), server != null, "left", done);
             case LEAVING, NONE -> done.accept(true);
         }
     }
@@ -270,12 +270,12 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         return null;
     }
 
-    private void alive(Member member, @Nullable ServerMember server, Consumer<Boolean> done) {
+    private void handleAlive(Member member, @Nullable ServerMember server, Consumer<Boolean> done) {
         if (server == null) {
             dropServerService(member, () -> register(member, null, done));
             return;
         }
-        peers.joined(
+        peers.onJoin(
                 server,
                 added -> executor.execute(
                         () -> register(member, server, registered -> done.accept(added && registered))));
@@ -310,7 +310,8 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             return;
         }
         log("member joined, marking health alive", member.name());
-        writes.write(term, MessageType.REGISTER, entry.alive(state), LOG, FAILURE, applied -> done.accept(true));
+        writes.write(
+                term, MessageType.REGISTER, entry.registerAlive(state), LOG, FAILURE, applied -> done.accept(true));
     }
 
     /**
@@ -336,19 +337,19 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         writes.write(
                 term,
                 MessageType.REGISTER,
-                entry.failed(),
+                entry.registerFailed(),
                 LOG,
                 FAILURE,
                 marked -> writes.write(
                         term,
                         MessageType.REGISTER,
-                        entry.alive(consensus.snapshot()),
+                        entry.registerAlive(consensus.snapshot()),
                         LOG,
                         FAILURE,
                         applied -> done.accept(true)));
     }
 
-    private void failed(Member member, @Nullable ServerMember server, Consumer<Boolean> done) {
+    private void handleFailed(Member member, @Nullable ServerMember server, Consumer<Boolean> done) {
         MemberEntry entry = MemberEntry.of(member, server);
         StateSnapshot state = consensus.snapshot();
         if (!entry.isKnownIn(state)) {
@@ -364,28 +365,28 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             return;
         }
         log("member failed, marking health critical", member.name());
-        writes.write(term, MessageType.REGISTER, entry.failed(), LOG, FAILURE, applied -> done.accept(true));
+        writes.write(term, MessageType.REGISTER, entry.registerFailed(), LOG, FAILURE, applied -> done.accept(true));
     }
 
-    private static void log(String what, String member) {
+    private static void log(String message, String member) {
         LOG.atInfo()
                 .addKeyValue("member", member)
                 .addKeyValue("partition", "default")
-                .log(what);
+                .log(message);
     }
 
     /** Removes a node that has a {@code serfHealth} check but is no longer a member. */
-    private void gone(String name, Consumer<Boolean> done) {
+    private void handleReaped(String name, Consumer<Boolean> done) {
         StateSnapshot state = consensus.snapshot();
         Node node = CatalogReads.node(state, name);
         if (node == null || CatalogReads.check(state, name, HealthCheck.SERF_HEALTH) == null) {
             done.accept(true);
             return;
         }
-        left(name, node.id(), true, "reaped", done);
+        handleLeft(name, node.id(), true, "reaped", done);
     }
 
-    private void left(String name, String id, boolean server, String reason, Consumer<Boolean> done) {
+    private void handleLeft(String name, String id, boolean server, String reason, Consumer<Boolean> done) {
         if (Names.same(name, lan.self().name())) {
             LOG.atWarn()
                     .addKeyValue("name", name)
@@ -398,7 +399,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             deregister(name, reason, done);
             return;
         }
-        peers.left(
+        peers.onLeave(
                 id,
                 removed -> executor.execute(
                         () -> deregister(name, reason, deregistered -> done.accept(removed && deregistered))));

@@ -44,7 +44,7 @@ final class RaftPeers {
      *
      * @param done called on any thread with true when finished, or false if the caller should retry
      */
-    void joined(ServerMember server, Consumer<Boolean> done) {
+    void onJoin(ServerMember server, Consumer<Boolean> done) {
         if (server.id().isEmpty() || server.id().equals(self) || removal.isMember(server.id())) {
             done.accept(true);
             return;
@@ -125,7 +125,7 @@ final class RaftPeers {
     }
 
     /** Removes a server that left if it is still a peer. This server never removes itself. */
-    void left(String id, Consumer<Boolean> done) {
+    void onLeave(String id, Consumer<Boolean> done) {
         removal.remove(id, done);
     }
 }

@@ -30,7 +30,7 @@ public final class Advertisement implements PoolListener {
     private static final String RESERVED_ROLE = "praetor-reserved";
 
     /** The pools in which the server advertises itself. Called with the lock held; must not block. */
-    public interface Stage {
+    public interface PoolControl {
 
         /** Returns the current members of both pools. */
         List<Member> members();
@@ -43,7 +43,7 @@ public final class Advertisement implements PoolListener {
     }
 
     private final String datacenter;
-    private final Stage pools;
+    private final PoolControl pools;
     private Map<String, String> tags;
     private boolean advertised;
     private boolean joinAttempted;
@@ -53,14 +53,14 @@ public final class Advertisement implements PoolListener {
      * Does not update the pools yet.
      *
      * @param tags the LAN tags to use while advertising as a server
-     * @param joins whether the server is about to join others, and so starts with the reserved role
+     * @param willJoin whether the server is about to join others, and so starts with the reserved role
      */
-    public Advertisement(String datacenter, Map<String, String> tags, Stage pools, boolean joins) {
+    public Advertisement(String datacenter, Map<String, String> tags, PoolControl pools, boolean willJoin) {
         this.datacenter = datacenter;
         this.tags = PraetorTag.addTo(tags);
         this.pools = pools;
-        this.advertised = !joins;
-        this.joinAttempted = !joins;
+        this.advertised = !willJoin;
+        this.joinAttempted = !willJoin;
     }
 
     /** Returns the current LAN tags, which the pool starts with. */
@@ -75,13 +75,13 @@ public final class Advertisement implements PoolListener {
     }
 
     /** Called when the first LAN join attempt has finished, successfully or not. */
-    public synchronized void joined() {
+    public synchronized void onJoinAttempted() {
         joinAttempted = true;
         refresh();
     }
 
     /** Gossips the ID of this server's Raft cluster from now on. */
-    public synchronized void cluster(String id) {
+    public synchronized void setClusterId(String id) {
         Map<String, String> changed = new TreeMap<>(tags);
         changed.put(RaftClusters.TAG, id);
         tags = changed;

@@ -22,7 +22,7 @@ public record LanRule(String datacenter, String nodeName, String nodeId) impleme
     private static final Pattern VERSION = Pattern.compile("(\\d+)\\.(\\d+)\\.(\\d+)");
 
     /** The first version whose agents generate unique IDs. */
-    private static final int[] UNIQUE_IDS = {0, 8, 5};
+    private static final int[] UNIQUE_ID_VERSION = {0, 8, 5};
 
     @Override
     public @Nullable String reject(List<Member> members) {
@@ -75,11 +75,11 @@ public record LanRule(String datacenter, String nodeName, String nodeId) impleme
         if (!version.find()) {
             return false;
         }
-        for (int part = 0; part < UNIQUE_IDS.length; part++) {
+        for (int part = 0; part < UNIQUE_ID_VERSION.length; part++) {
             String digits = version.group(part + 1);
             int number = digits.length() > 6 ? Integer.MAX_VALUE : Integer.parseInt(digits);
-            if (number != UNIQUE_IDS[part]) {
-                return number > UNIQUE_IDS[part];
+            if (number != UNIQUE_ID_VERSION[part]) {
+                return number > UNIQUE_ID_VERSION[part];
             }
         }
         return true;

@@ -53,14 +53,14 @@ public final class LanServers implements ServerLinks.Directory, PoolListener {
             if (server != null
                     && server.datacenter().equals(datacenter)
                     && !server.id().isEmpty()) {
-                found.merge(server.id(), server, LanServers::newer);
+                found.merge(server.id(), server, LanServers::preferAlive);
             }
         }
         byId = Map.copyOf(found);
     }
 
     /** A node that returns under another name appears twice. Prefers the live entry. */
-    private static ServerMember newer(ServerMember known, ServerMember other) {
+    private static ServerMember preferAlive(ServerMember known, ServerMember other) {
         return known.status() == MemberStatus.ALIVE ? known : other;
     }
 

@@ -74,16 +74,16 @@ public record ServerMember(
                 member.tag("id"),
                 new InetSocketAddress(member.address().getAddress(), port),
                 member.tag("bootstrap").equals("1"),
-                number(member, "expect"),
+                intTag(member, "expect"),
                 !member.tag("nonvoter").isEmpty() || !member.tag("read_replica").isEmpty(),
                 build.group(),
-                number(member, "raft_vsn"),
-                number(member, "wan_join_port"),
+                intTag(member, "raft_vsn"),
+                intTag(member, "wan_join_port"),
                 !member.tag("use_tls").isEmpty(),
                 member);
     }
 
-    private static int number(Member member, String tag) {
+    private static int intTag(Member member, String tag) {
         String value = member.tags().get(tag);
         return value == null ? 0 : Integer.parseInt(value);
     }
@@ -104,9 +104,9 @@ public record ServerMember(
 
     /** If a server advertises gRPC ports, at least one must be valid. */
     private static boolean hasGrpc(Member member) {
-        String plain = member.tags().get("grpc_port");
-        String secure = member.tags().get("grpc_tls_port");
-        return (plain == null && secure == null) || isPort(plain) || isPort(secure);
+        String plaintextPort = member.tags().get("grpc_port");
+        String tlsPort = member.tags().get("grpc_tls_port");
+        return (plaintextPort == null && tlsPort == null) || isPort(plaintextPort) || isPort(tlsPort);
     }
 
     private static boolean isPort(@Nullable String text) {

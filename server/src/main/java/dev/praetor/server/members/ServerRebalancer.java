@@ -74,13 +74,13 @@ public final class ServerRebalancer implements AutoCloseable {
             long round = rounds.incrementAndGet();
             Tasks.run(
                     "rebalance",
-                    () -> groups.get().forEach(servers -> Tasks.run("rebalance", () -> tryAll(servers, round))));
+                    () -> groups.get().forEach(servers -> Tasks.run("rebalance", () -> pingAll(servers, round))));
             start();
         }
     }
 
     /** Pings servers until one responds or the next round starts. */
-    private void tryAll(Servers servers, long round) {
+    private void pingAll(Servers servers, long round) {
         if (rounds.get() == round) {
             tryNext(servers, servers.shuffled().iterator(), round);
         }
@@ -92,7 +92,7 @@ public final class ServerRebalancer implements AutoCloseable {
         }
         if (!candidates.hasNext()) {
             servers.noneResponded();
-            timers.schedule(RETRY_DELAY, () -> tryAll(servers, round));
+            timers.schedule(RETRY_DELAY, () -> pingAll(servers, round));
             return;
         }
         ServerAddress candidate = candidates.next();

@@ -26,20 +26,20 @@ public final class ServerSelector implements ServerClient.Destination, ServerReb
     private final LanServers servers;
     private final PlaintextRpcHint plaintextHint;
     private final Random random;
-    private final Runnable failures;
+    private final Runnable onFailure;
 
     /** Node IDs, with the current server first. Updated on every access. */
     private final List<String> order = new ArrayList<>();
 
     /**
-     * @param plain whether connections to a server are plaintext
-     * @param failures called for each failed RPC
+     * @param isPlaintext whether connections to a server are plaintext
+     * @param onFailure called for each failed RPC
      */
-    public ServerSelector(LanServers servers, Predicate<ServerAddress> plain, Random random, Runnable failures) {
+    public ServerSelector(LanServers servers, Predicate<ServerAddress> isPlaintext, Random random, Runnable onFailure) {
         this.servers = servers;
-        this.plaintextHint = new PlaintextRpcHint(plain);
+        this.plaintextHint = new PlaintextRpcHint(isPlaintext);
         this.random = random;
-        this.failures = failures;
+        this.onFailure = onFailure;
     }
 
     @Override
@@ -90,7 +90,7 @@ public final class ServerSelector implements ServerClient.Destination, ServerReb
 
     @Override
     public void failed(ServerAddress server, String method, String reason) {
-        failures.run();
+        onFailure.run();
         LOG.atError()
                 .addKeyValue("method", method)
                 .addKeyValue("server", server.hostAndPort())

@@ -10,7 +10,7 @@ public interface LogObserver {
     LogObserver NONE = new LogObserver() {
 
         @Override
-        public void applied(Command command, long waitedNanos, long tookNanos) {}
+        public void applied(Command command, long commitNanos, long applyNanos) {}
 
         @Override
         public void batchApplied() {}
@@ -19,10 +19,10 @@ public interface LogObserver {
     /**
      * Called after a command is applied.
      *
-     * @param waitedNanos time from proposal to commit; negative if this process did not propose the command
-     * @param tookNanos time spent applying it
+     * @param commitNanos time from proposal to commit; negative if this process did not propose the command
+     * @param applyNanos time spent applying it
      */
-    void applied(Command command, long waitedNanos, long tookNanos);
+    void applied(Command command, long commitNanos, long applyNanos);
 
     /**
      * Called when the commands since the last call, which were committed together, have all been applied and published.

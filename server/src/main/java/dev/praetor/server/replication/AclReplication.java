@@ -52,7 +52,7 @@ public final class AclReplication {
     }
 
     private static <S, R> LeaderTask replicator(
-            ReplicatedKind<S, R> copied, ReplicationTools tools, RoundObserver observer) {
-        return new Replicator<>(copied, tools, true, Pacing::forAcls, observer);
+            ReplicatedKind<S, R> kind, ReplicationTools tools, RoundObserver observer) {
+        return new Replicator<>(kind, tools, true, Pacing::forAcls, observer);
     }
 }

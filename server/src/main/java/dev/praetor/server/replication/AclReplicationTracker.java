@@ -33,7 +33,7 @@ public final class AclReplicationTracker implements LeaderTask {
 
     @Override
     public void start(long term) {
-        change(now -> now.enabled(true)
+        change(builder -> builder.enabled(true)
                 .running(true)
                 .sourceDatacenter(settings.name())
                 .replicationType(settings.replicatesTokens() ? "tokens" : "policies"));
@@ -41,11 +41,11 @@ public final class AclReplicationTracker implements LeaderTask {
 
     @Override
     public void stop() {
-        change(now -> now.enabled(false).running(false));
+        change(builder -> builder.enabled(false).running(false));
     }
 
-    private void change(UnaryOperator<ACLReplicationStatusBuilder> by) {
-        status = by.apply(ACLReplicationStatusBuilder.from(status)).build();
+    private void change(UnaryOperator<ACLReplicationStatusBuilder> update) {
+        status = update.apply(ACLReplicationStatusBuilder.from(status)).build();
     }
 
     RoundObserver ofPolicies() {
@@ -60,21 +60,22 @@ public final class AclReplicationTracker implements LeaderTask {
         return observer(ACLReplicationStatusBuilder::replicatedTokenIndex);
     }
 
-    private RoundObserver observer(BiFunction<ACLReplicationStatusBuilder, Long, ACLReplicationStatusBuilder> put) {
+    private RoundObserver observer(
+            BiFunction<ACLReplicationStatusBuilder, Long, ACLReplicationStatusBuilder> setIndex) {
         return new RoundObserver() {
             @Override
             public void succeeded(long index) {
-                change(now -> put.apply(now, index).lastSuccess(seconds()));
+                change(builder -> setIndex.apply(builder, index).lastSuccess(nowInSeconds()));
             }
 
             @Override
             public void failed(String cause) {
-                change(now -> now.lastError(seconds()).lastErrorMessage(cause));
+                change(builder -> builder.lastError(nowInSeconds()).lastErrorMessage(cause));
             }
         };
     }
 
-    private Instant seconds() {
+    private Instant nowInSeconds() {
         return Instant.ofEpochMilli(clock.wallMillis()).truncatedTo(ChronoUnit.SECONDS);
     }
 }

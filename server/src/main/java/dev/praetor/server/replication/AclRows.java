@@ -15,7 +15,7 @@ final class AclRows {
 
     private AclRows() {}
 
-    static <T> List<T> orNone(@Nullable List<T> list) {
+    static <T> List<T> orEmpty(@Nullable List<T> list) {
         return list == null ? List.of() : list;
     }
 
@@ -38,9 +38,9 @@ final class AclRows {
             Function<R, String> id) {
         List<String> keys = new ArrayList<>();
         for (R row : written) {
-            R namesake = state.table(table).rows(byName).get(AclTables.key(name.apply(row)));
-            if (namesake != null && !id.apply(namesake).equalsIgnoreCase(id.apply(row))) {
-                keys.add(key(id.apply(namesake)));
+            R sameName = state.table(table).rows(byName).get(AclTables.key(name.apply(row)));
+            if (sameName != null && !id.apply(sameName).equalsIgnoreCase(id.apply(row))) {
+                keys.add(key(id.apply(sameName)));
             }
         }
         return keys;

@@ -15,33 +15,33 @@ public final class Batches {
 
     /** Splits keys into batches of at most 4,096. */
     public static List<List<String>> ofKeys(List<String> keys) {
-        List<List<String>> pieces = new ArrayList<>();
+        List<List<String>> batches = new ArrayList<>();
         for (int from = 0; from < keys.size(); from += MAX_KEYS) {
-            pieces.add(List.copyOf(keys.subList(from, Math.min(keys.size(), from + MAX_KEYS))));
+            batches.add(List.copyOf(keys.subList(from, Math.min(keys.size(), from + MAX_KEYS))));
         }
-        return pieces;
+        return batches;
     }
 
     /** Splits objects into batches of at most 256 KiB. A larger object gets its own batch. */
     public static <R> List<List<R>> ofObjects(List<R> objects, Codec<R> codec) {
-        List<List<R>> pieces = new ArrayList<>();
-        List<R> piece = new ArrayList<>();
+        List<List<R>> batches = new ArrayList<>();
+        List<R> batch = new ArrayList<>();
         int bytes = 0;
         for (R object : objects) {
             MsgpackWriter out = new MsgpackWriter();
             out.value(object, codec);
             int length = out.toByteArray().length;
-            if (!piece.isEmpty() && bytes + length > MAX_BYTES) {
-                pieces.add(List.copyOf(piece));
-                piece.clear();
+            if (!batch.isEmpty() && bytes + length > MAX_BYTES) {
+                batches.add(List.copyOf(batch));
+                batch.clear();
                 bytes = 0;
             }
-            piece.add(object);
+            batch.add(object);
             bytes += length;
         }
-        if (!piece.isEmpty()) {
-            pieces.add(List.copyOf(piece));
+        if (!batch.isEmpty()) {
+            batches.add(List.copyOf(batch));
         }
-        return pieces;
+        return batches;
     }
 }

@@ -49,7 +49,7 @@ final class CommandQueue {
         int count = Math.min(batchSize, commands.size());
         Reply<Void> applied = Reply.done();
         for (Command command : commands.subList(0, count)) {
-            Reply<Void> next = applied(command, term);
+            Reply<Void> next = applyOne(command, term);
             applied = applied.then(_ -> next);
         }
         applied.whenDone(outcome -> {
@@ -61,7 +61,7 @@ final class CommandQueue {
         });
     }
 
-    private Reply<Void> applied(Command command, long term) {
+    private Reply<Void> applyOne(Command command, long term) {
         PendingReply<Void> applied = new PendingReply<>();
         consensus.apply(command, term).whenDone(outcome -> {
             String error = Submission.error(outcome);

@@ -46,11 +46,11 @@ final class FederationStateSync implements LeaderTask {
     private long generation;
 
     private long term;
-    private long removedNanos;
-    private Pacing pace;
+    private long lastPruneNanos;
+    private Pacing pacing;
 
     /** The index of the latest change that was processed. */
-    private @Unsigned long seen;
+    private @Unsigned long lastSeenIndex;
 
     private @Nullable List<CheckServiceNode> reported;
     private Timers.@Nullable Timeout next;
@@ -62,43 +62,43 @@ final class FederationStateSync implements LeaderTask {
         this.tools = tools;
         this.others = others;
         this.writes = new LeaderWrites(tools.consensus());
-        this.pace = Pacing.standard(tools.clock().nanoTime());
+        this.pacing = Pacing.standard(tools.clock().nanoTime());
     }
 
     @Override
     public void start(long newTerm) {
         generation++;
         term = newTerm;
-        removedNanos = tools.clock().nanoTime();
-        pace = Pacing.standard(removedNanos);
-        seen = 0;
+        lastPruneNanos = tools.clock().nanoTime();
+        pacing = Pacing.standard(lastPruneNanos);
+        lastSeenIndex = 0;
         reported = null;
         sync();
     }
 
     private void sync() {
         StateSnapshot state = tools.consensus().snapshot();
-        if (tools.settings().isPrimary() && tools.clock().nanoTime() - removedNanos >= PRUNE_INTERVAL.toNanos()) {
-            removedNanos = tools.clock().nanoTime();
-            removeUnknown(state);
+        if (tools.settings().isPrimary() && tools.clock().nanoTime() - lastPruneNanos >= PRUNE_INTERVAL.toNanos()) {
+            lastPruneNanos = tools.clock().nanoTime();
+            pruneUnknown(state);
         }
         @Unsigned long newest = newestChange(state);
-        if (newest == seen) {
+        if (newest == lastSeenIndex) {
             scheduleSync();
             return;
         }
         List<CheckServiceNode> gateways = MeshGateways.in(state);
-        FederationState copy = state.table(FederationTables.STATES)
+        FederationState replica = state.table(FederationTables.STATES)
                 .rows()
                 .get(FederationTables.key(tools.settings().localDatacenter()));
         // The primary may return the gateways in a different representation, so compare with both the sent and the
         // replicated version.
-        boolean known = copy != null
+        boolean known = replica != null
                 && (reported != null && MeshGateways.areSame(gateways, reported)
                         || MeshGateways.areSame(
-                                gateways, copy.meshGateways() == null ? List.of() : copy.meshGateways()));
+                                gateways, replica.meshGateways() == null ? List.of() : replica.meshGateways()));
         if (known) {
-            seen = newest;
+            lastSeenIndex = newest;
             scheduleSync();
             return;
         }
@@ -116,15 +116,18 @@ final class FederationStateSync implements LeaderTask {
     }
 
     private void report(List<CheckServiceNode> gateways, @Unsigned long newest) {
-        FederationState own = new FederationState(
+        FederationState localState = new FederationState(
                 tools.settings().localDatacenter(),
                 gateways.isEmpty() ? null : gateways,
                 Instant.ofEpochMilli(tools.clock().wallMillis()),
                 0,
                 NO_INDEX);
-        long mine = generation;
+        long startGeneration = generation;
         if (tools.settings().isPrimary()) {
-            write(FederationStateRequest.UPSERT, own, applied -> done(mine, applied, gateways, newest));
+            write(
+                    FederationStateRequest.UPSERT,
+                    localState,
+                    applied -> onReported(startGeneration, applied, gateways, newest));
             return;
         }
         tools.primary()
@@ -133,7 +136,7 @@ final class FederationStateSync implements LeaderTask {
                         new FederationStateRequest(
                                 tools.settings().name(),
                                 FederationStateRequest.UPSERT,
-                                own,
+                                localState,
                                 new WriteRequest(tools.settings().token().get())))
                 .whenDone(outcome -> {
                     if (outcome instanceof Outcome.Failure<Boolean>(Throwable cause)) {
@@ -141,7 +144,7 @@ final class FederationStateSync implements LeaderTask {
                                 .addKeyValue("error", String.valueOf(cause.getMessage()))
                                 .log("error performing anti-entropy sync of federation state");
                     }
-                    done(mine, outcome instanceof Outcome.Success<Boolean>, gateways, newest);
+                    onReported(startGeneration, outcome instanceof Outcome.Success<Boolean>, gateways, newest);
                 });
     }
 
@@ -155,21 +158,22 @@ final class FederationStateSync implements LeaderTask {
                 done);
     }
 
-    private void done(long mine, boolean successful, List<CheckServiceNode> gateways, @Unsigned long newest) {
+    private void onReported(
+            long startGeneration, boolean successful, List<CheckServiceNode> gateways, @Unsigned long newest) {
         tools.executor().execute(() -> {
-            if (generation != mine) {
+            if (generation != startGeneration) {
                 return;
             }
-            pace = successful ? pace.succeeded() : pace.failed();
+            pacing = successful ? pacing.succeeded() : pacing.failed();
             if (successful) {
                 reported = gateways;
-                seen = newest;
+                lastSeenIndex = newest;
             }
             scheduleSync();
         });
     }
 
-    private void removeUnknown(StateSnapshot state) {
+    private void pruneUnknown(StateSnapshot state) {
         List<String> known = others.get();
         for (FederationState each : AclRows.all(state, FederationTables.STATES)) {
             if (!each.datacenter().equals(tools.settings().localDatacenter()) && !known.contains(each.datacenter())) {
@@ -180,13 +184,13 @@ final class FederationStateSync implements LeaderTask {
     }
 
     private void scheduleSync() {
-        long mine = generation;
-        Duration pause = pace.untilNext(tools.clock().nanoTime());
+        long startGeneration = generation;
+        Duration delay = pacing.untilNext(tools.clock().nanoTime());
         next = tools.timers()
                 .schedule(
-                        pause.compareTo(SYNC_INTERVAL) > 0 ? pause : SYNC_INTERVAL,
+                        delay.compareTo(SYNC_INTERVAL) > 0 ? delay : SYNC_INTERVAL,
                         () -> tools.executor().execute(() -> {
-                            if (generation == mine) {
+                            if (generation == startGeneration) {
                                 sync();
                             }
                         }));

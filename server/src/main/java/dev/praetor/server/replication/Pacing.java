@@ -29,19 +29,19 @@ public record Pacing(long freeNanos, int failures, Duration first) {
 
     /** Returns the delay before the next round, which may be zero. */
     public Duration untilNext(long nowNanos) {
-        long early = freeNanos - (BURST - 1) * INTERVAL_NANOS - nowNanos;
-        Duration turn = Duration.ofNanos(Math.max(0, early));
-        Duration pause = afterFailures();
-        return pause.compareTo(turn) > 0 ? pause : turn;
+        long waitNanos = freeNanos - (BURST - 1) * INTERVAL_NANOS - nowNanos;
+        Duration rateLimitDelay = Duration.ofNanos(Math.max(0, waitNanos));
+        Duration delay = backoff();
+        return delay.compareTo(rateLimitDelay) > 0 ? delay : rateLimitDelay;
     }
 
-    private Duration afterFailures() {
+    private Duration backoff() {
         if (failures == 0) {
             return Duration.ZERO;
         }
         // Twenty doublings always exceed the maximum.
-        Duration pause = first.multipliedBy(1L << Math.min(failures - 1, 20));
-        return pause.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : pause;
+        Duration delay = first.multipliedBy(1L << Math.min(failures - 1, 20));
+        return delay.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : delay;
     }
 
     /** Returns the pacing after a round starts. */

@@ -22,12 +22,12 @@ public record PrimaryRouter(Router next, PrimarySettings settings, boolean aclsE
         return next.call(method, redirect(method.routing().primary(), request), caller);
     }
 
-    private <Q> Q redirect(@Nullable PrimaryForwarding<Q> part, Q request) {
-        if (part == null
-                || settings.isPrimary() && !part.appliesInPrimary()
-                || !part.condition().matches(request, aclsEnabled, settings.hasTokens())) {
+    private <Q> Q redirect(@Nullable PrimaryForwarding<Q> forwarding, Q request) {
+        if (forwarding == null
+                || settings.isPrimary() && !forwarding.appliesInPrimary()
+                || !forwarding.condition().matches(request, aclsEnabled, settings.hasTokens())) {
             return request;
         }
-        return part.withDatacenter().apply(request, settings.name());
+        return forwarding.withDatacenter().apply(request, settings.name());
     }
 }

@@ -51,8 +51,8 @@ record ReplicatedConfigEntries(String datacenter, Supplier<StateSnapshot> state)
     private static final Comparator<ConfigEntry> ORDER = Comparator.comparingInt(ReplicatedConfigEntries::writeOrder);
 
     private static int writeOrder(ConfigEntry entry) {
-        int place = FIRST.indexOf(EntryKind.of(entry));
-        return place < 0 ? FIRST.size() : place;
+        int position = FIRST.indexOf(EntryKind.of(entry));
+        return position < 0 ? FIRST.size() : position;
     }
 
     @Override
@@ -99,8 +99,8 @@ record ReplicatedConfigEntries(String datacenter, Supplier<StateSnapshot> state)
     }
 
     @Override
-    public List<Entry> localEntries(StateSnapshot now) {
-        return replicas(now).stream().map(this::entry).toList();
+    public List<Entry> localEntries(StateSnapshot snapshot) {
+        return replicas(snapshot).stream().map(this::entry).toList();
     }
 
     @Override
@@ -110,9 +110,9 @@ record ReplicatedConfigEntries(String datacenter, Supplier<StateSnapshot> state)
 
     @Override
     public List<Command> removals(List<String> keys) {
-        Set<String> gone = new HashSet<>(keys);
+        Set<String> removedKeys = new HashSet<>(keys);
         return replicas(state.get()).stream()
-                .filter(entry -> gone.contains(key(entry)))
+                .filter(entry -> removedKeys.contains(key(entry)))
                 .sorted(ORDER.reversed())
                 .map(entry -> command(ConfigEntryRequest.DELETE, entry))
                 .toList();

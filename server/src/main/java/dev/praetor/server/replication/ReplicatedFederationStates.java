@@ -41,7 +41,7 @@ record ReplicatedFederationStates(String datacenter) implements ReplicatedKind<F
                         FederationMethods.LIST,
                         new DCSpecificRequest(datacenter, null, QuerySourceCodec.ZERO, "", options))
                 .map(response -> new Listing<>(
-                        AclRows.orNone(response.states()), response.meta().index()));
+                        AclRows.orEmpty(response.states()), response.meta().index()));
     }
 
     @Override

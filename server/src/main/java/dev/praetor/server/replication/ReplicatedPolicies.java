@@ -37,7 +37,7 @@ record ReplicatedPolicies(String datacenter) implements ReplicatedKind<ACLPolicy
     public Reply<Listing<ACLPolicyListStub>> list(Primary primary, QueryOptions options) {
         return primary.call(AclMethods.POLICY_LIST, new ACLPolicyListRequest(datacenter, options))
                 .map(response -> new Listing<>(
-                        AclRows.orNone(response.policies()), response.meta().index()));
+                        AclRows.orEmpty(response.policies()), response.meta().index()));
     }
 
     @Override
@@ -60,7 +60,7 @@ record ReplicatedPolicies(String datacenter) implements ReplicatedKind<ACLPolicy
     public Reply<List<ACLPolicy>> fetch(Primary primary, List<ACLPolicyListStub> listed, QueryOptions options) {
         List<String> ids = listed.stream().map(ACLPolicyListStub::id).toList();
         return primary.call(AclMethods.POLICY_BATCH_READ, new ACLPolicyBatchGetRequest(ids, datacenter, options))
-                .map(response -> AclRows.orNone(response.policies()));
+                .map(response -> AclRows.orEmpty(response.policies()));
     }
 
     @Override

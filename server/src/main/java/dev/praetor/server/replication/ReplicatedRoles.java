@@ -36,7 +36,7 @@ record ReplicatedRoles(String datacenter) implements ReplicatedKind<ACLRole, ACL
     public Reply<Listing<ACLRole>> list(Primary primary, QueryOptions options) {
         return primary.call(AclMethods.ROLE_LIST, new ACLRoleListRequest("", datacenter, options))
                 .map(response -> new Listing<>(
-                        AclRows.orNone(response.roles()), response.meta().index()));
+                        AclRows.orEmpty(response.roles()), response.meta().index()));
     }
 
     @Override
@@ -53,7 +53,7 @@ record ReplicatedRoles(String datacenter) implements ReplicatedKind<ACLRole, ACL
     public Reply<List<ACLRole>> fetch(Primary primary, List<ACLRole> listed, QueryOptions options) {
         List<String> ids = listed.stream().map(ACLRole::id).toList();
         return primary.call(AclMethods.ROLE_BATCH_READ, new ACLRoleBatchGetRequest(ids, datacenter, options))
-                .map(response -> AclRows.orNone(response.roles()));
+                .map(response -> AclRows.orEmpty(response.roles()));
     }
 
     @Override

@@ -48,7 +48,7 @@ record ReplicatedTokens(String datacenter) implements ReplicatedKind<ACLTokenLis
     public Reply<Listing<ACLTokenListStub>> list(Primary primary, QueryOptions options) {
         ACLTokenListRequest all = new ACLTokenListRequest(false, true, "", "", "", "", datacenter, options);
         return primary.call(AclMethods.TOKEN_LIST, all).map(response -> {
-            List<ACLTokenListStub> tokens = AclRows.orNone(response.tokens());
+            List<ACLTokenListStub> tokens = AclRows.orEmpty(response.tokens());
             if (tokens.stream().anyMatch(token -> token.secretId().equals(HIDDEN))) {
                 throw new RpcException(NO_SECRETS);
             }
@@ -69,10 +69,10 @@ record ReplicatedTokens(String datacenter) implements ReplicatedKind<ACLTokenLis
         if (hash == null) {
             return null;
         }
-        byte[] end = secret.getBytes(StandardCharsets.UTF_8);
-        byte[] content = new byte[hash.length() + end.length];
+        byte[] secretBytes = secret.getBytes(StandardCharsets.UTF_8);
+        byte[] content = new byte[hash.length() + secretBytes.length];
         System.arraycopy(hash.array(), 0, content, 0, hash.length());
-        System.arraycopy(end, 0, content, hash.length(), end.length);
+        System.arraycopy(secretBytes, 0, content, hash.length(), secretBytes.length);
         return Bytes.wrap(content);
     }
 
@@ -96,7 +96,7 @@ record ReplicatedTokens(String datacenter) implements ReplicatedKind<ACLTokenLis
                     if (response.redacted()) {
                         throw new RpcException(NO_SECRETS);
                     }
-                    return AclRows.orNone(response.tokens());
+                    return AclRows.orEmpty(response.tokens());
                 });
     }
 

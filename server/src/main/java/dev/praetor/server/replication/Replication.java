@@ -109,29 +109,29 @@ public final class Replication {
             return local;
         }
         Consensus consensus = tools.consensus();
-        SecondaryTokenResolver permissions = new SecondaryTokenResolver(
+        SecondaryTokenResolver resolver = new SecondaryTokenResolver(
                 () -> settings.replicatesTokens()
                         && consensus.snapshot().table(AclTables.TOKENS).lastChange() != 0,
                 local,
                 new RemoteTokenResolver(
-                        new RemoteSettings(acl.allowByDefault(), acl.downPolicy(), settings.times()),
+                        new RemoteSettings(acl.allowByDefault(), acl.downPolicy(), settings.ttls()),
                         new AclCalls(primary, settings.localDatacenter(), settings.name(), executor),
                         () -> replicatedPolicies(consensus.snapshot()),
                         RemoteObserver.NONE,
                         tools.clock()),
                 tools.clock());
-        secondaryResolver = permissions;
-        return permissions;
+        secondaryResolver = resolver;
+        return resolver;
     }
 
-    /** Returns whether token resolution is ready; see {@link SecondaryTokenResolver#isPrepared}. */
+    /** Returns whether token resolution is ready; see {@link SecondaryTokenResolver#isReady}. */
     public boolean isPrepared() {
-        SecondaryTokenResolver permissions = secondaryResolver;
-        return permissions == null || permissions.isPrepared();
+        SecondaryTokenResolver resolver = secondaryResolver;
+        return resolver == null || resolver.isReady();
     }
 
     private static AclLookup replicatedPolicies(StateSnapshot state) {
-        return state.table(AclTables.POLICIES).lastChange() == 0 ? AclLookup.NOTHING : AclLookup.in(state);
+        return state.table(AclTables.POLICIES).lastChange() == 0 ? AclLookup.EMPTY : AclLookup.in(state);
     }
 
     /** Returns the client for the primary datacenter. */

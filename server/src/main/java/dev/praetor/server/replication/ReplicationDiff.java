@@ -19,23 +19,23 @@ public record ReplicationDiff(List<String> removed, List<String> written) {
      *
      * @param since the primary's index up to which the replica is known to match; 0 if unknown
      */
-    public static ReplicationDiff of(List<Entry> original, List<Entry> copy, @Unsigned long since) {
-        List<Entry> present = sorted(original);
-        List<Entry> here = sorted(copy);
+    public static ReplicationDiff of(List<Entry> original, List<Entry> replica, @Unsigned long since) {
+        List<Entry> remote = sorted(original);
+        List<Entry> local = sorted(replica);
         List<String> removed = new ArrayList<>();
         List<String> written = new ArrayList<>();
         int next = 0;
-        for (Entry entry : present) {
-            while (next < here.size() && here.get(next).key().compareTo(entry.key()) < 0) {
-                removed.add(here.get(next++).key());
+        for (Entry entry : remote) {
+            while (next < local.size() && local.get(next).key().compareTo(entry.key()) < 0) {
+                removed.add(local.get(next++).key());
             }
-            boolean both = next < here.size() && here.get(next).key().equals(entry.key());
-            if (!both || isChanged(entry, here.get(next), since)) {
+            boolean inBoth = next < local.size() && local.get(next).key().equals(entry.key());
+            if (!inBoth || isChanged(entry, local.get(next), since)) {
                 written.add(entry.key());
             }
-            next += both ? 1 : 0;
+            next += inBoth ? 1 : 0;
         }
-        here.subList(next, here.size()).forEach(entry -> removed.add(entry.key()));
+        local.subList(next, local.size()).forEach(entry -> removed.add(entry.key()));
         return new ReplicationDiff(removed, written);
     }
 
@@ -43,9 +43,9 @@ public record ReplicationDiff(List<String> removed, List<String> written) {
         return entries.stream().sorted(Comparator.comparing(Entry::key)).toList();
     }
 
-    private static boolean isChanged(Entry original, Entry copy, @Unsigned long since) {
+    private static boolean isChanged(Entry original, Entry replica, @Unsigned long since) {
         return Long.compareUnsigned(original.index(), since) > 0
-                && (original.content() == null || !Objects.equals(original.content(), copy.content()));
+                && (original.content() == null || !Objects.equals(original.content(), replica.content()));
     }
 
     boolean isEmpty() {

@@ -31,7 +31,7 @@ public final class Replicator<S, R> implements LeaderTask {
     private final ReplicatedKind<S, R> kind;
     private final ReplicationTools tools;
     private final boolean needsToken;
-    private final LongFunction<Pacing> firstPace;
+    private final LongFunction<Pacing> initialPacing;
     private final RoundObserver observer;
     private final CommandQueue commands;
 
@@ -39,28 +39,28 @@ public final class Replicator<S, R> implements LeaderTask {
     private long generation;
 
     private long term;
-    private Pacing pace;
-    private @Unsigned long last;
+    private Pacing pacing;
+    private @Unsigned long lastIndex;
     private Timers.@Nullable Timeout next;
     private @Nullable Reply<Long> round;
 
     /**
      * @param needsToken whether replication requires a replication token
-     * @param firstPace creates a new leader's initial pacing from the monotonic time
+     * @param initialPacing creates a new leader's initial pacing from the monotonic time
      */
     public Replicator(
             ReplicatedKind<S, R> kind,
             ReplicationTools tools,
             boolean needsToken,
-            LongFunction<Pacing> firstPace,
+            LongFunction<Pacing> initialPacing,
             RoundObserver observer) {
         this.kind = kind;
         this.tools = tools;
         this.needsToken = needsToken;
-        this.firstPace = firstPace;
+        this.initialPacing = initialPacing;
         this.observer = observer;
         this.commands = new CommandQueue(tools.consensus(), tools.timers(), kind.maxInFlight());
-        this.pace = firstPace.apply(now());
+        this.pacing = initialPacing.apply(now());
     }
 
     private long now() {
@@ -71,8 +71,8 @@ public final class Replicator<S, R> implements LeaderTask {
     public void start(long newTerm) {
         generation++;
         term = newTerm;
-        last = 0;
-        pace = firstPace.apply(now());
+        lastIndex = 0;
+        pacing = initialPacing.apply(now());
         begin();
     }
 
@@ -82,28 +82,28 @@ public final class Replicator<S, R> implements LeaderTask {
             beginAfter(TOKEN_POLL_INTERVAL);
             return;
         }
-        pace = pace.started(now());
-        long mine = generation;
-        Reply<Long> requested = new Round<>(kind, tools, commands, term, secret, last).run();
+        pacing = pacing.started(now());
+        long startGeneration = generation;
+        Reply<Long> requested = new Round<>(kind, tools, commands, term, secret, lastIndex).run();
         round = requested;
         requested.whenDone(outcome -> tools.executor().execute(() -> {
-            if (generation == mine) {
-                finished(outcome);
+            if (generation == startGeneration) {
+                onRoundFinished(outcome);
             }
         }));
     }
 
-    private void finished(Outcome<Long> outcome) {
+    private void onRoundFinished(Outcome<Long> outcome) {
         switch (outcome) {
             case Outcome.Success<Long>(Long index) -> {
-                last = index;
-                pace = pace.succeeded();
+                lastIndex = index;
+                pacing = pacing.succeeded();
                 observer.succeeded(index);
                 tools.observer().replicated(kind.metric(), index);
             }
             case Outcome.Failure<Long>(Throwable cause) -> {
-                last = 0;
-                pace = pace.failed();
+                lastIndex = 0;
+                pacing = pacing.failed();
                 String message = String.valueOf(cause.getMessage());
                 observer.failed(message);
                 tools.observer().replicationFailed(kind.metric());
@@ -112,35 +112,35 @@ public final class Replicator<S, R> implements LeaderTask {
                         .log("{} replication error (will retry if still leader)", kind.name());
             }
         }
-        Duration pause = pace.untilNext(now());
+        Duration delay = pacing.untilNext(now());
         if (tools.primary().isKnown()) {
-            beginAfter(pause);
+            beginAfter(delay);
         } else {
-            beginWhenDiscovered(now() + pause.toNanos());
+            beginWhenDiscovered(now() + delay.toNanos());
         }
     }
 
     /** Starts a round as soon as the primary datacenter is discovered, or at the deadline. */
-    private void beginWhenDiscovered(long latestNanos) {
-        if (tools.primary().isKnown() || now() - latestNanos >= 0) {
+    private void beginWhenDiscovered(long deadlineNanos) {
+        if (tools.primary().isKnown() || now() - deadlineNanos >= 0) {
             begin();
         } else {
-            after(DISCOVERY_POLL_INTERVAL, () -> beginWhenDiscovered(latestNanos));
+            after(DISCOVERY_POLL_INTERVAL, () -> beginWhenDiscovered(deadlineNanos));
         }
     }
 
-    private void beginAfter(Duration pause) {
-        after(pause, this::begin);
+    private void beginAfter(Duration delay) {
+        after(delay, this::begin);
     }
 
     /** Runs a step after a delay, unless the task is started or stopped in the meantime. */
-    private void after(Duration pause, Runnable step) {
-        long mine = generation;
+    private void after(Duration delay, Runnable step) {
+        long startGeneration = generation;
         next = tools.timers()
                 .schedule(
-                        pause,
+                        delay,
                         () -> tools.executor().execute(() -> {
-                            if (generation == mine) {
+                            if (generation == startGeneration) {
                                 step.run();
                             }
                         }));

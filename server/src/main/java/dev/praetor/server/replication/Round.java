@@ -78,11 +78,11 @@ record Round<S, R>(
     }
 
     private List<Command> commands(List<String> removed, List<R> written) {
-        TreeSet<String> gone = new TreeSet<>(removed);
-        gone.addAll(kind.nameConflicts(tools.consensus().snapshot(), written));
+        TreeSet<String> toDelete = new TreeSet<>(removed);
+        toDelete.addAll(kind.nameConflicts(tools.consensus().snapshot(), written));
         List<Command> all = new ArrayList<>();
-        if (!gone.isEmpty()) {
-            all.addAll(kind.removals(List.copyOf(gone)));
+        if (!toDelete.isEmpty()) {
+            all.addAll(kind.removals(List.copyOf(toDelete)));
         }
         if (!written.isEmpty()) {
             all.addAll(kind.writes(written));

@@ -28,9 +28,9 @@ final class RoutedPrimary implements Primary, Router {
     }
 
     /** Sets the router and the source of datacenter names. Calls fail until then. */
-    void attach(Router created, Supplier<List<String>> others) {
+    void attach(Router newRouter, Supplier<List<String>> others) {
         datacenters = others;
-        router = created;
+        router = newRouter;
     }
 
     /** Returns the names of all other known datacenters. */
@@ -45,10 +45,10 @@ final class RoutedPrimary implements Primary, Router {
 
     @Override
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-        Router known = router;
-        return known == null
+        Router current = router;
+        return current == null
                 ? Reply.failed(new RpcException(DatacenterCalls.NO_PATH))
-                : known.call(method, request, caller);
+                : current.call(method, request, caller);
     }
 
     @Override

@@ -16,16 +16,18 @@ public final class CachedEncodings implements Encodings {
     private final Map<Object, byte[]> encodings = new ConcurrentHashMap<>();
 
     @Override
-    public byte[] get(Object form, Supplier<byte[]> encoder) {
-        byte[] kept = encodings.get(form);
-        if (kept != null) {
-            return kept;
+    public byte[] get(Object variant, Supplier<byte[]> encoder) {
+        byte[] cached = encodings.get(variant);
+        if (cached != null) {
+            return cached;
         }
-        return encodings.size() < MAX_ENCODINGS ? encodings.computeIfAbsent(form, _ -> encoder.get()) : encoder.get();
+        return encodings.size() < MAX_ENCODINGS
+                ? encodings.computeIfAbsent(variant, _ -> encoder.get())
+                : encoder.get();
     }
 
     @Override
-    public boolean contains(Object form) {
-        return encodings.containsKey(form);
+    public boolean contains(Object variant) {
+        return encodings.containsKey(variant);
     }
 }

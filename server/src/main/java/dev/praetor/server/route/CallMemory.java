@@ -39,7 +39,7 @@ final class CallMemory {
         if (bytes < SMALL && (options == null || options.minQueryIndex() == 0)) {
             return call.get();
         }
-        if (!budget.take(bytes)) {
+        if (!budget.tryReserve(bytes)) {
             // Consul agents match the start of this message to decide to retry.
             throw MemoryLimitException.exhausted("rate limit exceeded, try again later or against a different server: "
                     + "requests in progress use the limit of " + limit + " bytes, a quarter of the server's heap");

@@ -51,12 +51,12 @@ final class DecodedResponseCache {
             return new RpcResponse<>(CallBodies.decode(body, method.replyCodec()), Encodings.NONE);
         }
         Received received = new Received(method.name(), body);
-        RpcResponse<R> known = find(received);
-        if (known != null) {
-            return known;
+        RpcResponse<R> cached = find(received);
+        if (cached != null) {
+            return cached;
         }
         RpcResponse<R> created = new RpcResponse<>(CallBodies.decode(body, method.replyCodec()), new CachedEncodings());
-        keep(received, created);
+        store(received, created);
         return created;
     }
 
@@ -66,7 +66,7 @@ final class DecodedResponseCache {
         return (RpcResponse<R>) replies.get(received);
     }
 
-    private synchronized void keep(Received received, RpcResponse<?> response) {
+    private synchronized void store(Received received, RpcResponse<?> response) {
         if (replies.put(received, response) == null) {
             bytes += received.body.length;
         }

@@ -34,14 +34,14 @@ public final class FailFastRouter implements Router {
         return attempt(method, request, ATTEMPTS);
     }
 
-    private <Q, R> Reply<RpcResponse<R>> attempt(Method<Q, R> method, Q request, int left) {
+    private <Q, R> Reply<RpcResponse<R>> attempt(Method<Q, R> method, Q request, int attemptsLeft) {
         QueryOptions options = method.routing().optionsOf(request);
         return servers.call(method, request, options != null, times.of(options)).otherwise(cause -> {
             if (!(cause instanceof TryAgainException)) {
                 return Reply.failed(cause);
             }
-            return left > 1
-                    ? attempt(method, request, left - 1)
+            return attemptsLeft > 1
+                    ? attempt(method, request, attemptsLeft - 1)
                     : Reply.failed(new RpcException(String.valueOf(cause.getMessage())));
         });
     }

@@ -28,12 +28,12 @@ final class HeldCall<T> {
     private final Supplier<Reply<T>> call;
     private final PendingReply<T> result = new PendingReply<>(this::abandon);
     private Phase phase = Phase.WAITING;
-    private boolean late;
+    private boolean deadlinePassed;
     private String reason = LeaderHold.NO_LEADER;
     private int attempts;
     private @Nullable Reply<T> running;
     private Timers.@Nullable Timeout deadline;
-    private Timers.@Nullable Timeout pause;
+    private Timers.@Nullable Timeout retryTimer;
 
     HeldCall(LeaderHold hold, boolean stale, Supplier<Reply<T>> call) {
         this.hold = hold;
@@ -79,12 +79,12 @@ final class HeldCall<T> {
             reply.cancel();
             return;
         }
-        reply.whenDone(this::outcome);
+        reply.whenDone(this::onOutcome);
     }
 
-    private void outcome(Outcome<T> outcome) {
-        String text = errorIfRetryable(outcome);
-        if (text == null) {
+    private void onOutcome(Outcome<T> outcome) {
+        String retryError = errorIfRetryable(outcome);
+        if (retryError == null) {
             end();
             result.complete(outcome);
             return;
@@ -92,9 +92,9 @@ final class HeldCall<T> {
         armDeadline();
         boolean expired;
         synchronized (this) {
-            reason = text;
+            reason = retryError;
             running = null;
-            expired = late || hold.isClosed();
+            expired = deadlinePassed || hold.isClosed();
             if (phase == Phase.RUNNING) {
                 phase = expired ? Phase.DONE : Phase.WAITING;
             }
@@ -104,12 +104,12 @@ final class HeldCall<T> {
             return;
         }
         Timers.Timeout next = hold.afterBackoff(attempts, this::attempt);
-        boolean over;
+        boolean finished;
         synchronized (this) {
-            pause = next;
-            over = phase == Phase.DONE;
+            retryTimer = next;
+            finished = phase == Phase.DONE;
         }
-        if (over) {
+        if (finished) {
             next.cancel();
         }
     }
@@ -134,11 +134,11 @@ final class HeldCall<T> {
 
     /** Handles the race in which the call finishes while it is being parked. */
     private void removeIfDone() {
-        boolean over;
+        boolean finished;
         synchronized (this) {
-            over = phase == Phase.DONE;
+            finished = phase == Phase.DONE;
         }
-        if (over) {
+        if (finished) {
             hold.forget(this);
         }
     }
@@ -146,7 +146,7 @@ final class HeldCall<T> {
     /** Handles the deadline, failing the call if it is waiting. */
     void expire() {
         synchronized (this) {
-            late = true;
+            deadlinePassed = true;
             if (phase != Phase.WAITING) {
                 return;
             }
@@ -178,18 +178,18 @@ final class HeldCall<T> {
     }
 
     private void end() {
-        Timers.Timeout first;
-        Timers.Timeout second;
+        Timers.Timeout deadlineTimer;
+        Timers.Timeout backoffTimer;
         synchronized (this) {
             phase = Phase.DONE;
-            first = deadline;
-            second = pause;
+            deadlineTimer = deadline;
+            backoffTimer = retryTimer;
         }
-        if (first != null) {
-            first.cancel();
+        if (deadlineTimer != null) {
+            deadlineTimer.cancel();
         }
-        if (second != null) {
-            second.cancel();
+        if (backoffTimer != null) {
+            backoffTimer.cancel();
         }
     }
 }

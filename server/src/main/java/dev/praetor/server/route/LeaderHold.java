@@ -147,7 +147,7 @@ public final class LeaderHold {
      */
     Timers.Timeout afterBackoff(int attempts, Runnable task) {
         long max = Math.min(timeout.toNanos() / 16, Duration.ofMillis(100).toNanos() * Math.min(attempts, 16));
-        long pause = max / 2 + (long) (random.nextDouble() * (max / 2.0));
-        return timers.schedule(Duration.ofNanos(pause), () -> executor.execute(task));
+        long delayNanos = max / 2 + (long) (random.nextDouble() * (max / 2.0));
+        return timers.schedule(Duration.ofNanos(delayNanos), () -> executor.execute(task));
     }
 }

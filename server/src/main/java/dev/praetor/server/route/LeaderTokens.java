@@ -31,7 +31,7 @@ public final class LeaderTokens implements FollowerTokenResolver.Leader {
      *
      * @param links {@code null}, like {@code leader}, for a server that is always alone
      */
-    public static TokenResolver awaited(
+    public static TokenResolver wrapResolver(
             StateTokenResolver local, @Nullable ServerLinks links, @Nullable RemoteLeader leader, Timers timers) {
         return links == null || leader == null
                 ? local

@@ -27,11 +27,11 @@ public final class MsgpackRouter implements Router {
 
     @Override
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-        Q arrived = CallBodies.decode(CallBodies.encode(request, method.requestCodec()), method.requestCodec());
-        Reply<RpcResponse<R>> response = target.call(method, arrived, caller);
-        PendingReply<RpcResponse<R>> carried = new PendingReply<>(response::cancel);
-        response.whenDone(outcome -> carried.complete(roundTrip(method, outcome)));
-        return carried;
+        Q decoded = CallBodies.decode(CallBodies.encode(request, method.requestCodec()), method.requestCodec());
+        Reply<RpcResponse<R>> response = target.call(method, decoded, caller);
+        PendingReply<RpcResponse<R>> result = new PendingReply<>(response::cancel);
+        response.whenDone(outcome -> result.complete(roundTrip(method, outcome)));
+        return result;
     }
 
     private static <R> Outcome<RpcResponse<R>> roundTrip(Method<?, R> method, Outcome<RpcResponse<R>> outcome) {

@@ -20,40 +20,40 @@ public record Placement(String datacenter, LeaderHold hold) {
      * had no effect.
      *
      * @param routing the request's routing rules
-     * @param here handles it in this process; throws {@link TryAgainException} if it cannot yet and had no effect
+     * @param local handles it in this process; throws {@link TryAgainException} if it cannot yet and had no effect
      * @param atLeader forwards it to the leader; the same as {@code local} on a standalone server
-     * @param elsewhere forwards it to the named datacenter
+     * @param remoteDatacenter forwards it to the named datacenter
      */
     public <Q, T> Reply<T> dispatch(
             Routing<Q> routing,
             Q request,
-            Supplier<Reply<T>> here,
+            Supplier<Reply<T>> local,
             Supplier<Reply<T>> atLeader,
-            Function<String, Reply<T>> elsewhere) {
-        String expected = routing.datacenter().apply(request);
-        if (!expected.isEmpty() && !expected.equals(datacenter)) {
-            return elsewhere.apply(expected);
+            Function<String, Reply<T>> remoteDatacenter) {
+        String target = routing.datacenter().apply(request);
+        if (!target.isEmpty() && !target.equals(datacenter)) {
+            return remoteDatacenter.apply(target);
         }
         if (routing.kind() == Routing.Kind.THIS_SERVER) {
-            return once(here);
+            return once(local);
         }
         boolean stale = routing.acceptsStale(request);
         if (routing.readsLocalState(request) && hold.canServe(stale)) {
             try {
-                return here.get();
+                return local.get();
             } catch (TryAgainException tooEarly) {
                 // Fall through and wait, as when there is no leader.
             } catch (RuntimeException failure) {
                 return Reply.failed(failure);
             }
         }
-        return hold.call(stale, () -> attempt(hold.canServe(stale) ? here : atLeader));
+        return hold.call(stale, () -> attempt(hold.canServe(stale) ? local : atLeader));
     }
 
     /** Runs a request that needs no leader, without waiting or retrying. */
-    private static <T> Reply<T> once(Supplier<Reply<T>> response) {
+    private static <T> Reply<T> once(Supplier<Reply<T>> handler) {
         try {
-            return response.get();
+            return handler.get();
         } catch (TryAgainException tooEarly) {
             return Reply.failed(new RpcException(String.valueOf(tooEarly.getMessage())));
         } catch (RuntimeException failure) {
@@ -61,9 +61,9 @@ public record Placement(String datacenter, LeaderHold hold) {
         }
     }
 
-    private static <T> Reply<T> attempt(Supplier<Reply<T>> response) {
+    private static <T> Reply<T> attempt(Supplier<Reply<T>> handler) {
         try {
-            return response.get();
+            return handler.get();
         } catch (RuntimeException failure) {
             return Reply.failed(failure);
         }

@@ -16,10 +16,10 @@ public record RemoteLeader(Consensus consensus, String self, ServerLinks.Directo
     @Override
     public ServerAddress server() {
         String id = consensus.leadership().leaderId();
-        ServerAddress other = id.isEmpty() || id.equals(self) ? null : servers.server(id);
-        if (other == null) {
+        ServerAddress leader = id.isEmpty() || id.equals(self) ? null : servers.server(id);
+        if (leader == null) {
             throw new TryAgainException(LeaderHold.NO_LEADER);
         }
-        return other;
+        return leader;
     }
 }

@@ -54,17 +54,17 @@ public final class RpcCalls implements CallHandler {
         Caller caller = new Caller(origin.address().getAddress().getHostAddress());
         return memory.run(
                         budget.spent(), method.routing().optionsOf(request), () -> router.call(method, request, caller))
-                .map(response -> encoded(method, response));
+                .map(response -> encode(method, response));
     }
 
     /**
      * Shares one encoding among all readers of a result, unless the metadata differs for each response, as it does on
      * followers.
      */
-    private static <R> byte[] encoded(Method<?, R> method, RpcResponse<R> response) {
+    private static <R> byte[] encode(Method<?, R> method, RpcResponse<R> response) {
         R reply = response.value();
-        boolean isShared = reply instanceof CatalogResponse about
-                && about.meta().lastContact().isZero();
+        boolean isShared = reply instanceof CatalogResponse catalog
+                && catalog.meta().lastContact().isZero();
         return isShared
                 ? response.encodings()
                         .get(

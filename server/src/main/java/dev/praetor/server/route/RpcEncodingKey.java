@@ -15,6 +15,6 @@ record RpcEncodingKey(String method, Object reply) {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof RpcEncodingKey form && method.equals(form.method) && reply.equals(form.reply);
+        return other instanceof RpcEncodingKey key && method.equals(key.method) && reply.equals(key.reply);
     }
 }

@@ -35,8 +35,8 @@ public final class ServerClient {
         default void failed(ServerAddress server, String method, String reason) {}
     }
 
-    private static final String CALLING = "rpc error making call: ";
-    private static final String CONNECTING = "rpc error getting client: ";
+    private static final String CALL_ERROR_PREFIX = "rpc error making call: ";
+    private static final String CONNECT_ERROR_PREFIX = "rpc error getting client: ";
 
     private final CallClient client;
     private final Destination destination;
@@ -50,11 +50,11 @@ public final class ServerClient {
     /**
      * Sends an RPC without retrying.
      *
-     * @param repeatable whether the RPC has no side effects, so that it can be retried even if the server received it
+     * @param idempotent whether the RPC has no side effects, so that it can be retried even if the server received it
      * @param timeout the time allowed for the response
      * @return fails with {@link TryAgainException} if the RPC can be retried, otherwise with {@link RpcException}
      */
-    <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, boolean repeatable, Duration timeout) {
+    <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, boolean idempotent, Duration timeout) {
         ServerAddress server;
         byte[] body;
         try {
@@ -66,7 +66,7 @@ public final class ServerClient {
         Reply<byte[]> sent = client.call(server, method.name(), body, timeout);
         PendingReply<RpcResponse<R>> response = new PendingReply<>(sent::cancel);
         sent.whenDone(outcome -> {
-            Outcome<RpcResponse<R>> result = toOutcome(method, outcome, repeatable);
+            Outcome<RpcResponse<R>> result = toOutcome(method, outcome, idempotent);
             if (result instanceof Outcome.Failure<RpcResponse<R>>(Throwable cause)) {
                 destination.failed(server, method.name(), String.valueOf(cause.getMessage()));
             }
@@ -75,39 +75,40 @@ public final class ServerClient {
         return response;
     }
 
-    private <R> Outcome<RpcResponse<R>> toOutcome(Method<?, R> method, Outcome<byte[]> outcome, boolean repeatable) {
+    private <R> Outcome<RpcResponse<R>> toOutcome(Method<?, R> method, Outcome<byte[]> outcome, boolean idempotent) {
         return switch (outcome) {
-            case Outcome.Success<byte[]>(byte[] body) -> decoded(method, body);
-            case Outcome.Failure<byte[]>(Throwable cause) -> new Outcome.Failure<>(failure(method, cause, repeatable));
+            case Outcome.Success<byte[]>(byte[] body) -> decode(method, body);
+            case Outcome.Failure<byte[]>(Throwable cause) -> new Outcome.Failure<>(failure(method, cause, idempotent));
         };
     }
 
-    private <R> Outcome<RpcResponse<R>> decoded(Method<?, R> method, byte[] body) {
+    private <R> Outcome<RpcResponse<R>> decode(Method<?, R> method, byte[] body) {
         try {
             return new Outcome.Success<>(replies.read(method, body));
-        } catch (MsgpackException damaged) {
-            return new Outcome.Failure<>(new RpcException(CALLING + damaged.getMessage()));
+        } catch (MsgpackException malformed) {
+            return new Outcome.Failure<>(new RpcException(CALL_ERROR_PREFIX + malformed.getMessage()));
         } catch (MemoryLimitException tooLarge) {
             return new Outcome.Failure<>(tooLarge);
         }
     }
 
-    private static RuntimeException failure(Method<?, ?> method, Throwable cause, boolean repeatable) {
+    private static RuntimeException failure(Method<?, ?> method, Throwable cause, boolean idempotent) {
         return switch (cause) {
             case RemoteException rejected -> remoteError(method, String.valueOf(rejected.getMessage()));
             case CallFailedException failed
-            when !failed.sent() -> new TryAgainException(CONNECTING + failed.getMessage());
-            case CallFailedException failed when repeatable -> new TryAgainException(CALLING + failed.getMessage());
-            default -> new RpcException(CALLING + cause.getMessage());
+            when !failed.sent() -> new TryAgainException(CONNECT_ERROR_PREFIX + failed.getMessage());
+            case CallFailedException failed
+            when idempotent -> new TryAgainException(CALL_ERROR_PREFIX + failed.getMessage());
+            default -> new RpcException(CALL_ERROR_PREFIX + cause.getMessage());
         };
     }
 
     /** A "no leader" error is retryable, because the server did nothing. */
-    private static RuntimeException remoteError(Method<?, ?> method, String text) {
-        if (text.contains(LeaderHold.NO_LEADER)) {
+    private static RuntimeException remoteError(Method<?, ?> method, String message) {
+        if (message.contains(LeaderHold.NO_LEADER)) {
             return new TryAgainException(LeaderHold.NO_LEADER);
         }
         // Consul sends this request over gRPC, which adds no error prefix.
-        return new RpcException(method.equals(OperatorMethods.TRANSFER_LEADER) ? text : CALLING + text);
+        return new RpcException(method.equals(OperatorMethods.TRANSFER_LEADER) ? message : CALL_ERROR_PREFIX + message);
     }
 }

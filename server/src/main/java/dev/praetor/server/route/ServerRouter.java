@@ -58,17 +58,17 @@ public final class ServerRouter implements Router {
         } catch (RpcException rejection) {
             return Reply.failed(rejection);
         }
-        Supplier<Reply<RpcResponse<R>>> here = () -> callHere(registered.service(), method.routing(), request);
-        ServerClient other = leader;
+        Supplier<Reply<RpcResponse<R>>> local = () -> callLocally(registered.service(), method.routing(), request);
+        ServerClient leaderClient = leader;
         return placement.dispatch(
                 method.routing(),
                 request,
-                here,
-                other == null ? here : () -> callLeader(other, method, request),
+                local,
+                leaderClient == null ? local : () -> callLeader(leaderClient, method, request),
                 datacenter -> datacenters.call(datacenter, method, request));
     }
 
-    private <Q, R> Reply<RpcResponse<R>> callHere(ServiceMethod<Q, R> service, Routing<Q> routing, Q request) {
+    private <Q, R> Reply<RpcResponse<R>> callLocally(ServiceMethod<Q, R> service, Routing<Q> routing, Q request) {
         Function<? super Q, String> token = routing.token();
         if (token == null) {
             return guard.callWithoutToken(service, request);
@@ -79,8 +79,8 @@ public final class ServerRouter implements Router {
                 : guard.call(service, request, token.apply(request));
     }
 
-    private <Q, R> Reply<RpcResponse<R>> callLeader(ServerClient other, Method<Q, R> method, Q request) {
+    private <Q, R> Reply<RpcResponse<R>> callLeader(ServerClient leaderClient, Method<Q, R> method, Q request) {
         QueryOptions options = method.routing().optionsOf(request);
-        return other.call(method, request, options != null, times.of(options));
+        return leaderClient.call(method, request, options != null, times.of(options));
     }
 }

@@ -35,13 +35,13 @@ public final class StreamAdmission {
      * Resolves the permissions under which a stream is served.
      *
      * @param datacenter the datacenter to read; empty for the local one
-     * @param end notified when the permissions are no longer valid, possibly before the reply completes
+     * @param endListener notified when the permissions are no longer valid, possibly before the reply completes
      * @return fails with {@link RpcException} if the stream is rejected
      */
-    public Reply<HeldPermissions> admit(String datacenter, String token, HeldPermissions.EndListener end) {
-        Supplier<Reply<HeldPermissions>> here = () -> tokens.hold(guard, token, end);
+    public Reply<HeldPermissions> admit(String datacenter, String token, HeldPermissions.EndListener endListener) {
+        Supplier<Reply<HeldPermissions>> local = () -> tokens.hold(guard, token, endListener);
         DCSpecificRequest request = new DCSpecificRequest(datacenter, null, QuerySourceCodec.ZERO, "", STALE);
         return placement.dispatch(
-                ROUTING, request, here, here, other -> Reply.failed(new RpcException(DatacenterCalls.NO_PATH)));
+                ROUTING, request, local, local, other -> Reply.failed(new RpcException(DatacenterCalls.NO_PATH)));
     }
 }

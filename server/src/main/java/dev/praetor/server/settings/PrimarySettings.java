@@ -11,10 +11,10 @@ import java.util.function.Supplier;
  * @param replicatesTokens whether tokens are replicated ({@code acl.enable_token_replication}) rather than resolved one at
  *     a time
  * @param token the replication token, or empty if unset; read on every use because it can be set at runtime
- * @param times how long to cache the primary's ACL responses for objects that are not replicated
+ * @param ttls how long to cache the primary's ACL responses for objects that are not replicated
  */
 public record PrimarySettings(
-        String localDatacenter, String name, boolean replicatesTokens, Supplier<String> token, AclTtls times) {
+        String localDatacenter, String name, boolean replicatesTokens, Supplier<String> token, AclTtls ttls) {
 
     /** Returns the settings for a server in the primary datacenter. */
     public static PrimarySettings forPrimary(String datacenter) {

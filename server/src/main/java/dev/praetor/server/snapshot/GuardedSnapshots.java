@@ -19,7 +19,7 @@ public record GuardedSnapshots(SnapshotService service, TokenResolver tokens) im
     @Override
     public Reply<SavedSnapshot> save(SnapshotRequest request) {
         try {
-            require(request);
+            authorize(request);
         } catch (RpcException rejected) {
             return Reply.failed(rejected);
         }
@@ -29,7 +29,7 @@ public record GuardedSnapshots(SnapshotService service, TokenResolver tokens) im
     @Override
     public Reply<Restored> restore(SnapshotRequest request, InputStream archive) {
         try {
-            require(request);
+            authorize(request);
         } catch (RpcException rejected) {
             close(archive);
             return Reply.failed(rejected);
@@ -37,7 +37,7 @@ public record GuardedSnapshots(SnapshotService service, TokenResolver tokens) im
         return service.restore(request, archive);
     }
 
-    private void require(SnapshotRequest request) {
+    private void authorize(SnapshotRequest request) {
         tokens.of(request.token()).require(Resource.ACL, Access.WRITE);
     }
 

@@ -46,7 +46,7 @@ final class IncomingSnapshot implements AutoCloseable {
                             new TeeInputStream(source, copy, Files.getFileStore(file), settings.minFreeBytes())) {
                 contents = ArchiveReader.read(copied, problem::check);
             }
-            require(contents, problem, settings);
+            validate(contents, problem, settings);
             return new IncomingSnapshot(file);
         } catch (IOException | RuntimeException rejected) {
             Files.deleteIfExists(file);
@@ -64,7 +64,7 @@ final class IncomingSnapshot implements AutoCloseable {
     }
 
     /** Runs the checks in the same order as Consul's Raft. */
-    private static void require(ArchiveReader.Contents contents, StateProblem problem, SnapshotSettings settings)
+    private static void validate(ArchiveReader.Contents contents, StateProblem problem, SnapshotSettings settings)
             throws ArchiveException {
         SnapshotMeta meta = contents.meta();
         if (meta.version() > CURRENT_VERSION || meta.version() < 0) {
@@ -78,8 +78,8 @@ final class IncomingSnapshot implements AutoCloseable {
             throw new ArchiveException(RAFT_ERROR + "failed to write snapshot, size didn't match ("
                     + contents.stateSize() + " != " + meta.size() + ")");
         }
-        if (!problem.text.isEmpty()) {
-            throw new ArchiveException(RAFT_ERROR + "failed to restore snapshot: " + problem.text);
+        if (!problem.message.isEmpty()) {
+            throw new ArchiveException(RAFT_ERROR + "failed to restore snapshot: " + problem.message);
         }
         if (contents.stateSize() > settings.maxStateBytes()) {
             throw new ArchiveException(RAFT_ERROR + "the state of " + contents.stateSize()
@@ -102,13 +102,13 @@ final class IncomingSnapshot implements AutoCloseable {
     /** Holds an error in the state until the checksums are verified, because checksum errors take precedence. */
     private static final class StateProblem {
 
-        private String text = "";
+        private String message = "";
 
         void check(InputStream state) throws IOException {
             try {
                 StateCheck.check(state);
-            } catch (StateException damaged) {
-                text = damaged.text();
+            } catch (StateException corrupt) {
+                message = corrupt.text();
             }
         }
     }
@@ -151,10 +151,10 @@ final class IncomingSnapshot implements AutoCloseable {
         }
 
         private void requireFreeSpace() throws IOException {
-            long room = store.getUsableSpace();
-            if (room < minFreeBytes) {
+            long usableBytes = store.getUsableSpace();
+            if (usableBytes < minFreeBytes) {
                 throw new IOException(
-                        "not enough disk space to receive the snapshot: " + room + " bytes left on " + store);
+                        "not enough disk space to receive the snapshot: " + usableBytes + " bytes left on " + store);
             }
         }
 

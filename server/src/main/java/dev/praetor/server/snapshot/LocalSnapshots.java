@@ -68,7 +68,7 @@ public final class LocalSnapshots implements SnapshotService {
         this.threads = threads;
         this.leaderExecutor = leaderExecutor;
         this.settings = settings;
-        this.saves = new Semaphore(settings.saves());
+        this.saves = new Semaphore(settings.maxConcurrentSaves());
         deleteLeftovers(settings);
     }
 
@@ -89,8 +89,8 @@ public final class LocalSnapshots implements SnapshotService {
 
     @Override
     public Reply<SavedSnapshot> save(SnapshotRequest request) {
-        Reply<Void> upToDate = request.allowStale() ? Reply.done() : consensus.readIndex();
-        return upToDate.then(_ -> prepare(consensus.snapshot()));
+        Reply<Void> barrier = request.allowStale() ? Reply.done() : consensus.readIndex();
+        return barrier.then(_ -> prepare(consensus.snapshot()));
     }
 
     /** Serializes the state once to measure its size, which precedes it in the archive. */

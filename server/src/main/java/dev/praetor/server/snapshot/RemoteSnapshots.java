@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Saves and restores snapshots on another server over a dedicated connection (wire-rpc.md section 8). Thread-safe.
  *
- * @param archives opens the connections
+ * @param dialer opens the connections
  * @param threads runs each task on its own thread, since tasks may block for a long time
  */
-record RemoteSnapshots(ServerLinks.SnapshotDialer archives, Executor threads) {
+record RemoteSnapshots(ServerLinks.SnapshotDialer dialer, Executor threads) {
 
     /**
      * Requests a snapshot from a server.
@@ -79,7 +79,7 @@ record RemoteSnapshots(ServerLinks.SnapshotDialer archives, Executor threads) {
         while (count >= 0) {
             try {
                 exchange.output().write(buffer, 0, count);
-            } catch (IOException refusedEarly) {
+            } catch (IOException rejectedEarly) {
                 return;
             }
             count = archive.read(buffer);
@@ -89,16 +89,16 @@ record RemoteSnapshots(ServerLinks.SnapshotDialer archives, Executor threads) {
 
     private @Nullable SnapshotExchange open(ServerAddress server, PendingReply<?> reply) {
         try {
-            return archives.open(server);
-        } catch (CallFailedException nothingHappened) {
-            reply.fail(new TryAgainException("rpc error getting client: " + nothingHappened.getMessage()));
+            return dialer.open(server);
+        } catch (CallFailedException notSent) {
+            reply.fail(new TryAgainException("rpc error getting client: " + notSent.getMessage()));
             return null;
         }
     }
 
     private static RpcException rejection(Exception failure) {
-        return failure instanceof RpcException notified
-                ? notified
+        return failure instanceof RpcException rpcError
+                ? rpcError
                 : new RpcException(String.valueOf(failure.getMessage()));
     }
 }

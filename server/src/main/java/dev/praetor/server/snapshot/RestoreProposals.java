@@ -81,27 +81,27 @@ public final class RestoreProposals {
     }
 
     private void propose(RestoreRequest step) {
-        CompletableFuture<String> problem = new CompletableFuture<>();
-        inFlight.add(problem);
+        CompletableFuture<String> error = new CompletableFuture<>();
+        inFlight.add(error);
         consensus
                 .apply(new Command(MessageType.RESTORE, step), term)
-                .whenDone(outcome -> problem.complete(Submission.error(outcome)));
+                .whenDone(outcome -> error.complete(Submission.error(outcome)));
     }
 
     /** Waits until no more than the given number of steps are in flight. */
     private void await(int limit) throws IOException {
         while (inFlight.size() > limit) {
-            String problem;
+            String error;
             try {
-                problem = inFlight.remove().get();
+                error = inFlight.remove().get();
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
                 throw new IOException("the server is shutting down", stopped);
             } catch (ExecutionException impossible) {
                 throw new IllegalStateException(impossible);
             }
-            if (!problem.isEmpty()) {
-                throw new IOException(problem);
+            if (!error.isEmpty()) {
+                throw new IOException(error);
             }
         }
     }

@@ -13,15 +13,15 @@ import java.util.function.Function;
  * Routes snapshot requests. {@link Placement} decides whether this server or the leader does the work. A save is routed
  * like a consistent read, or a stale read if the request allows it; a restore is routed like a write. Thread-safe.
  *
- * @param here runs the operation on this server
+ * @param local runs the operation on this server
  * @param atLeader forwards it to the leader; the same as {@code local} on a standalone server
- * @param elsewhere forwards it to the named datacenter
+ * @param remoteDatacenter forwards it to the named datacenter
  */
 public record RoutedSnapshots(
         Placement placement,
-        SnapshotService here,
+        SnapshotService local,
         SnapshotService atLeader,
-        Function<String, SnapshotService> elsewhere)
+        Function<String, SnapshotService> remoteDatacenter)
         implements SnapshotService {
 
     private static final Routing<SnapshotRequest> SAVE = Routing.read(
@@ -39,9 +39,9 @@ public record RoutedSnapshots(
         return placement.dispatch(
                 SAVE,
                 request,
-                () -> here.save(request),
+                () -> local.save(request),
                 () -> atLeader.save(request),
-                datacenter -> elsewhere.apply(datacenter).save(request));
+                datacenter -> remoteDatacenter.apply(datacenter).save(request));
     }
 
     @Override
@@ -52,8 +52,8 @@ public record RoutedSnapshots(
         return placement.dispatch(
                 RESTORE,
                 request,
-                () -> here.restore(request, archive),
+                () -> local.restore(request, archive),
                 () -> atLeader.restore(request, archive),
-                datacenter -> elsewhere.apply(datacenter).restore(request, archive));
+                datacenter -> remoteDatacenter.apply(datacenter).restore(request, archive));
     }
 }

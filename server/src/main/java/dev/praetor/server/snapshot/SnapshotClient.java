@@ -18,12 +18,12 @@ public final class SnapshotClient implements SnapshotService {
 
     /**
      * @param destination selects the server: any server for a client agent, otherwise the leader
-     * @param archives opens connections to servers
+     * @param dialer opens connections to servers
      * @param threads runs each task on its own thread, since tasks may block for a long time
      */
-    public SnapshotClient(ServerClient.Destination destination, ServerLinks.SnapshotDialer archives, Executor threads) {
+    public SnapshotClient(ServerClient.Destination destination, ServerLinks.SnapshotDialer dialer, Executor threads) {
         this.destination = destination;
-        this.remote = new RemoteSnapshots(archives, threads);
+        this.remote = new RemoteSnapshots(dialer, threads);
     }
 
     @Override

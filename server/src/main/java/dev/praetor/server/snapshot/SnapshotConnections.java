@@ -51,8 +51,8 @@ public final class SnapshotConnections implements SnapshotRpcHandler {
         }
     }
 
-    private static void reject(SnapshotExchange exchange, String text) throws IOException {
-        SnapshotMessages.writeResponse(exchange, new SnapshotResponse(text, QueryMetaCodec.ZERO));
+    private static void reject(SnapshotExchange exchange, String message) throws IOException {
+        SnapshotMessages.writeResponse(exchange, new SnapshotResponse(message, QueryMetaCodec.ZERO));
     }
 
     private static <T> Outcome<T> await(Reply<T> reply) {

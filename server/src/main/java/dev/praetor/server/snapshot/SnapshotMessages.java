@@ -43,8 +43,8 @@ final class SnapshotMessages {
         try {
             response = new MsgpackReader(exchange.readValue(MAX_BYTES))
                     .value(SnapshotResponseCodec.INSTANCE, SnapshotResponseCodec.ZERO);
-        } catch (MsgpackException damaged) {
-            throw new IOException("failed to decode response: " + damaged.getMessage(), damaged);
+        } catch (MsgpackException malformed) {
+            throw new IOException("failed to decode response: " + malformed.getMessage(), malformed);
         }
         if (!response.error().isEmpty()) {
             throw new RpcException(response.error());
@@ -57,8 +57,8 @@ final class SnapshotMessages {
         try {
             return new MsgpackReader(exchange.readValue(MAX_BYTES))
                     .value(SnapshotRequestCodec.INSTANCE, SnapshotRequestCodec.ZERO);
-        } catch (MsgpackException damaged) {
-            throw new IOException("failed to decode request: " + damaged.getMessage(), damaged);
+        } catch (MsgpackException malformed) {
+            throw new IOException("failed to decode request: " + malformed.getMessage(), malformed);
         }
     }
 

@@ -10,12 +10,13 @@ import org.jspecify.annotations.Nullable;
  *     directory
  * @param maxStateBytes the maximum size of a restored state in bytes; a larger one is rejected before anything changes
  * @param minFreeBytes the disk space in bytes that an upload must leave free
- * @param saves the maximum number of concurrent saves
+ * @param maxConcurrentSaves the maximum number of concurrent saves
  */
-public record SnapshotSettings(@Nullable Path directory, long maxStateBytes, long minFreeBytes, int saves) {
+public record SnapshotSettings(
+        @Nullable Path directory, long maxStateBytes, long minFreeBytes, int maxConcurrentSaves) {
 
     private static final long MIN_FREE_BYTES = 256L << 20;
-    private static final int SAVES = 16;
+    private static final int MAX_CONCURRENT_SAVES = 16;
 
     /** Returns the settings for a server with an optional data directory. */
     public static SnapshotSettings of(@Nullable Path dataDirectory) {
@@ -23,6 +24,6 @@ public record SnapshotSettings(@Nullable Path directory, long maxStateBytes, lon
                 dataDirectory == null ? null : dataDirectory.resolve("restore"),
                 Runtime.getRuntime().maxMemory(),
                 MIN_FREE_BYTES,
-                SAVES);
+                MAX_CONCURRENT_SAVES);
     }
 }

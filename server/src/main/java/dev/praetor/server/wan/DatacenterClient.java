@@ -58,7 +58,7 @@ public final class DatacenterClient implements DatacenterCalls {
         return response.otherwise(cause -> {
             if (cause instanceof CallFailedException failed) {
                 datacenters.failed(server);
-                return Reply.failed(new RpcException(failed.prefixed()));
+                return Reply.failed(new RpcException(failed.prefixedMessage()));
             }
             String reason = String.valueOf(cause.getMessage());
             if (reason.contains(LeaderHold.NO_LEADER)) {

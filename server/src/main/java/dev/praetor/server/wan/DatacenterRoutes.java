@@ -19,14 +19,14 @@ import java.util.random.RandomGenerator;
 public final class DatacenterRoutes implements AutoCloseable {
 
     private final Datacenters datacenters;
-    private final ServerLinks.SnapshotDialer archives;
+    private final ServerLinks.SnapshotDialer snapshotDialer;
     private final DatacenterCalls calls;
     private final Runnable stop;
 
     private DatacenterRoutes(
-            Datacenters datacenters, ServerLinks.SnapshotDialer archives, DatacenterCalls calls, Runnable stop) {
+            Datacenters datacenters, ServerLinks.SnapshotDialer snapshotDialer, DatacenterCalls calls, Runnable stop) {
         this.datacenters = datacenters;
-        this.archives = archives;
+        this.snapshotDialer = snapshotDialer;
         this.calls = calls;
         this.stop = stop;
     }
@@ -59,7 +59,7 @@ public final class DatacenterRoutes implements AutoCloseable {
             Predicate<String> isLocal) {
         Datacenters datacenters = new Datacenters(datacenter);
         PeerClient client = new PeerClient(links.calls());
-        ServerRebalancer rebalancing = new ServerRebalancer(
+        ServerRebalancer rebalancer = new ServerRebalancer(
                 () -> datacenters.names().stream()
                         .map(name -> new DatacenterServers(datacenters, name, random))
                         .toList(),
@@ -70,13 +70,13 @@ public final class DatacenterRoutes implements AutoCloseable {
         if (wan != null) {
             pools.wanEvents().add(datacenters);
             datacenters.addMembers(wan.members());
-            rebalancing.start();
+            rebalancer.start();
         }
         return new DatacenterRoutes(
                 datacenters,
                 links.snapshots(),
                 new DatacenterClient(datacenters, client, times, isLocal),
-                rebalancing::close);
+                rebalancer::close);
     }
 
     /** Returns the RPC client for other datacenters. */
@@ -101,7 +101,7 @@ public final class DatacenterRoutes implements AutoCloseable {
 
     /** Returns a service that forwards snapshot requests to the datacenter. */
     public SnapshotService snapshots(String datacenter, Executor threads) {
-        return new DatacenterSnapshots(datacenters, datacenter, archives, threads);
+        return new DatacenterSnapshots(datacenters, datacenter, snapshotDialer, threads);
     }
 
     @Override

@@ -20,7 +20,7 @@ import java.util.concurrent.Executor;
  */
 final class DatacenterSnapshots implements SnapshotService {
 
-    private static final String CONNECTING = "rpc error getting client: failed to get conn: ";
+    private static final String CONNECT_ERROR_PREFIX = "rpc error getting client: failed to get conn: ";
 
     private final Datacenters datacenters;
     private final String datacenter;
@@ -30,10 +30,10 @@ final class DatacenterSnapshots implements SnapshotService {
      * @param threads runs each task on its own thread, since tasks may block for a long time
      */
     DatacenterSnapshots(
-            Datacenters datacenters, String datacenter, ServerLinks.SnapshotDialer archives, Executor threads) {
+            Datacenters datacenters, String datacenter, ServerLinks.SnapshotDialer dialer, Executor threads) {
         this.datacenters = datacenters;
         this.datacenter = datacenter;
-        this.client = new SnapshotClient(this::server, archives, threads);
+        this.client = new SnapshotClient(this::server, dialer, threads);
     }
 
     private ServerAddress server() {
@@ -56,10 +56,13 @@ final class DatacenterSnapshots implements SnapshotService {
     }
 
     private static <T> Reply<T> failure(Throwable cause) {
-        String text = String.valueOf(cause.getMessage());
+        String message = String.valueOf(cause.getMessage());
         return Reply.failed(
                 cause instanceof TryAgainException
-                        ? new RpcException(text.startsWith(CONNECTING) ? text.substring(CONNECTING.length()) : text)
+                        ? new RpcException(
+                                message.startsWith(CONNECT_ERROR_PREFIX)
+                                        ? message.substring(CONNECT_ERROR_PREFIX.length())
+                                        : message)
                         : cause);
     }
 }

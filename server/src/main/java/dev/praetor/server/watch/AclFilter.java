@@ -19,15 +19,15 @@ public record AclFilter<T>(List<Resource> resources, BiFunction<Authorizer, T, T
      * everything.
      */
     public ViewRule<T, T> viewFor(Authorizer authorizer) {
-        boolean everything = resources.stream().allMatch(resource -> authorizer.allowsAll(resource, Access.READ));
-        return everything ? new ViewRule.Everything<>() : new FilteredView<>(authorizer, this);
+        boolean readsAll = resources.stream().allMatch(resource -> authorizer.allowsAll(resource, Access.READ));
+        return readsAll ? new ViewRule.Everything<>() : new FilteredView<>(authorizer, this);
     }
 
     /** A view that filters results for one authorizer. */
     private record FilteredView<T>(Authorizer authorizer, AclFilter<T> filter) implements ViewRule<T, T> {
 
         @Override
-        public T see(T value) {
+        public T apply(T value) {
             return filter.visible().apply(authorizer, value);
         }
 

@@ -13,7 +13,7 @@ final class EncodingCache {
     private final long capacity;
     private final ArrayDeque<SharedEncodings.Encoded> queue = new ArrayDeque<>();
     private long bytes;
-    private int forgotten;
+    private int outdatedCount;
 
     EncodingCache(long capacity) {
         this.capacity = capacity;
@@ -23,32 +23,32 @@ final class EncodingCache {
         return bytes;
     }
 
-    synchronized void keep(SharedEncodings.Encoded form) {
-        form.queued = true;
-        queue.add(form);
-        bytes += form.bytes.length;
+    synchronized void add(SharedEncodings.Encoded encoding) {
+        encoding.queued = true;
+        queue.add(encoding);
+        bytes += encoding.bytes.length;
     }
 
     /**
      * Stops counting an encoding of an outdated result. It is removed from the queue lazily, when eviction reaches it
      * or half of the queue is outdated.
      */
-    synchronized void forget(SharedEncodings.Encoded form) {
-        if (!form.queued) {
+    synchronized void forget(SharedEncodings.Encoded encoding) {
+        if (!encoding.queued) {
             return;
         }
-        form.queued = false;
-        bytes -= form.bytes.length;
-        forgotten++;
-        if (forgotten > queue.size() / 2) {
+        encoding.queued = false;
+        bytes -= encoding.bytes.length;
+        outdatedCount++;
+        if (outdatedCount > queue.size() / 2) {
             queue.removeIf(each -> !each.queued);
-            forgotten = 0;
+            outdatedCount = 0;
         }
     }
 
     /** Evicts encodings until the rest fit. Must be called with no lock held. */
     void trim() {
-        List<SharedEncodings.Encoded> dropped = new ArrayList<>(0);
+        List<SharedEncodings.Encoded> evicted = new ArrayList<>(0);
         synchronized (this) {
             while (bytes > capacity) {
                 SharedEncodings.Encoded oldest = queue.poll();
@@ -56,18 +56,18 @@ final class EncodingCache {
                     break;
                 }
                 if (!oldest.queued) {
-                    forgotten--;
+                    outdatedCount--;
                 } else if (oldest.used) {
                     oldest.used = false;
                     queue.add(oldest);
                 } else {
                     oldest.queued = false;
                     bytes -= oldest.bytes.length;
-                    dropped.add(oldest);
+                    evicted.add(oldest);
                 }
             }
         }
-        for (SharedEncodings.Encoded each : dropped) {
+        for (SharedEncodings.Encoded each : evicted) {
             each.owner.drop(each);
         }
     }

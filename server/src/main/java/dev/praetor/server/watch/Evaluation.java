@@ -6,13 +6,13 @@ import dev.praetor.state.Indexed;
 /**
  * A query result.
  *
- * @param at the index of the snapshot for which it is known to be valid
- * @param found the result; the same object as long as its index is unchanged
+ * @param snapshotIndex the index of the snapshot for which it is known to be valid
+ * @param result the result; the same object as long as its index is unchanged
  * @param encodings the cached encodings of the whole result
  */
-record Evaluation<T>(@Unsigned long at, Indexed<T> found, SharedEncodings encodings) {
+record Evaluation<T>(@Unsigned long snapshotIndex, Indexed<T> result, SharedEncodings encodings) {
 
-    Evaluation<T> holdingAt(@Unsigned long index) {
-        return new Evaluation<>(index, found, encodings);
+    Evaluation<T> validAt(@Unsigned long index) {
+        return new Evaluation<>(index, result, encodings);
     }
 }

@@ -31,23 +31,23 @@ final class IdleViews {
     }
 
     /** Caches a view unless it is already cached. */
-    void keep(View<?, ?> view) {
-        if (view.kept) {
+    void add(View<?, ?> view) {
+        if (view.cached) {
             return;
         }
-        if (view.questionLength() > MAX_QUERY_LENGTH) {
+        if (view.queryLength() > MAX_QUERY_LENGTH) {
             view.releaseWhenUnused();
             return;
         }
         long size = view.retainedBytes();
-        List<View<?, ?>> dropped = new ArrayList<>(0);
+        List<View<?, ?>> evicted = new ArrayList<>(0);
         synchronized (this) {
-            if (view.kept) {
+            if (view.cached) {
                 return;
             }
-            view.kept = true;
+            view.cached = true;
             queue.add(view);
-            view.keptBytes = size;
+            view.cachedBytes = size;
             bytes += size;
             while (queue.size() > capacity || bytes > MAX_BYTES) {
                 View<?, ?> oldest = queue.remove();
@@ -55,30 +55,30 @@ final class IdleViews {
                     oldest.read = false;
                     queue.add(oldest);
                 } else {
-                    oldest.kept = false;
-                    bytes -= oldest.keptBytes;
-                    dropped.add(oldest);
+                    oldest.cached = false;
+                    bytes -= oldest.cachedBytes;
+                    evicted.add(oldest);
                 }
             }
         }
-        dropped.forEach(View::releaseWhenUnused);
+        evicted.forEach(View::releaseWhenUnused);
     }
 
     /** Drops every view that was not read since the last sweep. */
     void sweep() {
-        List<View<?, ?>> dropped = new ArrayList<>();
+        List<View<?, ?>> evicted = new ArrayList<>();
         synchronized (this) {
             queue.removeIf(view -> {
                 if (view.read) {
                     view.read = false;
                     return false;
                 }
-                view.kept = false;
-                bytes -= view.keptBytes;
-                dropped.add(view);
+                view.cached = false;
+                bytes -= view.cachedBytes;
+                evicted.add(view);
                 return true;
             });
         }
-        dropped.forEach(View::releaseWhenUnused);
+        evicted.forEach(View::releaseWhenUnused);
     }
 }

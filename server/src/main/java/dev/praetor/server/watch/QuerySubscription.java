@@ -10,24 +10,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Feeds a subscriber by repeating a blocking query after each change. Each read is a separate task on the engine's
- * executor and starts after the previous one ends, so {@link #seen} is never accessed concurrently. This object's lock
+ * executor and starts after the previous one ends, so {@link #lastIndex} is never accessed concurrently. This object's lock
  * guards the other state.
  */
 public final class QuerySubscription<T> implements AutoCloseable {
 
     private final Watches engine;
     private final Read<T, T, Indexed<T>> read;
-    private final QuerySubscriber<T> follower;
-    private final @Unsigned long replacedBefore;
-    private @Unsigned long seen;
-    private @Nullable Reply<RpcResponse<Indexed<T>>> waiting;
+    private final QuerySubscriber<T> subscriber;
+    private final @Unsigned long initialReplacedAt;
+    private @Unsigned long lastIndex;
+    private @Nullable Reply<RpcResponse<Indexed<T>>> pending;
     private boolean closed;
 
-    QuerySubscription(Watches engine, Read<T, T, Indexed<T>> read, QuerySubscriber<T> follower) {
+    QuerySubscription(Watches engine, Read<T, T, Indexed<T>> read, QuerySubscriber<T> subscriber) {
         this.engine = engine;
         this.read = read;
-        this.follower = follower;
-        this.replacedBefore = engine.replacedAt();
+        this.subscriber = subscriber;
+        this.initialReplacedAt = engine.replacedAt();
     }
 
     void next() {
@@ -36,39 +36,39 @@ public final class QuerySubscription<T> implements AutoCloseable {
             reply = engine.park(
                     read,
                     new QueryOptionsBuilder()
-                            .minQueryIndex(seen)
+                            .minQueryIndex(lastIndex)
                             .allowStale(true)
                             .build());
         } catch (RuntimeException failure) {
             reply = Reply.failed(failure);
         }
-        boolean unwanted;
+        boolean alreadyClosed;
         synchronized (this) {
-            unwanted = closed;
-            waiting = reply;
+            alreadyClosed = closed;
+            pending = reply;
         }
-        if (unwanted) {
+        if (alreadyClosed) {
             reply.cancel();
             return;
         }
-        reply.whenDone(this::done);
+        reply.whenDone(this::onResponse);
     }
 
-    private void done(Outcome<RpcResponse<Indexed<T>>> outcome) {
+    private void onResponse(Outcome<RpcResponse<Indexed<T>>> outcome) {
         if (isClosed()) {
             return;
         }
-        if (engine.replacedAt() != replacedBefore) {
-            follower.replaced();
+        if (engine.replacedAt() != initialReplacedAt) {
+            subscriber.replaced();
             return;
         }
         switch (outcome) {
-            case Outcome.Failure<RpcResponse<Indexed<T>>>(Throwable cause) -> follower.failed(cause);
+            case Outcome.Failure<RpcResponse<Indexed<T>>>(Throwable cause) -> subscriber.failed(cause);
             case Outcome.Success<RpcResponse<Indexed<T>>>(RpcResponse<Indexed<T>> response) -> {
                 // The index is unchanged if the query merely timed out.
-                if (Long.compareUnsigned(response.value().index(), seen) > 0) {
-                    seen = response.value().index();
-                    follower.changed(response);
+                if (Long.compareUnsigned(response.value().index(), lastIndex) > 0) {
+                    lastIndex = response.value().index();
+                    subscriber.changed(response);
                 }
                 engine.execute(this::next);
             }
@@ -85,7 +85,7 @@ public final class QuerySubscription<T> implements AutoCloseable {
         Reply<RpcResponse<Indexed<T>>> last;
         synchronized (this) {
             closed = true;
-            last = waiting;
+            last = pending;
         }
         if (last != null) {
             last.cancel();

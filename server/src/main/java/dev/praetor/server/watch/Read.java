@@ -15,7 +15,7 @@ import java.util.Map;
  * @param rule the request's own filter, applied after the ACL filter and shared by all callers with the same rule
  * @param assembly builds each caller's response from the data
  * @param listing whether the result can have any number of rows and so must not be built on an event loop
- * @param atOnce whether to respond without blocking, regardless of the query options
+ * @param nonBlocking whether to respond without blocking, regardless of the query options
  */
 public record Read<T, V, R>(
         Query<T> query,
@@ -23,7 +23,7 @@ public record Read<T, V, R>(
         ViewRule<T, V> rule,
         Assembly<V, R> assembly,
         boolean listing,
-        boolean atOnce) {
+        boolean nonBlocking) {
 
     /**
      * Builds a response from data and metadata. Must be pure: the same query, ACL filter and rule must always produce
@@ -60,11 +60,16 @@ public record Read<T, V, R>(
      * Returns this read with ACL filtering. ACLs apply before the rule, so that a filter cannot probe hidden data
      * (semantics.md 4.15). Only a caller that supplied a token is told that results were filtered.
      */
-    public Read<T, V, R> seenBy(Permissions permissions, AclFilter<T> hiding) {
+    public Read<T, V, R> withAclFilter(Permissions permissions, AclFilter<T> aclFilter) {
         Assembly<V, R> reporting =
                 permissions.hasToken() ? assembly : (data, meta) -> assembly.reply(data, meta.filteredByAcls(false));
         return new Read<>(
-                query, hiding.viewFor(permissions.authorizer()), rule, reporting, listing, permissions.nonBlocking());
+                query,
+                aclFilter.viewFor(permissions.authorizer()),
+                rule,
+                reporting,
+                listing,
+                permissions.nonBlocking());
     }
 
     /**
@@ -76,11 +81,11 @@ public record Read<T, V, R>(
             return this;
         }
         Assembly<V, R> flagged = (data, meta) -> assembly.reply(data, meta.filteredByAcls(true));
-        return new Read<>(query, viewRule, rule, flagged, listing, atOnce);
+        return new Read<>(query, viewRule, rule, flagged, listing, nonBlocking);
     }
 
     /** Returns this read for a caller that has already been authorized to see the whole result. */
-    public Read<T, V, R> allowedBy(Permissions permissions) {
+    public Read<T, V, R> authorizedFor(Permissions permissions) {
         return new Read<>(query, viewRule, rule, assembly, listing, permissions.nonBlocking());
     }
 }

@@ -15,12 +15,12 @@ final class RecentQueries {
     /** Records a read and returns whether one with the same hash code was seen recently. */
     boolean seenBefore(int hash) {
         int mixed = hash * 0x9E3779B9;
-        int remembered = mixed == 0 ? 1 : mixed;
+        int fingerprint = mixed == 0 ? 1 : mixed;
         int slot = (mixed >>> 16) & (SLOTS - 1);
-        if (hashes.getPlain(slot) == remembered) {
+        if (hashes.getPlain(slot) == fingerprint) {
             return true;
         }
-        hashes.setPlain(slot, remembered);
+        hashes.setPlain(slot, fingerprint);
         return false;
     }
 }

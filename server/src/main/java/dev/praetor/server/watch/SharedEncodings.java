@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 final class SharedEncodings implements Encodings {
 
     private final EncodingCache cache;
-    private final List<Encoded> forms = new ArrayList<>(1);
+    private final List<Encoded> entries = new ArrayList<>(1);
     private boolean released;
 
     SharedEncodings(EncodingCache cache) {
@@ -40,16 +40,16 @@ final class SharedEncodings implements Encodings {
     public byte[] get(Object form, Supplier<byte[]> encoder) {
         Encoded created;
         synchronized (this) {
-            for (Encoded each : forms) {
+            for (Encoded each : entries) {
                 if (each.form.equals(form)) {
                     each.used = true;
                     return each.bytes;
                 }
             }
             created = new Encoded(this, form, encoder.get());
-            forms.add(created);
+            entries.add(created);
             if (!released) {
-                cache.keep(created);
+                cache.add(created);
             }
         }
         cache.trim();
@@ -58,7 +58,7 @@ final class SharedEncodings implements Encodings {
 
     @Override
     public synchronized boolean contains(Object form) {
-        return forms.stream().anyMatch(each -> each.form.equals(form));
+        return entries.stream().anyMatch(each -> each.form.equals(form));
     }
 
     /**
@@ -69,7 +69,7 @@ final class SharedEncodings implements Encodings {
         synchronized (this) {
             if (!released) {
                 released = true;
-                forms.forEach(cache::forget);
+                entries.forEach(cache::forget);
             }
         }
     }
@@ -77,7 +77,7 @@ final class SharedEncodings implements Encodings {
     /** Evicts an encoding. */
     void drop(Encoded form) {
         synchronized (this) {
-            forms.remove(form);
+            entries.remove(form);
         }
     }
 }

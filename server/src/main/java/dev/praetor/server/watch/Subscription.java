@@ -40,7 +40,7 @@ final class Subscription<T> {
     private final Watches engine;
     private final Query<T> query;
     private final InterestIndex<Subscription<?>> interests;
-    private final Object evaluating = new Object();
+    private final Object evaluationLock = new Object();
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final CopyOnWriteArrayList<View<T, ?>> views = new CopyOnWriteArrayList<>();
     private volatile @Nullable Evaluation<T> evaluation;
@@ -111,31 +111,31 @@ final class Subscription<T> {
     /** Returns the result for the latest snapshot if it is cached, otherwise {@code null}. */
     @Nullable
     Evaluation<T> cached() {
-        Evaluation<T> known = evaluation;
-        return known != null && holds(known, engine.snapshot()) ? known : null;
+        Evaluation<T> existing = evaluation;
+        return existing != null && isValid(existing, engine.snapshot()) ? existing : null;
     }
 
     /** Returns the result for the latest snapshot, evaluating the query unless the cached result is still valid. */
     Evaluation<T> current() {
         StateSnapshot snapshot = engine.snapshot();
-        Evaluation<T> known = evaluation;
-        if (known != null && holds(known, snapshot)) {
-            return known;
+        Evaluation<T> existing = evaluation;
+        if (existing != null && isValid(existing, snapshot)) {
+            return existing;
         }
         Evaluation<T> fresh;
         boolean interestChanged;
-        synchronized (evaluating) {
+        synchronized (evaluationLock) {
             snapshot = engine.snapshot();
-            known = evaluation;
-            if (known != null && holds(known, snapshot)) {
-                return known;
+            existing = evaluation;
+            if (existing != null && isValid(existing, snapshot)) {
+                return existing;
             }
-            fresh = evaluate(snapshot, known);
-            Interest next = query.interestOf(fresh.found().value());
+            fresh = evaluate(snapshot, existing);
+            Interest next = query.interestOf(fresh.result().value());
             interestChanged = next != null && changeInterest(next, snapshot);
             evaluation = fresh;
-            if (known != null && known.encodings() != fresh.encodings()) {
-                known.encodings().release();
+            if (existing != null && existing.encodings() != fresh.encodings()) {
+                existing.encodings().release();
             }
         }
         if (interestChanged && waiting > 0) {
@@ -147,7 +147,7 @@ final class Subscription<T> {
     /** The estimated memory of the current result, in bytes. Rows are mostly shared with the state, so only their number counts. */
     long resultBytes() {
         try {
-            return bytesOf(current().found());
+            return bytesOf(current().result());
         } catch (RuntimeException failure) {
             // The read that follows evaluates the query again and reports the error.
             return 0;
@@ -160,25 +160,25 @@ final class Subscription<T> {
         return rows * ROW_BYTES;
     }
 
-    private boolean holds(Evaluation<T> known, StateSnapshot snapshot) {
+    private boolean isValid(Evaluation<T> existing, StateSnapshot snapshot) {
         @Unsigned long index = snapshot.index();
-        if (Long.compareUnsigned(known.at(), index) >= 0) {
-            return Long.compareUnsigned(known.at(), replacedAt) >= 0;
+        if (Long.compareUnsigned(existing.snapshotIndex(), index) >= 0) {
+            return Long.compareUnsigned(existing.snapshotIndex(), replacedAt) >= 0;
         }
         return Long.compareUnsigned(engine.marked(), index) >= 0
-                && Long.compareUnsigned(known.at(), markedAt) >= 0
-                && Long.compareUnsigned(known.at(), interestChangedAt) >= 0
-                && Long.compareUnsigned(known.found().index(), query.sharedIndex(snapshot)) >= 0;
+                && Long.compareUnsigned(existing.snapshotIndex(), markedAt) >= 0
+                && Long.compareUnsigned(existing.snapshotIndex(), interestChangedAt) >= 0
+                && Long.compareUnsigned(existing.result().index(), query.sharedIndex(snapshot)) >= 0;
     }
 
-    private Evaluation<T> evaluate(StateSnapshot snapshot, @Nullable Evaluation<T> known) {
+    private Evaluation<T> evaluate(StateSnapshot snapshot, @Nullable Evaluation<T> existing) {
         Indexed<T> found = query.run(snapshot);
         engine.countEvaluation();
 
-        if (known != null
-                && known.found().index() == found.index()
-                && Long.compareUnsigned(known.at(), replacedAt) >= 0) {
-            return known.holdingAt(snapshot.index());
+        if (existing != null
+                && existing.result().index() == found.index()
+                && Long.compareUnsigned(existing.snapshotIndex(), replacedAt) >= 0) {
+            return existing.validAt(snapshot.index());
         }
         return new Evaluation<>(snapshot.index(), found, engine.newEncodings());
     }
@@ -205,9 +205,9 @@ final class Subscription<T> {
         if (closed) {
             return null;
         }
-        View<T, V> known = find(viewRule, rule);
-        if (known != null) {
-            return known;
+        View<T, V> existing = find(viewRule, rule);
+        if (existing != null) {
+            return existing;
         }
         View<T, V> created = new View<>(engine, this, viewRule, rule);
         views.add(created);
@@ -218,7 +218,7 @@ final class Subscription<T> {
     @SuppressWarnings("unchecked") // Equal rules have the same result type.
     <V> @Nullable View<T, V> find(ViewRule<T, T> viewRule, ViewRule<T, V> rule) {
         for (View<T, ?> view : views) {
-            if (view.is(viewRule, rule)) {
+            if (view.hasRules(viewRule, rule)) {
                 return (View<T, V>) view;
             }
         }
@@ -267,37 +267,37 @@ final class Subscription<T> {
     /** Evaluates the query once and responds to the waiters whose index is exceeded. Runs on the engine's executor. */
     private void deliver() {
         scheduled.set(false);
-        Evaluation<T> now;
+        Evaluation<T> latest;
         try {
-            now = current();
+            latest = current();
         } catch (RuntimeException failure) {
-            take(waiter -> true).forEach(waiter -> waiter.fail(failure));
+            removeWaiters(waiter -> true).forEach(waiter -> waiter.fail(failure));
             return;
         }
-        @Unsigned long index = now.found().index();
-        respond(take(waiter -> waiter.exceededBy(index)));
+        @Unsigned long index = latest.result().index();
+        respond(removeWaiters(waiter -> waiter.exceededBy(index)));
     }
 
     /** Responds to the matching waiters with the current result. Runs on the engine's executor. */
     void release(Predicate<Waiter<?, ?>> condition) {
-        respond(take(condition));
+        respond(removeWaiters(condition));
     }
 
-    private List<Waiter<?, ?>> take(Predicate<Waiter<?, ?>> condition) {
-        List<Waiter<?, ?>> taken = new ArrayList<>();
+    private List<Waiter<?, ?>> removeWaiters(Predicate<Waiter<?, ?>> condition) {
+        List<Waiter<?, ?>> removed = new ArrayList<>();
         List<View<T, ?>> emptied = new ArrayList<>(1);
         synchronized (this) {
             for (View<T, ?> view : views) {
-                int before = taken.size();
-                view.waiters.take(condition, taken);
-                if (taken.size() > before && view.waiters.isEmpty()) {
+                int before = removed.size();
+                view.waiters.drainTo(condition, removed);
+                if (removed.size() > before && view.waiters.isEmpty()) {
                     emptied.add(view);
                 }
             }
-            waiting = waiting - taken.size();
+            waiting = waiting - removed.size();
         }
         emptied.forEach(engine::keepIdle);
-        return taken;
+        return removed;
     }
 
     /** Consistent reads share a single leadership check. */
@@ -321,7 +321,7 @@ final class Subscription<T> {
      */
     boolean releaseWhenUnused(View<?, ?> view) {
         synchronized (this) {
-            if (view.kept || view.closed || !view.waiters.isEmpty()) {
+            if (view.cached || view.closed || !view.waiters.isEmpty()) {
                 return false;
             }
             view.closed = true;

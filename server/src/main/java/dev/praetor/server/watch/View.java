@@ -6,17 +6,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A subscription's result as seen by all callers with the same permissions and filters, along with their waiters. The
- * subscription's lock guards the waiters and {@link #closed}; {@link #kept} is written under the {@link IdleViews}
+ * subscription's lock guards the waiters and {@link #closed}; {@link #cached} is written under the {@link IdleViews}
  * lock.
  */
 final class View<T, V> {
 
     final Waiters waiters = new Waiters();
     boolean closed;
-    volatile boolean kept;
+    volatile boolean cached;
 
     /** The view's size when it was cached. Guarded by the {@link IdleViews} lock. */
-    long keptBytes;
+    long cachedBytes;
     /** Whether the view was read since the last sweep or eviction pass. A lost write costs one evaluation. */
     volatile boolean read;
 
@@ -24,7 +24,7 @@ final class View<T, V> {
     private final Subscription<T> subscription;
     private final ViewRule<T, T> viewRule;
     private final ViewRule<T, V> rule;
-    private volatile @Nullable Seen<T, V> seen;
+    private volatile @Nullable Filtered<T, V> filtered;
 
     View(Watches engine, Subscription<T> subscription, ViewRule<T, T> viewRule, ViewRule<T, V> rule) {
         this.engine = engine;
@@ -34,18 +34,18 @@ final class View<T, V> {
     }
 
     /** The filtered result of one evaluation. */
-    private record Seen<T, V>(Evaluation<T> source, V data, boolean hidden, SharedEncodings encodings) {
+    private record Filtered<T, V>(Evaluation<T> source, V data, boolean hidden, SharedEncodings encodings) {
 
         // An unchanged result is the same object; comparing contents would cost more than it saves.
         @SuppressWarnings("ReferenceEquality")
-        boolean of(Evaluation<T> evaluation) {
-            return source.found() == evaluation.found();
+        boolean isFrom(Evaluation<T> evaluation) {
+            return source.result() == evaluation.result();
         }
     }
 
     /** Returns whether this view has the given ACL filter and rule. */
-    boolean is(ViewRule<?, ?> wantedSight, ViewRule<?, ?> wantedRule) {
-        return viewRule.equals(wantedSight) && rule.equals(wantedRule);
+    boolean hasRules(ViewRule<?, ?> otherViewRule, ViewRule<?, ?> otherRule) {
+        return viewRule.equals(otherViewRule) && rule.equals(otherRule);
     }
 
     Subscription<T> subscription() {
@@ -53,7 +53,7 @@ final class View<T, V> {
     }
 
     /** Returns the combined length of the query and filters, in characters. */
-    int questionLength() {
+    int queryLength() {
         return subscription.query().toString().length()
                 + viewRule.toString().length()
                 + rule.toString().length();
@@ -66,9 +66,9 @@ final class View<T, V> {
 
     /** Returns whether the filtered result for the latest snapshot is cached. */
     boolean isCurrent() {
-        Seen<T, V> known = seen;
+        Filtered<T, V> existing = filtered;
         Evaluation<T> newest = subscription.cached();
-        return known != null && newest != null && known.of(newest);
+        return existing != null && newest != null && existing.isFrom(newest);
     }
 
     <R> RpcResponse<R> response(Read.Assembly<V, R> assembly) {
@@ -76,44 +76,46 @@ final class View<T, V> {
     }
 
     <R> RpcResponse<R> response(Evaluation<T> evaluation, Read.Assembly<V, R> assembly) {
-        Seen<T, V> now = see(evaluation);
+        Filtered<T, V> result = filter(evaluation);
         return new RpcResponse<>(
                 assembly.reply(
-                        now.data(), engine.meta(evaluation.found().index()).filteredByAcls(now.hidden())),
-                now.encodings());
+                        result.data(), engine.meta(evaluation.result().index()).filteredByAcls(result.hidden())),
+                result.encodings());
     }
 
     @SuppressWarnings("ReferenceEquality") // A rule that filters nothing returns the same instance.
-    private Seen<T, V> see(Evaluation<T> evaluation) {
-        Seen<T, V> known = seen;
-        if (known != null && known.of(evaluation)) {
-            return known;
+    private Filtered<T, V> filter(Evaluation<T> evaluation) {
+        Filtered<T, V> existing = filtered;
+        if (existing != null && existing.isFrom(evaluation)) {
+            return existing;
         }
-        T value = evaluation.found().value();
-        T allowed = viewRule.see(value);
-        V data = rule.see(allowed);
+        T value = evaluation.result().value();
+        T allowed = viewRule.apply(value);
+        V data = rule.apply(allowed);
         SharedEncodings encodings = data == value ? evaluation.encodings() : engine.newEncodings();
-        return remember(new Seen<>(evaluation, data, allowed != value, encodings));
+        return store(new Filtered<>(evaluation, data, allowed != value, encodings));
     }
 
-    private synchronized Seen<T, V> remember(Seen<T, V> created) {
-        Seen<T, V> known = seen;
-        if (known == null) {
-            seen = created;
+    private synchronized Filtered<T, V> store(Filtered<T, V> created) {
+        Filtered<T, V> existing = filtered;
+        if (existing == null) {
+            filtered = created;
             return created;
         }
-        if (known.of(created.source())) {
-            return known;
+        if (existing.isFrom(created.source())) {
+            return existing;
         }
-        if (Long.compareUnsigned(known.source().at(), created.source().at()) <= 0) {
-            seen = created;
-            release(known);
+        if (Long.compareUnsigned(
+                        existing.source().snapshotIndex(), created.source().snapshotIndex())
+                <= 0) {
+            filtered = created;
+            release(existing);
         }
         return created;
     }
 
     /** Releases the view's own outdated encodings. The subscription manages those of the unfiltered result. */
-    private void release(Seen<T, V> outdated) {
+    private void release(Filtered<T, V> outdated) {
         if (outdated.encodings() != outdated.source().encodings()) {
             outdated.encodings().release();
         }
@@ -123,7 +125,7 @@ final class View<T, V> {
         if (!subscription.releaseWhenUnused(this)) {
             return;
         }
-        Seen<T, V> last = seen;
+        Filtered<T, V> last = filtered;
         if (last != null) {
             release(last);
         }

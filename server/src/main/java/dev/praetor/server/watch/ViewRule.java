@@ -13,7 +13,7 @@ public interface ViewRule<T, V> {
      * Applies the filter. Must be pure, and must return the same instance if nothing is filtered, so that the view
      * shares the encodings of the unfiltered result.
      */
-    V see(T value);
+    V apply(T value);
 
     /** An estimate of the heap that the rule keeps alive, not counting the text of the request. */
     default long retainedBytes() {
@@ -24,7 +24,7 @@ public interface ViewRule<T, V> {
     record Everything<T>() implements ViewRule<T, T> {
 
         @Override
-        public T see(T value) {
+        public T apply(T value) {
             return value;
         }
     }

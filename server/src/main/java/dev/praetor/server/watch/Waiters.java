@@ -47,7 +47,7 @@ final class Waiters {
     }
 
     /** Moves the matching waiters to another list. */
-    void take(Predicate<Waiter<?, ?>> condition, List<Waiter<?, ?>> into) {
+    void drainTo(Predicate<Waiter<?, ?>> condition, List<Waiter<?, ?>> into) {
         Waiter<?, ?> each = first;
         while (each != null) {
             Waiter<?, ?> next = each.next;

@@ -87,7 +87,7 @@ public final class Watches implements CommitListener {
     public void attach(Consensus source) {
         consensus = source;
         metaSource = new ConsensusMeta(source);
-        sweepLater();
+        scheduleSweep();
     }
 
     /** Returns the source of response metadata. */
@@ -101,31 +101,31 @@ public final class Watches implements CommitListener {
      */
     public <T, V, R> Reply<RpcResponse<R>> read(Read<T, V, R> read, QueryOptions options) {
         if (options.requireConsistent()) {
-            return consensus().readIndex().then(confirmed -> readInTurn(read, options));
+            return consensus().readIndex().then(confirmed -> dispatchRead(read, options));
         }
-        return readInTurn(read, options);
+        return dispatchRead(read, options);
     }
 
     /** Builds large uncached results on the read executor, because the calling thread may be an event loop. */
-    private <T, V, R> Reply<RpcResponse<R>> readInTurn(Read<T, V, R> read, QueryOptions options) {
+    private <T, V, R> Reply<RpcResponse<R>> dispatchRead(Read<T, V, R> read, QueryOptions options) {
         if (!read.listing() || isCached(read)) {
-            return readHere(read, options);
+            return readInline(read, options);
         }
-        return turn().then(now -> readHere(read, options));
+        return onReadExecutor().then(now -> readInline(read, options));
     }
 
     /**
      * Completes on the read executor, so that a large result can be built or encoded there. Fails if the executor is
      * full.
      */
-    public Reply<Boolean> turn() {
-        PendingReply<Boolean> turn = new PendingReply<>();
+    public Reply<Boolean> onReadExecutor() {
+        PendingReply<Boolean> scheduled = new PendingReply<>();
         try {
-            readExecutor.execute(() -> turn.succeed(true));
+            readExecutor.execute(() -> scheduled.succeed(true));
         } catch (RejectedExecutionException full) {
             return Reply.failed(new RpcException(OVERLOADED));
         }
-        return turn;
+        return scheduled;
     }
 
     /**
@@ -134,7 +134,7 @@ public final class Watches implements CommitListener {
      */
     public <R> Reply<R> once(Function<StateSnapshot, R> query, QueryOptions options) {
         Reply<Void> confirmed = options.requireConsistent() ? consensus().readIndex() : Reply.done();
-        return confirmed.then(_ -> turn()).map(_ -> query.apply(snapshot()));
+        return confirmed.then(_ -> onReadExecutor()).map(_ -> query.apply(snapshot()));
     }
 
     /**
@@ -143,7 +143,7 @@ public final class Watches implements CommitListener {
      *
      * @param viewRule the subscriber's ACL filter
      */
-    public <T> QuerySubscription<T> follow(Query<T> query, ViewRule<T, T> viewRule, QuerySubscriber<T> follower) {
+    public <T> QuerySubscription<T> follow(Query<T> query, ViewRule<T, T> viewRule, QuerySubscriber<T> subscriber) {
         Read<T, T, Indexed<T>> read = new Read<>(
                 query,
                 viewRule,
@@ -151,24 +151,24 @@ public final class Watches implements CommitListener {
                 (value, meta) -> new Indexed<>(meta.index(), value),
                 true,
                 false);
-        QuerySubscription<T> following = new QuerySubscription<>(this, read, follower);
-        execute(following::next);
-        return following;
+        QuerySubscription<T> handle = new QuerySubscription<>(this, read, subscriber);
+        execute(handle::next);
+        return handle;
     }
 
     /** Returns whether the caller's filtered result is cached. */
     private <T, V> boolean isCached(Read<T, V, ?> read) {
-        Subscription<T> known = find(read.query());
-        View<T, V> view = known == null ? null : known.find(read.viewRule(), read.rule());
+        Subscription<T> existing = find(read.query());
+        View<T, V> view = existing == null ? null : existing.find(read.viewRule(), read.rule());
         return view != null && view.isCurrent();
     }
 
-    private <T, V, R> Reply<RpcResponse<R>> readHere(Read<T, V, R> read, QueryOptions options) {
-        if (options.minQueryIndex() == 0 || read.atOnce()) {
-            return Reply.of(plain(read));
+    private <T, V, R> Reply<RpcResponse<R>> readInline(Read<T, V, R> read, QueryOptions options) {
+        if (options.minQueryIndex() == 0 || read.nonBlocking()) {
+            return Reply.of(readNonBlocking(read));
         }
-        Subscription<?> known = subscriptions.get(read.query());
-        if (known == null) {
+        Subscription<?> existing = subscriptions.get(read.query());
+        if (existing == null) {
             Indexed<T> found = evaluate(read.query());
             if (Long.compareUnsigned(found.index(), options.minQueryIndex()) > 0) {
                 return Reply.of(once(read, found));
@@ -177,13 +177,15 @@ public final class Watches implements CommitListener {
         return park(read, options);
     }
 
-    private <T, V, R> RpcResponse<R> plain(Read<T, V, R> read) {
-        Subscription<T> known = find(read.query());
-        View<T, V> view = known == null ? null : known.find(read.viewRule(), read.rule());
+    private <T, V, R> RpcResponse<R> readNonBlocking(Read<T, V, R> read) {
+        Subscription<T> existing = find(read.query());
+        View<T, V> view = existing == null ? null : existing.find(read.viewRule(), read.rule());
         if (view == null && !recent.seenBefore(Objects.hash(read.query(), read.viewRule(), read.rule()))) {
             return once(
                     read,
-                    known == null ? evaluate(read.query()) : known.current().found());
+                    existing == null
+                            ? evaluate(read.query())
+                            : existing.current().result());
         }
         if (view == null) {
             view = acquire(read);
@@ -195,9 +197,9 @@ public final class Watches implements CommitListener {
 
     @SuppressWarnings("ReferenceEquality") // A view rule that filters nothing returns the same instance.
     private <T, V, R> RpcResponse<R> once(Read<T, V, R> read, Indexed<T> found) {
-        T allowed = read.viewRule().see(found.value());
+        T allowed = read.viewRule().apply(found.value());
         QueryMeta meta = meta(found.index()).filteredByAcls(allowed != found.value());
-        return new RpcResponse<>(read.assembly().reply(read.rule().see(allowed), meta), Encodings.NONE);
+        return new RpcResponse<>(read.assembly().reply(read.rule().apply(allowed), meta), Encodings.NONE);
     }
 
     private <T> Indexed<T> evaluate(Query<T> query) {
@@ -213,7 +215,7 @@ public final class Watches implements CommitListener {
             Subscription<T> subscription = view.subscription();
             Waiter<V, R> waiter = new Waiter<>(this, view, read.assembly(), options);
             Evaluation<T> now = subscription.current();
-            if (options.minQueryIndex() == 0 || waiter.exceededBy(now.found().index())) {
+            if (options.minQueryIndex() == 0 || waiter.exceededBy(now.result().index())) {
                 keepIdle(view);
                 return Reply.of(view.response(now, read.assembly()));
             }
@@ -237,7 +239,7 @@ public final class Watches implements CommitListener {
 
     /** Rechecks the result and leadership, either of which may have changed while the waiter was being parked. */
     private boolean isDue(Waiter<?, ?> waiter, Subscription<?> subscription) {
-        return waiter.exceededBy(subscription.current().found().index())
+        return waiter.exceededBy(subscription.current().result().index())
                 || !(waiter.stale() || consensus().leadership().leading());
     }
 
@@ -285,19 +287,19 @@ public final class Watches implements CommitListener {
         List<Subscription<?>> all = new ArrayList<>(subscriptions.values());
         all.forEach(subscription -> subscription.replace(index));
         marked = index;
-        execute(() -> wakePaced(all.iterator()));
+        execute(() -> wakeInBatches(all.iterator()));
     }
 
     /**
      * Wakes all waiters in batches. They must query again, because their indexes are meaningless in the new state
      * (semantics.md 1.8).
      */
-    private void wakePaced(Iterator<Subscription<?>> rest) {
-        for (int count = 0; count < WAKE_BATCH_SIZE && rest.hasNext(); count++) {
-            rest.next().release(waiter -> true);
+    private void wakeInBatches(Iterator<Subscription<?>> remaining) {
+        for (int count = 0; count < WAKE_BATCH_SIZE && remaining.hasNext(); count++) {
+            remaining.next().release(waiter -> true);
         }
-        if (rest.hasNext()) {
-            timers.schedule(WAKE_INTERVAL, () -> execute(() -> wakePaced(rest)));
+        if (remaining.hasNext()) {
+            timers.schedule(WAKE_INTERVAL, () -> execute(() -> wakeInBatches(remaining)));
         }
     }
 
@@ -355,17 +357,17 @@ public final class Watches implements CommitListener {
         }
     }
 
-    private void sweepLater() {
+    private void scheduleSweep() {
         timers.schedule(
                 settings.idleSweep(),
                 () -> execute(() -> {
                     Tasks.run("watches", idle::sweep);
-                    sweepLater();
+                    scheduleSweep();
                 }));
     }
 
     void keepIdle(View<?, ?> view) {
-        idle.keep(view);
+        idle.add(view);
     }
 
     SharedEncodings newEncodings() {

@@ -70,9 +70,9 @@ class EnforcementTest {
         put("a/2", ROOT);
         put("b/1", ROOT);
         ACLToken token = token(policy("a", "key \"a/2\" { policy = \"read\" }"));
-        IndexedDirEntries seen = server.call(KvMethods.LIST, read("", token.secretId(), 0));
-        assertThat(seen.entries()).extracting(entry -> entry.key().utf8()).containsExactly("a/2");
-        assertThat(seen.meta().resultsFilteredByAcls()).isTrue();
+        IndexedDirEntries filtered = server.call(KvMethods.LIST, read("", token.secretId(), 0));
+        assertThat(filtered.entries()).extracting(entry -> entry.key().utf8()).containsExactly("a/2");
+        assertThat(filtered.meta().resultsFilteredByAcls()).isTrue();
         IndexedDirEntries all = server.call(KvMethods.LIST, read("", ROOT, 0));
         assertThat(all.entries()).hasSize(3);
         assertThat(all.meta().resultsFilteredByAcls()).isFalse();
@@ -106,9 +106,9 @@ class EnforcementTest {
                         AS_ROOT));
         put("a", ROOT);
         var waiting = server.start(KvMethods.GET, read("a", token.secretId(), index()));
-        server.pass(Duration.ofSeconds(115));
+        server.advance(Duration.ofSeconds(115));
         assertThat(waiting.isDone()).isFalse();
-        server.pass(Duration.ofSeconds(7));
+        server.advance(Duration.ofSeconds(7));
         assertThat(waiting.error()).isEqualTo("ACL not found");
     }
 
@@ -137,13 +137,13 @@ class EnforcementTest {
         ACLToken first = token(policy("first", "key \"a/1\" { policy = \"read\" }"));
         ACLToken second = token(policy("second", "key \"a/2\" { policy = \"read\" }"));
         long index = index();
-        var ofFirst = server.start(KvMethods.LIST, read("a/", first.secretId(), index));
-        var ofSecond = server.start(KvMethods.LIST, read("a/", second.secretId(), index));
+        var firstQuery = server.start(KvMethods.LIST, read("a/", first.secretId(), index));
+        var secondQuery = server.start(KvMethods.LIST, read("a/", second.secretId(), index));
         put("a/3", ROOT);
-        assertThat(ofFirst.value().entries())
+        assertThat(firstQuery.value().entries())
                 .extracting(entry -> entry.key().utf8())
                 .containsExactly("a/1");
-        assertThat(ofSecond.value().entries())
+        assertThat(secondQuery.value().entries())
                 .extracting(entry -> entry.key().utf8())
                 .containsExactly("a/2");
     }
@@ -154,14 +154,14 @@ class EnforcementTest {
                         "most", "key_prefix \"a/\" { policy = \"write\" } key \"a/locked\" { policy = \"read\" }"))
                 .secretId();
 
-        assertThat(mayDo(secret, "write", "a/")).isTrue();
-        assertThat(mayDo(secret, "write-prefix", "a/")).isFalse();
-        assertThat(mayDo(secret, "write-prefix", "a/free")).isTrue();
-        assertThat(mayDo(secret, "list", "a/")).isTrue();
-        assertThat(mayDo(secret, "read", "b")).isFalse();
+        assertThat(isAllowed(secret, "write", "a/")).isTrue();
+        assertThat(isAllowed(secret, "write-prefix", "a/")).isFalse();
+        assertThat(isAllowed(secret, "write-prefix", "a/free")).isTrue();
+        assertThat(isAllowed(secret, "list", "a/")).isTrue();
+        assertThat(isAllowed(secret, "read", "b")).isFalse();
     }
 
-    private boolean mayDo(String secret, String access, String key) {
+    private boolean isAllowed(String secret, String access, String key) {
         List<ACLAuthorizationRequest> request = List.of(new ACLAuthorizationRequest("key", key, access));
         return server.call(AclMethods.AUTHORIZE, new RemoteACLAuthorizationRequest("", request, options(secret, 0)))
                 .getFirst()

@@ -26,14 +26,14 @@ class FollowerTokenResolverTest {
 
     private final List<Outcome<Permissions>> outcomes = new ArrayList<>();
     private StateSnapshot replicated = acl.state();
-    private boolean follows = true;
+    private boolean isFollower = true;
 
     private final FollowerTokenResolver resolver = new FollowerTokenResolver(
             new StateTokenResolver(() -> replicated, acl.server.clock, "dc1", false),
             new FollowerTokenResolver.Leader() {
                 @Override
                 public boolean isRemote() {
-                    return follows;
+                    return isFollower;
                 }
 
                 @Override
@@ -48,10 +48,10 @@ class FollowerTokenResolverTest {
     @Test
     void waitsUntilANewTokenIsReplicated() {
         resolver.resolveAsync(acl.secret("key 'k' { policy = 'read' }")).whenDone(outcomes::add);
-        acl.server.pass(Duration.ofMillis(20));
+        acl.server.advance(Duration.ofMillis(20));
         assertThat(outcomes).isEmpty();
         replicated = acl.state();
-        acl.server.pass(Duration.ofMillis(20));
+        acl.server.advance(Duration.ofMillis(20));
         assertThat(((Outcome.Success<Permissions>) outcomes.getFirst()).value().allows(Resource.KEY, Access.READ, "k"))
                 .isTrue();
     }
@@ -66,7 +66,7 @@ class FollowerTokenResolverTest {
     void queriesTheLeaderOnlyForMissingTokens() {
         assertThat(resolver.resolveAsync("")).isNull();
         assertThat(resolver.resolveAsync(AclServer.ROOT)).isNull();
-        follows = false;
+        isFollower = false;
         assertThat(resolver.resolveAsync("unknown")).isNull();
     }
 
@@ -77,7 +77,7 @@ class FollowerTokenResolverTest {
             resolver.resolveAsync(secret).whenDone(outcomes::add);
         }
         assertThat(resolver.resolveAsync(secret)).isNull();
-        acl.server.pass(Duration.ofSeconds(3));
+        acl.server.advance(Duration.ofSeconds(3));
         assertThat(outcomes).hasSize(FollowerTokenResolver.MAX_LOOKUPS).allMatch(Outcome.Failure.class::isInstance);
         assertThat(resolver.resolveAsync(secret)).isNotNull();
     }

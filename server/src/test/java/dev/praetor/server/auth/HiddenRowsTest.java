@@ -53,15 +53,15 @@ class HiddenRowsTest {
 
     @Test
     void searchIsFlaggedByPermissionsAlone() {
-        String some = acl.secret("key_prefix 'app/' { policy = 'read' }");
-        String all = acl.secret("key_prefix '' { policy = 'read' }");
+        String partialAccess = acl.secret("key_prefix 'app/' { policy = 'read' }");
+        String fullAccess = acl.secret("key_prefix '' { policy = 'read' }");
         String search = "'Text': 'x', 'In': ['keys'], 'Limit': 9";
-        assertThat(acl.call(PraetorMethods.SEARCH, some, search).meta().resultsFilteredByAcls())
+        assertThat(acl.call(PraetorMethods.SEARCH, partialAccess, search).meta().resultsFilteredByAcls())
                 .isTrue();
         acl.asRoot(KvMethods.APPLY, "'Op': 'set', 'DirEnt': {'Key': 'secret'}");
-        assertThat(acl.call(PraetorMethods.SEARCH, some, search).meta().resultsFilteredByAcls())
+        assertThat(acl.call(PraetorMethods.SEARCH, partialAccess, search).meta().resultsFilteredByAcls())
                 .isTrue();
-        assertThat(acl.call(PraetorMethods.SEARCH, all, search).meta().resultsFilteredByAcls())
+        assertThat(acl.call(PraetorMethods.SEARCH, fullAccess, search).meta().resultsFilteredByAcls())
                 .isFalse();
     }
 

@@ -35,7 +35,7 @@ class NewTokenTest {
             TestServer leader = cluster.start(0);
             cluster.start(1);
             TestServer follower = cluster.start(2);
-            leader.pass(TestCluster.ELECTION);
+            leader.advance(TestCluster.ELECTION);
             cluster.delay(2);
             String secret = leader.call(
                             AclMethods.TOKEN_SET,
@@ -52,7 +52,7 @@ class NewTokenTest {
             assertThat(keys.isDone()).isFalse();
 
             cluster.resume(2);
-            follower.pass(Duration.ofMillis(100));
+            follower.advance(Duration.ofMillis(100));
             assertThat(keys.failed()).isFalse();
             assertThat(self.value().token().secretId()).isEqualTo(secret);
         }

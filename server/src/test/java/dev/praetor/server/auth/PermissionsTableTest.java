@@ -142,12 +142,12 @@ class PermissionsTableTest {
         assertThat(rows.keySet())
                 .hasSameElementsAs(AllMethods.list().stream().map(Method::name).toList());
         SoftAssertions.assertSoftly(softly ->
-                rows.forEach((name, ofMethod) -> softly.assertThat(method(name).permissions().rules().stream()
+                rows.forEach((name, methodRows) -> softly.assertThat(method(name).permissions().rules().stream()
                                 .map(PermissionsTableTest::describe)
                                 .sorted()
                                 .toList())
                         .as(name)
-                        .isEqualTo(ofMethod.stream()
+                        .isEqualTo(methodRows.stream()
                                 .filter(row -> !row.open())
                                 .map(Row::permission)
                                 .distinct()
@@ -234,15 +234,15 @@ class PermissionsTableTest {
             return List.of(row.resource() + " = \"" + level + "\"");
         }
         // Intention access is a field of service rules.
-        boolean ofIntentions = row.resource().equals("intention");
-        String kind = ofIntentions ? "service" : row.resource();
-        String body = ofIntentions
+        boolean isIntention = row.resource().equals("intention");
+        String kind = isIntention ? "service" : row.resource();
+        String body = isIntention
                 ? " { policy = \"deny\" intentions = \"" + level + "\" }"
                 : " { policy = \"" + level + "\" }";
-        String beginning = kind + "_prefix \"" + row.name().charAt(0) + "\"" + body;
+        String prefixRule = kind + "_prefix \"" + row.name().charAt(0) + "\"" + body;
         return row.rule().contains("_prefix")
-                ? List.of(beginning)
-                : List.of(kind + " \"" + row.name() + "\"" + body, beginning);
+                ? List.of(prefixRule)
+                : List.of(kind + " \"" + row.name() + "\"" + body, prefixRule);
     }
 
     private static String expected(Row row, String level, ACLToken token) {
@@ -323,7 +323,7 @@ class PermissionsTableTest {
         asRoot(
                 CoordinateMethods.UPDATE,
                 "{\"Node\": \"n1\", \"Coord\": {\"Vec\": [0,0,0,0,0,0,0,0], \"Error\": 1.5, \"Height\": 0.00001}}");
-        server.pass(Duration.ofSeconds(6));
+        server.advance(Duration.ofSeconds(6));
         asRoot(ConfigMethods.DELETE, "{\"Entry\": {\"Kind\": \"service-defaults\", \"Name\": \"api\"}}");
         asRoot(ConfigMethods.APPLY, "{\"Entry\": {\"Kind\": \"service-defaults\", \"Name\": \"web\"}}");
         asRoot(

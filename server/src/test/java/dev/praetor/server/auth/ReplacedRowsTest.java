@@ -85,7 +85,7 @@ class ReplacedRowsTest {
     }
 
     @Test
-    void failedConditionDoesNotOpenTheWayForLaterOperations() {
+    void failedCasDoesNotAuthorizeLaterOperations() {
         String owner = acl.secret(WEB + " node 'vault' { policy = 'write' }");
         List<?> before = catalog();
         assertThat(acl.txn(owner, node("delete-cas", "vault", ""), service("set", "db1", "web"))
@@ -96,11 +96,12 @@ class ReplacedRowsTest {
 
     @Test
     void nodeIdNeedsPermissionOnItsHolder() {
-        String mine = acl.secret("node 'mine' { policy = 'write' }");
+        String ownNodeToken = acl.secret("node 'mine' { policy = 'write' }");
         for (String id : List.of(NODE_ID, NODE_ID.toUpperCase(Locale.ROOT))) {
-            assertDenied(mine, node("set", "mine", id));
-            assertDenied(mine, node("cas", "mine", id));
-            assertDenied(CatalogMethods.REGISTER, mine, "'Node': 'mine', 'Address': '10.0.0.2', 'ID': '" + id + "'");
+            assertDenied(ownNodeToken, node("set", "mine", id));
+            assertDenied(ownNodeToken, node("cas", "mine", id));
+            assertDenied(
+                    CatalogMethods.REGISTER, ownNodeToken, "'Node': 'mine', 'Address': '10.0.0.2', 'ID': '" + id + "'");
         }
         String both = acl.secret("node 'mine' { policy = 'write' } node 'vault' { policy = 'write' }");
         assertThat(acl.txn(both, node("set", "mine", NODE_ID)).errors()).isNull();
@@ -133,24 +134,28 @@ class ReplacedRowsTest {
 
     @Test
     void letterCaseDoesNotBypassADenial() {
-        String max = acl.secret("""
+        String broadToken = acl.secret("""
             node_prefix '' { policy = 'write' } node 'vault' { policy = 'deny' }
             session_prefix '' { policy = 'write' } session 'vault' { policy = 'deny' }
             service_prefix '' { policy = 'write' } service 'db' { policy = 'deny' }
             """);
-        assertDenied(CatalogMethods.DEREGISTER, max, "'Node': 'VAULT'");
-        assertDenied(CatalogMethods.DEREGISTER, max, "'Node': 'VAULT', 'ServiceID': 'db1'");
-        assertDenied(CatalogMethods.DEREGISTER, max, "'Node': 'VAULT', 'CheckID': 'disk'");
-        assertDenied(CatalogMethods.REGISTER, max, "'Node': 'VAULT', 'Address': '10.6.6.6'");
+        assertDenied(CatalogMethods.DEREGISTER, broadToken, "'Node': 'VAULT'");
+        assertDenied(CatalogMethods.DEREGISTER, broadToken, "'Node': 'VAULT', 'ServiceID': 'db1'");
+        assertDenied(CatalogMethods.DEREGISTER, broadToken, "'Node': 'VAULT', 'CheckID': 'disk'");
+        assertDenied(CatalogMethods.REGISTER, broadToken, "'Node': 'VAULT', 'Address': '10.6.6.6'");
         assertDenied(
-                CatalogMethods.REGISTER, max, "'Node': 'VAULT', 'SkipNodeUpdate': true, 'Check': {'CheckID': 'new'}");
+                CatalogMethods.REGISTER,
+                broadToken,
+                "'Node': 'VAULT', 'SkipNodeUpdate': true, 'Check': {'CheckID': 'new'}");
         assertDenied(
-                CatalogMethods.REGISTER, max, "'Node': 'other', 'Address': '10.6.6.6', 'Service': {'Service': 'DB'}");
-        assertDenied(SessionMethods.APPLY, max, "'Op': 'create', 'Session': {'Node': 'VAULT'}");
-        assertDenied(CoordinateMethods.UPDATE, max, "'Node': 'VAULT', 'Coord': {'Vec': [0,0,0,0,0,0,0,0]}");
-        assertDenied(PraetorMethods.EXPLAIN_LISTING, max, "'Node': 'VAULT'");
-        assertDenied(max, node("delete", "VAULT", ""));
-        assertDenied(max, node("set", "VAULT", ""));
+                CatalogMethods.REGISTER,
+                broadToken,
+                "'Node': 'other', 'Address': '10.6.6.6', 'Service': {'Service': 'DB'}");
+        assertDenied(SessionMethods.APPLY, broadToken, "'Op': 'create', 'Session': {'Node': 'VAULT'}");
+        assertDenied(CoordinateMethods.UPDATE, broadToken, "'Node': 'VAULT', 'Coord': {'Vec': [0,0,0,0,0,0,0,0]}");
+        assertDenied(PraetorMethods.EXPLAIN_LISTING, broadToken, "'Node': 'VAULT'");
+        assertDenied(broadToken, node("delete", "VAULT", ""));
+        assertDenied(broadToken, node("set", "VAULT", ""));
     }
 
     @Test
@@ -161,7 +166,7 @@ class ReplacedRowsTest {
     }
 
     @Test
-    void denialNamesAStoredServiceOnlyToThoseWhoMayReadIt() {
+    void denialNamesStoredServiceOnlyIfReadable() {
         String takeover = service("set", "db1", "web");
         assertThat(acl.txn(acl.secret(WEB), takeover).errors().getFirst().what())
                 .endsWith("'service:write' on the existing service that the request refers to");

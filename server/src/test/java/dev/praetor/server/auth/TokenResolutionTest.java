@@ -33,46 +33,45 @@ class TokenResolutionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"['dc1']", "[]"})
-    void grantForAnotherDatacenterTakesNothingAway(String here) {
+    void grantForAnotherDatacenterRemovesNoPermissions(String localScope) {
         String identity = "'ServiceIdentities': [{'ServiceName': 'web', 'Datacenters': %s}]";
-        for (List<String> scopes : List.of(List.of(here, "['dc2']"), List.of("['dc2']", here))) {
+        for (List<String> scopes : List.of(List.of(localScope, "['dc2']"), List.of("['dc2']", localScope))) {
             ACLRole role = acl.asRoot(
                     AclMethods.ROLE_SET,
                     "'Role': {'Name': 'r" + acl.state().index() + "', " + identity.formatted(scopes.getFirst()) + "}");
             String secret = acl.token(identity.formatted(scopes.getLast()) + ", 'Roles': [{'ID': '" + role.id() + "'}]")
                     .secretId();
-            assertThat(in("dc1").of(secret).allows(Resource.SERVICE, Access.WRITE, "web"))
+            assertThat(resolverIn("dc1").of(secret).allows(Resource.SERVICE, Access.WRITE, "web"))
                     .isTrue();
-            assertThat(in("dc2").of(secret).allows(Resource.SERVICE, Access.WRITE, "web"))
+            assertThat(resolverIn("dc2").of(secret).allows(Resource.SERVICE, Access.WRITE, "web"))
                     .isTrue();
-            assertThat(in("dc3").of(secret).allows(Resource.SERVICE, Access.WRITE, "web"))
-                    .isEqualTo(here.equals("[]"));
+            assertThat(resolverIn("dc3").of(secret).allows(Resource.SERVICE, Access.WRITE, "web"))
+                    .isEqualTo(localScope.equals("[]"));
         }
     }
 
     @Test
     void oldPolicyVersionsAreReleasedEvenIfTheirTokenIsIdle() {
-        StateTokenResolver permissions =
+        StateTokenResolver resolver =
                 new StateTokenResolver(acl::state, acl.server.clock, "dc1", false, new CacheBudget(100_000));
         ACLPolicy policy = acl.policy("");
         String link = "'Policies': [{'ID': '" + policy.id() + "'}]";
         WeakReference<Authorizer> first =
-                new WeakReference<>(permissions.of(acl.token(link).secretId()).authorizer());
+                new WeakReference<>(resolver.of(acl.token(link).secretId()).authorizer());
         String busy = acl.token(link).secretId();
         for (int version = 0; version < 10; version++) {
             String key = version + "x".repeat(1000);
             acl.write(ACLPolicyBuilder.from(policy)
                     .rules("key \"" + key + "\" { policy = \"read\" }")
                     .build());
-            assertThat(permissions.of(busy).allows(Resource.KEY, Access.READ, key))
-                    .isTrue();
+            assertThat(resolver.of(busy).allows(Resource.KEY, Access.READ, key)).isTrue();
         }
         System.gc();
         assertThat(first.get()).isNull();
     }
 
     @Test
-    void deletedAndRenamedLinksShowAtOnce() {
+    void linksReflectDeletesAndRenamesImmediately() {
         ACLPolicy policy = acl.policy("");
         String policies = "'Policies': [{'ID': '" + policy.id() + "'}]";
         ACLRole role = acl.asRoot(AclMethods.ROLE_SET, "'Role': {'Name': 'role', " + policies + "}");
@@ -136,7 +135,7 @@ class TokenResolutionTest {
         assertThat(listed.roles()).isEqualTo(read.roles());
     }
 
-    private StateTokenResolver in(String datacenter) {
+    private StateTokenResolver resolverIn(String datacenter) {
         return new StateTokenResolver(acl::state, acl.server.clock, datacenter, false);
     }
 }

@@ -67,7 +67,7 @@ class TransactionResultsTest {
     }
 
     @Test
-    void getTreeShowsTheKeysAtItsPlaceInTheTransaction() {
+    void getTreeSeesOnlyEarlierOperations() {
         TxnResponse response = acl.txn(
                 AclServer.ROOT,
                 key("set", "k/1"),

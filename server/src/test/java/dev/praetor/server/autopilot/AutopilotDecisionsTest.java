@@ -25,7 +25,7 @@ class AutopilotDecisionsTest {
     private final List<KnownServer> known = new ArrayList<>();
     private final List<Member> members = new ArrayList<>();
     private final Map<String, ServerStats> stats = new HashMap<>();
-    private final Set<String> silent = new HashSet<>();
+    private final Set<String> unresponsive = new HashSet<>();
     private Duration heartbeat = Duration.ZERO;
     private AutopilotConfig config = AutopilotConfig.DEFAULT;
 
@@ -51,8 +51,8 @@ class AutopilotDecisionsTest {
     }
 
     private AutopilotOverview assess(AutopilotOverview before, Instant now) {
-        return new HealthAssessment(config, heartbeat, known, members, "1", NEWEST, stats, Map.of(), silent)
-                .after(before, now);
+        return new HealthAssessment(config, heartbeat, known, members, "1", NEWEST, stats, Map.of(), unresponsive)
+                .evaluate(before, now);
     }
 
     private AutopilotOverview assess() {
@@ -107,7 +107,7 @@ class AutopilotDecisionsTest {
     @Test
     void unresponsiveServerIsUnhealthyDespiteEarlierStats() {
         voters(3);
-        silent.add("2");
+        unresponsive.add("2");
         assertThat(assess().healthy()).isFalse();
         assertThat(assess().servers().get("2").healthy()).isFalse();
         assertThat(assess().failureTolerance()).isZero();
@@ -199,7 +199,7 @@ class AutopilotDecisionsTest {
     }
 
     @Test
-    void removesFailedServersWhileMajorityRemains() {
+    void removesFailedServersWhileQuorumRemains() {
         voters(5);
         status("2", MemberStatus.FAILED);
         assertThat(removals()).containsExactly("2");
@@ -242,13 +242,13 @@ class AutopilotDecisionsTest {
     }
 
     private static AutopilotConfig settings(boolean cleanup, long quorum) {
-        AutopilotConfig basic = AutopilotConfig.DEFAULT;
+        AutopilotConfig defaults = AutopilotConfig.DEFAULT;
         return new AutopilotConfig(
                 cleanup,
-                basic.lastContactThreshold(),
-                basic.maxTrailingLogs(),
+                defaults.lastContactThreshold(),
+                defaults.maxTrailingLogs(),
                 quorum,
-                basic.serverStabilizationTime(),
+                defaults.serverStabilizationTime(),
                 "",
                 false,
                 "",

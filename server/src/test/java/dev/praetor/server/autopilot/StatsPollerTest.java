@@ -38,7 +38,7 @@ class StatsPollerTest {
         poller.poll(served::incrementAndGet);
 
         assertThat(served).hasValue(2);
-        assertThat(poller.silent()).containsExactly("a");
+        assertThat(poller.unresponsive()).containsExactly("a");
         assertThat(Tasks.failures().get("autopilot")).isGreaterThanOrEqualTo(failuresBefore + 4);
     }
 }

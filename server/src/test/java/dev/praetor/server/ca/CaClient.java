@@ -58,7 +58,7 @@ public record CaClient(TestServer server) {
 
     /** Signs a request once the rate limit allows it. */
     public IssuedCert sign(CASignRequest request) {
-        server.pass(Duration.ofSeconds(1));
+        server.advance(Duration.ofSeconds(1));
         return server.call(ConnectCaMethods.SIGN, request);
     }
 

@@ -36,7 +36,7 @@ class MeshCaTest {
 
     @Test
     void initializesOnFirstUse() {
-        server.pass(Duration.ofMinutes(1));
+        server.advance(Duration.ofMinutes(1));
         assertThat(UsedFeatures.names(server.node.consensus().snapshot())).isEmpty();
 
         assertThat(ca.roots().trustDomain()).matches("[0-9a-f-]{36}\\.consul");
@@ -103,7 +103,7 @@ class MeshCaTest {
             byte[] damaged = der.clone();
             damaged[at] ^= 0x11;
             String pem = lines.getFirst() + "\n" + Base64.getEncoder().encodeToString(damaged) + "\n" + lines.getLast();
-            server.pass(Duration.ofMillis(20));
+            server.advance(Duration.ofMillis(20));
             TestServer.Call<IssuedCert> call =
                     server.start(ConnectCaMethods.SIGN, new CASignRequest("dc1", pem, TestServer.NO_TOKEN));
             if (call.failed()) {
@@ -128,7 +128,7 @@ class MeshCaTest {
         TestServer.Call<IssuedCert> delayed = server.start(ConnectCaMethods.SIGN, request);
         assertThat(rejection(request)).isEqualTo(CaErrors.RATE_LIMITED);
         assertThat(delayed.isDone()).isFalse();
-        server.pass(Duration.ofMillis(500));
+        server.advance(Duration.ofMillis(500));
         assertThat(delayed.value().service()).isEqualTo("web");
     }
 
@@ -194,9 +194,9 @@ class MeshCaTest {
     @Test
     void prunesAnOldRootAfterTwoLeafLifetimes() {
         ca.configure(Map.of("LeafCertTTL", "1h", "PrivateKeyBits", 224L));
-        server.pass(Duration.ofHours(1));
+        server.advance(Duration.ofHours(1));
         assertThat(ca.roots().all()).hasSize(2);
-        server.pass(Duration.ofHours(1));
+        server.advance(Duration.ofHours(1));
         assertThat(ca.roots().all()).extracting(CARoot::privateKeyBits).containsExactly(224L);
     }
 

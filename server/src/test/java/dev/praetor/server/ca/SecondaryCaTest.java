@@ -45,7 +45,7 @@ class SecondaryCaTest {
         return new ServerSettings(
                 "dc2",
                 new PrimarySettings(
-                        "dc2", "dc1", false, () -> "", base.primary().times()),
+                        "dc2", "dc1", false, () -> "", base.primary().ttls()),
                 base.nodeName(),
                 base.nodeId(),
                 base.address(),
@@ -120,15 +120,15 @@ class SecondaryCaTest {
         assertThat(CaTables.trustDomain(secondary.node.consensus().snapshot())).isNull();
 
         primaryIsUp = true;
-        secondary.pass(Duration.ofSeconds(1));
+        secondary.advance(Duration.ofSeconds(1));
         assertThat(CaTables.trustDomain(secondary.node.consensus().snapshot()))
                 .isEqualTo(primaryCa.roots().trustDomain());
     }
 
     private void passHours(int hours) {
         for (int hour = 0; hour < hours; hour++) {
-            primary.pass(Duration.ofHours(1));
-            secondary.pass(Duration.ofHours(1));
+            primary.advance(Duration.ofHours(1));
+            secondary.advance(Duration.ofHours(1));
         }
     }
 
@@ -138,7 +138,7 @@ class SecondaryCaTest {
     }
 
     private IssuedCert leaf() {
-        secondary.pass(Duration.ofSeconds(1));
+        secondary.advance(Duration.ofSeconds(1));
         SpiffeId id = new SpiffeId.Service(primaryCa.roots().trustDomain(), "dc2", "web");
         List<Outcome<IssuedCert>> outcomes = new ArrayList<>();
         ca.sign(CaClient.request(id).csr(), Permissions.UNLIMITED).whenDone(outcomes::add);

@@ -45,15 +45,15 @@ class GuardedCallsTest {
 
     @Test
     void notifiesHoldersOnceWhenPermissionsChange() {
-        AtomicReference<Permissions> now = new AtomicReference<>(Permissions.UNLIMITED);
-        GuardedCalls calls = new GuardedCalls(token -> now.get(), () -> true);
+        AtomicReference<Permissions> current = new AtomicReference<>(Permissions.UNLIMITED);
+        GuardedCalls calls = new GuardedCalls(token -> current.get(), () -> true);
         List<String> ends = new ArrayList<>();
         HeldPermissions changing = calls.hold("t", rejection -> ends.add("changed"));
         HeldPermissions closed = calls.hold("t", rejection -> ends.add("closed"));
         closed.close();
         calls.permissionsChanged();
         assertThat(ends).isEmpty();
-        now.set(new Permissions(Authorizer.nothing(), "", false));
+        current.set(new Permissions(Authorizer.nothing(), "", false));
         calls.permissionsChanged();
         calls.permissionsChanged();
         assertThat(ends).containsExactly("changed");

@@ -139,8 +139,8 @@ class CatalogServiceTest {
         00000000x0000x0000x0000x000000000001 | uuid is improperly formatted
         gggggggg-0000-0000-0000-000000000001 | encoding/hex: invalid byte: U+0067 'g'
         """)
-    void rejectsMalformedNodeIds(String id, String text) { // section 2.3.1 and 1.21.4
-        assertThat(rejection(node("x").id(id))).isEqualTo("Bad node ID: " + text);
+    void rejectsMalformedNodeIds(String id, String message) { // section 2.3.1 and 1.21.4
+        assertThat(rejection(node("x").id(id))).isEqualTo("Bad node ID: " + message);
     }
 
     @ParameterizedTest
@@ -172,11 +172,11 @@ class CatalogServiceTest {
             \t* The Proxy.DestinationServiceName configuration is invalid for a mesh-gateway
 
             """);
-        NodeService connected = new NodeServiceBuilder()
+        NodeService connectNative = new NodeServiceBuilder()
                 .service("n")
                 .connect(new ServiceConnect(true, null, null))
                 .build();
-        assertThat(rejection(node("x").service(connected)))
+        assertThat(rejection(node("x").service(connectNative)))
                 .isEqualTo("1 error occurred:\n\t* Port or SocketPath must be set for a Connect native service.\n\n");
     }
 

@@ -67,12 +67,12 @@ class OperatorServiceTest {
 
     @Test
     void everyServerReportsClusterHealthAndState() { // rows 121, 122
-        for (TestServer requested : List.of(first, second, third)) {
-            AutopilotHealthReply health = requested.call(OperatorMethods.SERVER_HEALTH, ANY);
+        for (TestServer server : List.of(first, second, third)) {
+            AutopilotHealthReply health = server.call(OperatorMethods.SERVER_HEALTH, ANY);
             assertThat(health.healthy()).isTrue();
             assertThat(health.failureTolerance()).isEqualTo(1);
             assertThat(health.servers()).hasSize(3).allMatch(AutopilotServerHealth::healthy);
-            AutopilotState state = requested.call(OperatorMethods.AUTOPILOT_STATE, ANY);
+            AutopilotState state = server.call(OperatorMethods.AUTOPILOT_STATE, ANY);
             assertThat(state.leader()).isEqualTo(TestServer.ID);
             assertThat(state.voters()).containsExactly(TestServer.ID, "1", "2");
             assertThat(state.servers()).containsOnlyKeys(TestServer.ID, "1", "2");
@@ -114,7 +114,7 @@ class OperatorServiceTest {
     @Test
     void reapedServerIsRemovedFromRaft() {
         third.close();
-        cluster.gossip.forgotten("server-2");
+        cluster.gossip.removeSilently("server-2");
         cluster.timers.advance(Duration.ofSeconds(12));
         assertThat(memberIds()).containsExactlyInAnyOrder(TestServer.ID, "1");
     }
@@ -135,7 +135,7 @@ class OperatorServiceTest {
     void stableServerIsPromotedWheneverItJoins() { // row 14.5
         cluster.timers.advance(Duration.ofMinutes(1));
         for (int second = 0; second < 10; second++) {
-            cluster.gossip.forgotten("server-1");
+            cluster.gossip.removeSilently("server-1");
             first.call(OperatorMethods.RAFT_REMOVE_PEER_BY_ID, peer("", "1"));
             cluster.timers.advance(Duration.ofSeconds(6));
             cluster.gossip.alive(FakeGossip.server("server-1", "1", 8301, Map.of()));
@@ -186,8 +186,8 @@ class OperatorServiceTest {
     @Test
     void replicatesTheAutopilotConfiguration() { // rows 119, 120
         AutopilotConfig before = first.call(OperatorMethods.AUTOPILOT_GET_CONFIGURATION, ANY);
-        assertThat(before.at(new RaftIndex(0, 0))).isEqualTo(AutopilotConfig.DEFAULT);
-        assertThat(set(before.at(new RaftIndex(0, 1)), true)).isFalse();
+        assertThat(before.withRaftIndex(new RaftIndex(0, 0))).isEqualTo(AutopilotConfig.DEFAULT);
+        assertThat(set(before.withRaftIndex(new RaftIndex(0, 1)), true)).isFalse();
         assertThat(set(before, true)).isTrue();
         assertThat(set(before, false)).isFalse();
         assertThat(second.call(OperatorMethods.AUTOPILOT_GET_CONFIGURATION, ANY)

@@ -84,10 +84,10 @@ class SessionServiceTest {
         soon   | Session TTL 'soon' invalid: time: invalid duration "soon"
         30     | Session TTL '30' invalid: time: missing unit in duration "30"
         """)
-    void rejectsInvalidTtls(String ttl, String text) { // http-api.md row 87
+    void rejectsInvalidTtls(String ttl, String message) { // http-api.md row 87
         assertThat(server.rejection(
                         SessionMethods.APPLY, create(session().ttl(ttl).build())))
-                .isEqualTo(text);
+                .isEqualTo(message);
     }
 
     @ParameterizedTest
@@ -119,9 +119,9 @@ class SessionServiceTest {
     @Test
     void expiresAtExactlyTwiceTheTtl() { // row 3.2
         String id = createSession(session().ttl("10s"));
-        server.pass(Duration.ofSeconds(20).minusMillis(1));
+        server.advance(Duration.ofSeconds(20).minusMillis(1));
         assertThat(exists(id)).isTrue();
-        server.pass(Duration.ofMillis(1));
+        server.advance(Duration.ofMillis(1));
         assertThat(exists(id)).isFalse();
     }
 
@@ -130,11 +130,11 @@ class SessionServiceTest {
         String id = createSession(session().ttl("10s"));
         long index = info(id).meta().index();
         for (int round = 0; round < 5; round++) {
-            server.pass(Duration.ofSeconds(19));
+            server.advance(Duration.ofSeconds(19));
             assertThat(renew(id)).isTrue();
         }
         assertThat(info(id).meta().index()).isEqualTo(index);
-        server.pass(Duration.ofSeconds(20));
+        server.advance(Duration.ofSeconds(20));
         assertThat(exists(id)).isFalse();
         assertThat(renew(id)).isFalse();
     }
@@ -142,7 +142,7 @@ class SessionServiceTest {
     @Test
     void sessionWithoutTtlNeverExpires() { // row 3.2
         String id = createSession(session().ttl("0s"));
-        server.pass(Duration.ofHours(50));
+        server.advance(Duration.ofHours(50));
         assertThat(exists(id)).isTrue();
         assertThat(renew(id)).isTrue();
     }
@@ -151,12 +151,12 @@ class SessionServiceTest {
     void lateTimerLeavesTimeToRenew() { // ARCHITECTURE.md section 3
         String id = createSession(session().ttl("10s"));
         server.clock.advance(Duration.ofMinutes(5));
-        server.pass(Duration.ZERO);
+        server.advance(Duration.ZERO);
         assertThat(exists(id)).isTrue();
         assertThat(renew(id)).isTrue();
-        server.pass(Duration.ofSeconds(19));
+        server.advance(Duration.ofSeconds(19));
         assertThat(exists(id)).isTrue();
-        server.pass(Duration.ofSeconds(1));
+        server.advance(Duration.ofSeconds(1));
         assertThat(exists(id)).isFalse();
     }
 
@@ -164,7 +164,7 @@ class SessionServiceTest {
     void lateTimerExpiresAnUnrenewedSession() {
         String id = createSession(session().ttl("10s"));
         server.clock.advance(Duration.ofMinutes(5));
-        server.pass(Duration.ofSeconds(3));
+        server.advance(Duration.ofSeconds(3));
         assertThat(exists(id)).isFalse();
     }
 
@@ -174,7 +174,7 @@ class SessionServiceTest {
         QueryOptions blocking = TestServer.blocking(info(id).meta().index());
         TestServer.Call<IndexedSessions> call =
                 server.start(SessionMethods.GET, new SessionSpecificRequest("", id, "", blocking));
-        server.pass(Duration.ofSeconds(20));
+        server.advance(Duration.ofSeconds(20));
         assertThat(call.value().sessions()).isNull();
     }
 
@@ -186,9 +186,9 @@ class SessionServiceTest {
         destroy(holder);
         assertThat(server.key("lock", "leader", "2", other)).isFalse();
         assertThat(server.key("lock", "leader", "2", "gone")).isFalse();
-        server.pass(Duration.ofSeconds(15).minusMillis(1));
+        server.advance(Duration.ofSeconds(15).minusMillis(1));
         assertThat(server.key("lock", "leader", "2", other)).isFalse();
-        server.pass(Duration.ofMillis(1));
+        server.advance(Duration.ofMillis(1));
         assertThat(server.key("lock", "leader", "2", other)).isTrue();
     }
 
@@ -212,9 +212,9 @@ class SessionServiceTest {
         destroy(holder);
         destroy(none);
         assertThat(server.key("lock", "none", "2", other)).isTrue();
-        server.pass(Duration.ofSeconds(59));
+        server.advance(Duration.ofSeconds(59));
         assertThat(server.key("lock", "long", "2", other)).isFalse();
-        server.pass(Duration.ofSeconds(1));
+        server.advance(Duration.ofSeconds(1));
         assertThat(server.key("lock", "long", "2", other)).isTrue();
     }
 

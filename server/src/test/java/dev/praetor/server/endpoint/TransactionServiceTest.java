@@ -79,7 +79,7 @@ class TransactionServiceTest {
     }
 
     @Test
-    void runsAllOrNothing() {
+    void isAtomic() {
         assertThat(write(key("set", "a", ""), key("set", "b", "")).results()).hasSize(2);
         TxnResponse failed = write(key("set", "c", ""), key("check-not-exists", "a", ""));
         assertThat(failed.results()).isNull();
@@ -112,14 +112,14 @@ class TransactionServiceTest {
     }
 
     @Test
-    void aTreeMayBeDeletedFromTheRoot() {
+    void deleteTreeAcceptsAnEmptyPrefix() {
         write(key("set", "a", ""));
         assertThat(write(key("delete-tree", "", "")).errors()).isNull();
         assertThat(server.get("a").entries()).isNull();
     }
 
     @Test
-    void aLockWithinItsDelayFails() { // semantics.md 2.9
+    void lockFailsDuringLockDelay() { // semantics.md 2.9
         String session = server.call(
                 SessionMethods.APPLY,
                 new SessionRequest(
@@ -153,10 +153,10 @@ class TransactionServiceTest {
 
     @Test
     void invalidReadHasNoQueryMeta() {
-        TxnReadResponse refused = read(key("get", "", ""));
-        assertThat(refused.response().errors()).containsExactly(new TxnError(0, "Must provide key"));
-        assertThat(refused.meta().index()).isZero();
-        assertThat(refused.meta().knownLeader()).isFalse();
+        TxnReadResponse rejected = read(key("get", "", ""));
+        assertThat(rejected.response().errors()).containsExactly(new TxnError(0, "Must provide key"));
+        assertThat(rejected.meta().index()).isZero();
+        assertThat(rejected.meta().knownLeader()).isFalse();
     }
 
     @Test

@@ -202,7 +202,7 @@ class MixedClusterTest {
         TestServer leader = start(NEWEST, NEWEST, NEWEST);
         leader.call(PUT, REQUEST);
         join(OLD);
-        leader.pass(Duration.ofMinutes(2));
+        leader.advance(Duration.ofMinutes(2));
         assertThat(leader.node.consensus().members()).map(Member::id).doesNotContain("3");
         assertThat(health(leader, "3").missingFeatures()).containsExactly("widgets");
         assertThat(leader.call(OperatorMethods.AUTOPILOT_STATE, DCSpecificRequestCodec.ZERO)

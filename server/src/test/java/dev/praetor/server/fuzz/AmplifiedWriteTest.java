@@ -76,7 +76,7 @@ final class AmplifiedWriteTest {
     }
 
     @Test
-    void boundsWhatChecksCopyBeforeTheLog() throws InterruptedException {
+    void rejectsAmplifiedChecksBeforeTheLog() throws InterruptedException {
         assertThat(register(node("a").service(web().tags(LARGE_TAGS).build()).checks(checks(50, "web"))))
                 .isEmpty();
         long index = server.leader.consensus().snapshot().index();
@@ -123,7 +123,7 @@ final class AmplifiedWriteTest {
         server.effective.clear();
 
         assertThat(error(CatalogMethods.REGISTER, deepest)).isEmpty();
-        server.pass(Duration.ofSeconds(10));
+        server.advance(Duration.ofSeconds(10));
 
         server.replicate();
         assertThat(server.effective).contains(MessageType.FEDERATION_STATE);

@@ -85,7 +85,7 @@ final class CommandFuzzTest {
                 } else {
                     propose(server, type, input.command());
                 }
-                server.pass(Duration.ofMillis(random.nextInt(1_000)));
+                server.advance(Duration.ofMillis(random.nextInt(1_000)));
                 server.replicate();
                 assertThat(Tasks.failures()).as("failed background tasks").isEqualTo(failedTasks);
                 if (step % STEPS_BETWEEN_COMPARISONS == 0) {
@@ -98,14 +98,14 @@ final class CommandFuzzTest {
         }
         restore(server, server.save(), true);
         restore(server, server.save(), false);
-        server.pass(Duration.ofMinutes(1));
+        server.advance(Duration.ofMinutes(1));
         server.replicate();
         server.compareAndRestartFollower();
         assertThat(Tasks.failures()).as("%s: failed background tasks", name).isEqualTo(failedTasks);
     }
 
     private <Q extends Record> void call(ReplicatedServer server, Generators.Call<Q> call) throws InterruptedException {
-        Q request = mutated(call.request(), call.method().requestCodec());
+        Q request = mutate(call.request(), call.method().requestCodec());
         if (request == null) {
             return;
         }
@@ -117,7 +117,7 @@ final class CommandFuzzTest {
 
     @SuppressWarnings("unchecked") // a generator returns the request of its type
     private void propose(ReplicatedServer server, CommandType type, Record generated) throws InterruptedException {
-        Record request = mutated(generated, (Codec<Record>) type.codec());
+        Record request = mutate(generated, (Codec<Record>) type.codec());
         if (request instanceof ConfigEntryRequest write) {
             if (write.entry() == null) {
                 // No proposer omits the entry, and such a command has no encoding.
@@ -125,7 +125,7 @@ final class CommandFuzzTest {
             }
             // Every proposer sets the hash, and loading a snapshot fills in a missing one.
             request = new ConfigEntryRequest(
-                    write.datacenter(), write.op(), EntryHash.hashed(write.entry()), write.writeRequest());
+                    write.datacenter(), write.op(), EntryHash.withHash(write.entry()), write.writeRequest());
         }
         if (request instanceof ConfigBatchRequest batch
                 && batch.writesOrEmpty().stream().anyMatch(write -> write.entry() == null)) {
@@ -160,7 +160,7 @@ final class CommandFuzzTest {
     }
 
     /** Returns the mutated request as a server decodes it, or null if it cannot cross the network. */
-    private <Q extends Record> @Nullable Q mutated(Q generated, Codec<Q> codec) {
+    private <Q extends Record> @Nullable Q mutate(Q generated, Codec<Q> codec) {
         Q request = generated;
         for (int count = random.nextInt(5) - 1; count > 0; count--) {
             request = mutator.mutate(request);

@@ -171,12 +171,12 @@ final class Generators {
 
     Input next(CommandType type) {
         return switch (type.name()) {
-            case "REGISTER" -> both(CatalogMethods.REGISTER, register());
+            case "REGISTER" -> commandAndCall(CatalogMethods.REGISTER, register());
             case "DEREGISTER" ->
-                both(
+                commandAndCall(
                         CatalogMethods.DEREGISTER,
                         new DeregisterRequest("dc1", node(), any("", name()), any("", "c"), "", TOKEN));
-            case "KVS" -> both(KvMethods.APPLY, new KVSRequest("dc1", keyVerb(), entry(), TOKEN));
+            case "KVS" -> commandAndCall(KvMethods.APPLY, new KVSRequest("dc1", keyVerb(), entry(), TOKEN));
             case "SESSION" -> input(session(id()), SessionMethods.APPLY, session(any("", id())));
             case "TOMBSTONE" -> new Input(new TombstoneRequest("dc1", "reap", random.nextInt(500), TOKEN), null);
             case "COORDINATES" ->
@@ -186,9 +186,10 @@ final class Generators {
                         new CoordinateUpdateRequest("dc1", node(), "", coordinate(), TOKEN));
             case "PREPARED_QUERY" -> input(query(id()), QueryMethods.APPLY, query(any("", id())));
             case "TXN" ->
-                both(TxnMethods.APPLY, new TxnRequest("dc1", List.of(operation(), operation(), operation()), TOKEN));
+                commandAndCall(
+                        TxnMethods.APPLY, new TxnRequest("dc1", List.of(operation(), operation(), operation()), TOKEN));
             case "AUTOPILOT" ->
-                both(
+                commandAndCall(
                         OperatorMethods.AUTOPILOT_SET_CONFIGURATION,
                         new AutopilotSetConfigRequest("dc1", AutopilotConfig.DEFAULT, random.nextBoolean(), TOKEN));
             case "ACL_BOOTSTRAP" ->
@@ -249,10 +250,10 @@ final class Generators {
                         new ACLAuthMethodDeleteRequest(name(), "dc1", TOKEN));
             case "CONNECT_CA" -> caChange();
             case "CONNECT_CA_LEAF" -> new Input(CALeafRequest.INCREMENT_INDEX, null);
-            case "FEDERATION_STATE" -> both(FederationMethods.APPLY, federationState());
+            case "FEDERATION_STATE" -> commandAndCall(FederationMethods.APPLY, federationState());
             case "CONFIG_ENTRY" -> config();
             case "CONFIG_BATCH" ->
-                both(
+                commandAndCall(
                         ConfigMethods.APPLY_BATCH,
                         ConfigBatchRequest.command(List.of(
                                 ConfigBatchRequest.upsert(configEntry()), ConfigBatchRequest.upsert(configEntry()))));
@@ -286,7 +287,7 @@ final class Generators {
         };
     }
 
-    private static <Q extends Record> Input both(Method<Q, ?> method, Q request) {
+    private static <Q extends Record> Input commandAndCall(Method<Q, ?> method, Q request) {
         return input(request, method, request);
     }
 
@@ -474,7 +475,7 @@ final class Generators {
                 new CAConfiguration(id(), "consul", Map.of("LeafCertTTL", any("2h", "3h")), null, false, NO_INDEX);
         CARoot root = new CARootBuilder().id(name()).active(true).build();
         CAConsulProviderState key = new CAConsulProviderState(name(), "", "", "", NO_INDEX);
-        return both(
+        return commandAndCall(
                 ConnectCaMethods.CONFIGURATION_SET,
                 new CARequest(CARequest.SET_ROOTS_AND_CONFIG, "dc1", 0, List.of(root), config, key, TOKEN));
     }
@@ -501,8 +502,8 @@ final class Generators {
                     new IntentionRequest("dc1", any("create", "upsert", "delete"), intention, TOKEN));
         }
         return operation.startsWith("delete")
-                ? both(ConfigMethods.DELETE, request)
-                : both(ConfigMethods.APPLY, request);
+                ? commandAndCall(ConfigMethods.DELETE, request)
+                : commandAndCall(ConfigMethods.APPLY, request);
     }
 
     ConfigEntry configEntry() {

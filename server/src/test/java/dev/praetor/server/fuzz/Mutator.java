@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Mutator {
 
-    private static final List<String> TEXTS = List.of(
+    private static final List<String> STRINGS = List.of(
             "",
             "",
             "web",
@@ -93,8 +93,8 @@ final class Mutator {
 
     byte[] mutateBytes(byte[] encoded) {
         byte[] changed = encoded.clone();
-        int at = random.nextInt(changed.length);
-        changed[at] = (byte) (random.nextBoolean() ? random.nextInt() : changed[at] ^ (1 << random.nextInt(8)));
+        int offset = random.nextInt(changed.length);
+        changed[offset] = (byte) (random.nextBoolean() ? random.nextInt() : changed[offset] ^ (1 << random.nextInt(8)));
         return changed;
     }
 
@@ -134,12 +134,12 @@ final class Mutator {
         }
         if (value instanceof List<?> list && !list.isEmpty()) {
             List<Object> changed = new ArrayList<>(list);
-            int at = random.nextInt(list.size());
+            int offset = random.nextInt(list.size());
             switch (random.nextInt(8)) {
-                case 0 -> changed.remove(at);
-                case 1 -> changed.add(list.get(at));
+                case 0 -> changed.remove(offset);
+                case 1 -> changed.add(list.get(offset));
                 case 2 -> changed.add(create(argument(type, 0)));
-                default -> changed.set(at, mutate(list.get(at), argument(type, 0)));
+                default -> changed.set(offset, mutate(list.get(offset), argument(type, 0)));
             }
             return changed;
         }
@@ -161,8 +161,8 @@ final class Mutator {
         }
         Class<?> raw = (Class<?>) type;
         return switch (raw.getSimpleName()) {
-            case "String" -> any(TEXTS);
-            case "Bytes" -> Bytes.of(any(TEXTS));
+            case "String" -> any(STRINGS);
+            case "Bytes" -> Bytes.of(any(STRINGS));
             case "boolean", "Boolean" -> random.nextBoolean();
             case "int", "Integer" -> any(NUMBERS).intValue();
             case "long", "Long" -> any(NUMBERS);
@@ -170,14 +170,14 @@ final class Mutator {
             case "float" -> any(DECIMALS).floatValue();
             case "Duration" -> Duration.ofNanos(any(NUMBERS));
             case "Instant" -> any(TIMES);
-            case "Object" -> freeValue();
+            case "Object" -> arbitraryValue();
             case "ConfigEntry" -> new Generators(random).configEntry();
             default -> createRecord(raw);
         };
     }
 
-    private Object freeValue() {
-        Object value = any(List.of(any(TEXTS), any(NUMBERS), any(DECIMALS), true, List.of()));
+    private Object arbitraryValue() {
+        Object value = any(List.of(any(STRINGS), any(NUMBERS), any(DECIMALS), true, List.of()));
         for (int depth = any(List.of(0, 0, 1, 2, 490, 1_015 + random.nextInt(10))); depth > 0; depth--) {
             value = depth % 2 == 0 ? List.of(value) : Map.of("k", value);
         }

@@ -100,11 +100,11 @@ final class ReplicatedServer implements AutoCloseable {
             follower.restore(machine.snapshot());
             return LocalConsensus.start(settings.nodeId(), cluster, machine, recording(machine, listener), executor);
         });
-        pass(Duration.ZERO);
+        advance(Duration.ZERO);
     }
 
     /** Advances the clock and runs the work that becomes due. */
-    void pass(Duration time) {
+    void advance(Duration time) {
         timers.advance(time);
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
             task.run();
@@ -123,23 +123,23 @@ final class ReplicatedServer implements AutoCloseable {
     }
 
     private static ServerSettings settings() {
-        ServerSettings plain = TestServer.settings();
+        ServerSettings base = TestServer.settings();
         return new ServerSettings(
-                plain.datacenter(),
-                plain.primary(),
-                plain.nodeName(),
-                plain.nodeId(),
-                plain.address(),
-                plain.serverPort(),
-                plain.grpcPort(),
-                plain.grpcTlsPort(),
-                plain.version(),
+                base.datacenter(),
+                base.primary(),
+                base.nodeName(),
+                base.nodeId(),
+                base.address(),
+                base.serverPort(),
+                base.grpcPort(),
+                base.grpcTlsPort(),
+                base.version(),
                 null,
                 true,
                 0,
                 1,
-                plain.snapshots(),
-                plain.autopilot(),
+                base.snapshots(),
+                base.autopilot(),
                 new AclSettings(
                         true,
                         false,
@@ -148,8 +148,8 @@ final class ReplicatedServer implements AutoCloseable {
                         Generators.ROOT,
                         UnaryOperator.identity(),
                         Duration.ofMinutes(1)),
-                plain.timings(),
-                plain.watches(),
+                base.timings(),
+                base.watches(),
                 List.of(),
                 ConnectSettings.DEFAULT);
     }

@@ -39,7 +39,7 @@ class CheckHistoryTest {
     }
 
     /** Registers a critical check. */
-    private void fails(CheckHistory history, String check, boolean proposedHere) {
+    private void registerCritical(CheckHistory history, String check, boolean proposedLocally) {
         index++;
         Applied applied = machine.apply(
                 index,
@@ -53,7 +53,7 @@ class CheckHistoryTest {
                                         .status("critical")
                                         .build())
                                 .build()));
-        history.applied(proposedHere);
+        history.applied(proposedLocally);
         history.committed(machine.snapshot(), applied.changes());
     }
 
@@ -74,24 +74,24 @@ class CheckHistoryTest {
     void reportsOnlyUpperBoundsAfterOutage() {
         try (CheckHistory history = history()) {
             history.leadership(WITH_LEADER);
-            fails(history, "caught up", false);
+            registerCritical(history, "caught up", false);
             assertThat(since(history, "caught up")).isEqualTo(beforeNow());
             timers.advance(Duration.ofMinutes(2));
-            fails(history, "followed", false);
+            registerCritical(history, "followed", false);
             assertThat(since(history, "followed")).isEqualTo(exactlyNow());
 
             history.leadership(NO_LEADER);
             timers.advance(Duration.ofSeconds(2));
             history.leadership(WITH_LEADER);
-            fails(history, "after an election", false);
+            registerCritical(history, "after an election", false);
             assertThat(since(history, "after an election")).isEqualTo(exactlyNow());
 
             history.leadership(NO_LEADER);
             timers.advance(Duration.ofHours(1));
             history.leadership(WITH_LEADER);
-            fails(history, "late", false);
+            registerCritical(history, "late", false);
             assertThat(since(history, "late")).isEqualTo(beforeNow());
-            fails(history, "proposed here", true);
+            registerCritical(history, "proposed here", true);
             assertThat(since(history, "proposed here")).isEqualTo(exactlyNow());
         }
     }
@@ -100,13 +100,13 @@ class CheckHistoryTest {
     void survivesRestart() {
         CheckHistory.Since expected;
         try (CheckHistory history = history()) {
-            fails(history, "old", true);
+            registerCritical(history, "old", true);
             expected = exactlyNow();
         }
         timers.advance(Duration.ofDays(1));
         CheckHistory restarted = history();
         assertThat(since(restarted, "old")).isEqualTo(expected);
-        fails(restarted, "new", true);
+        registerCritical(restarted, "new", true);
         CheckHistory.Since later = exactlyNow();
         timers.advance(Duration.ofMinutes(2));
         assertThat(since(history(), "new")).as("after a kill").isEqualTo(later);
@@ -115,12 +115,12 @@ class CheckHistoryTest {
     @Test
     void corruptFileLosesOnlyTheHistory() throws IOException {
         try (CheckHistory history = history()) {
-            fails(history, "old", true);
+            registerCritical(history, "old", true);
         }
         Path file = directory.resolve("check-history");
-        byte[] whole = Files.readAllBytes(file);
-        for (int length = 0; length < whole.length; length++) {
-            Files.write(file, Arrays.copyOf(whole, length));
+        byte[] content = Files.readAllBytes(file);
+        for (int length = 0; length < content.length; length++) {
+            Files.write(file, Arrays.copyOf(content, length));
             assertThat(since(history(), "old")).isEqualTo(beforeNow());
         }
     }

@@ -27,7 +27,7 @@ class IndexTimesTest {
     void newerTimesAreMorePrecise() {
         Random random = new Random(Long.getLong("praetor.seed", 1));
         IndexTimes times = new IndexTimes();
-        TreeMap<Long, Long> truth = new TreeMap<>();
+        TreeMap<Long, Long> actualTimes = new TreeMap<>();
         long now = START;
         long index = 10;
         while (now < START + 40 * DAY) {
@@ -35,11 +35,11 @@ class IndexTimesTest {
             now += random.nextInt(5) == 0 ? random.nextLong(HOUR) : random.nextLong(2_000);
             index += 1 + random.nextInt(3);
             times.reached(index, now, true);
-            truth.put(index, now);
+            actualTimes.put(index, now);
         }
         assertThat(times.moments()).hasSizeLessThan(10_000);
         int exact = 0;
-        for (Map.Entry<Long, Long> each : truth.entrySet()) {
+        for (Map.Entry<Long, Long> each : actualTimes.entrySet()) {
             Moment instant = Objects.requireNonNull(times.of(each.getKey()));
             long age = now - each.getValue();
             assertThat(instant.millis()).isGreaterThanOrEqualTo(each.getValue());

@@ -64,8 +64,8 @@ class StatusIndexesTest {
         final StateMachine machine = new StateMachine();
         final List<Command> commands = new ArrayList<>();
         final List<StateSnapshot> states = new ArrayList<>();
-        final List<StatusIndexes> remembered = new ArrayList<>();
-        final Map<String, Long> truth = new HashMap<>();
+        final List<StatusIndexes> tracked = new ArrayList<>();
+        final Map<String, Long> expectedIndexes = new HashMap<>();
         final Map<String, String> statuses = new HashMap<>();
     }
 
@@ -82,31 +82,32 @@ class StatusIndexesTest {
             StateSnapshot state = log.machine.snapshot();
             indexes.changed(state, applied.changes());
             log.states.add(state);
-            log.remembered.add(new StatusIndexes(indexes.statuses(), indexes.known(), indexes.floor()));
-            note(log, state, index);
+            log.tracked.add(new StatusIndexes(indexes.statuses(), indexes.lastIndex(), indexes.floor()));
+            recordExpected(log, state, index);
         }
         return log;
     }
 
-    private static void note(Log log, StateSnapshot state, long index) {
-        Map<String, String> now = new HashMap<>();
-        forEachCheck(state, check -> now.put(check.node() + check.checkId(), check.status()));
-        now.forEach((check, status) -> {
+    private static void recordExpected(Log log, StateSnapshot state, long index) {
+        Map<String, String> current = new HashMap<>();
+        forEachCheck(state, check -> current.put(check.node() + check.checkId(), check.status()));
+        current.forEach((check, status) -> {
             if (!status.equals(log.statuses.get(check))) {
-                log.truth.put(check, index);
+                log.expectedIndexes.put(check, index);
             }
         });
         log.statuses.clear();
-        log.statuses.putAll(now);
+        log.statuses.putAll(current);
     }
 
-    private static void check(StatusIndexes indexes, Log log, boolean all, String what) {
+    private static void check(StatusIndexes indexes, Log log, boolean all, String description) {
         forEachCheck(log.machine.snapshot(), check -> {
             Long found = indexes.of(check);
-            Long expected =
-                    check.status().equals(StatusIndexes.PASSING) ? null : log.truth.get(check.node() + check.checkId());
+            Long expected = check.status().equals(StatusIndexes.PASSING)
+                    ? null
+                    : log.expectedIndexes.get(check.node() + check.checkId());
             if (found != null || all) {
-                assertThat(found).as("%s: %s", what, check).isEqualTo(expected);
+                assertThat(found).as("%s: %s", description, check).isEqualTo(expected);
             }
         });
     }
@@ -115,7 +116,7 @@ class StatusIndexesTest {
     void tracksStatusChangesButNotOutputChanges() {
         for (int round = 0; round < ROUNDS; round++) {
             Log log = log(40);
-            check(log.remembered.getLast(), log, true, "seed " + seed + " round " + round);
+            check(log.tracked.getLast(), log, true, "seed " + seed + " round " + round);
         }
     }
 
@@ -125,23 +126,24 @@ class StatusIndexesTest {
             Log log = log(60);
             int saved = random.nextInt(60);
             int snapshot = random.nextInt(60);
-            StatusIndexes indexes = log.remembered.get(saved);
+            StatusIndexes indexes = log.tracked.get(saved);
             StateMachine machine = new StateMachine();
             machine.restore(log.states.get(snapshot));
             indexes.replaced(machine.snapshot());
-            for (int at = snapshot + 1; at < 60; at++) {
-                Applied applied = machine.apply(at + 1, log.commands.get(at));
+            for (int position = snapshot + 1; position < 60; position++) {
+                Applied applied = machine.apply(position + 1, log.commands.get(position));
                 indexes.changed(machine.snapshot(), applied.changes());
             }
-            String what = "seed " + seed + " round " + round + ", remembered at " + saved + ", begun at " + snapshot;
-            check(indexes, log, saved >= snapshot, what);
+            String description =
+                    "seed " + seed + " round " + round + ", remembered at " + saved + ", begun at " + snapshot;
+            check(indexes, log, saved >= snapshot, description);
         }
     }
 
     @Test
     void userRestoreClearsAllStatuses() {
         Log log = log(40);
-        StatusIndexes indexes = log.remembered.getLast();
+        StatusIndexes indexes = log.tracked.getLast();
         log.machine.replace(41, log.states.get(20));
         indexes.replaced(log.machine.snapshot());
         assertThat(indexes.statuses()).isEmpty();

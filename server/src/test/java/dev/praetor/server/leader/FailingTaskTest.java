@@ -83,7 +83,7 @@ final class FailingTaskTest {
     }
 
     @Test
-    void stopsAllDutiesAndRetriesWhenLeadershipIsLost() {
+    void stopsAllTasksAndRetriesWhenLeadershipIsLost() {
         FakeTask healthy = tasks.add("healthy", FakeTask::new);
         FakeTask failing = tasks.add("failing_stop", FakeTask::new);
         failing.broken = true;

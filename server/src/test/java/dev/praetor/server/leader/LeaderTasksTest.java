@@ -76,10 +76,10 @@ class LeaderTasksTest {
     void reconcileUndoesManualDeregistration() { // row 4.8
         deregister(TestServer.NODE, "consul");
         assertThat(consul()).isEmpty();
-        server.pass(Duration.ofSeconds(60));
+        server.advance(Duration.ofSeconds(60));
         assertThat(consul()).hasSize(1);
         deregister(TestServer.NODE, "");
-        server.pass(Duration.ofSeconds(60));
+        server.advance(Duration.ofSeconds(60));
         assertThat(consul()).hasSize(1);
     }
 
@@ -94,34 +94,35 @@ class LeaderTasksTest {
                         .nodeMeta(Map.of("rack", "1"))
                         .build());
         deregister(TestServer.NODE, "consul");
-        server.pass(Duration.ofSeconds(60));
+        server.advance(Duration.ofSeconds(60));
         assertThat(consul().getFirst().node().meta()).containsEntry("rack", "1");
     }
 
     @Test
     void writesNothingWhenNothingDiffers() {
         // By then the leader has reported its datacenter's mesh gateways.
-        server.pass(Duration.ofSeconds(5));
+        server.advance(Duration.ofSeconds(5));
         long index = server.node.consensus().stats().lastLogIndex();
-        server.pass(Duration.ofMinutes(10));
+        server.advance(Duration.ofMinutes(10));
         assertThat(server.node.consensus().stats().lastLogIndex()).isEqualTo(index);
     }
 
     @Test
     void removesNonMemberNodesWithSerfHealth() { // row 4.9
-        RegisterRequestBuilder stranger =
+        RegisterRequestBuilder nonMember =
                 new RegisterRequestBuilder().node("stranger").address("10.0.0.1");
-        server.call(CatalogMethods.REGISTER, stranger.build());
-        server.pass(Duration.ofSeconds(60));
+        server.call(CatalogMethods.REGISTER, nonMember.build());
+        server.advance(Duration.ofSeconds(60));
         assertThat(new GetNodeServices("stranger")
                         .run(server.node.consensus().snapshot())
                         .value())
                 .isNotNull();
         server.call(
                 CatalogMethods.REGISTER,
-                stranger.check(new HealthCheckBuilder().checkId("serfHealth").build())
+                nonMember
+                        .check(new HealthCheckBuilder().checkId("serfHealth").build())
                         .build());
-        server.pass(Duration.ofSeconds(60));
+        server.advance(Duration.ofSeconds(60));
         assertThat(new GetNodeServices("stranger")
                         .run(server.node.consensus().snapshot())
                         .value())
@@ -134,16 +135,16 @@ class LeaderTasksTest {
     }
 
     @Test
-    void tombstonesKeepTheIndexOfAListRisingUntilTheyAreReaped() { // row 2.10
+    void listIndexStaysMonotonicAcrossTombstoneReaping() { // row 2.10
         server.put("dir/a", "1");
         server.put("dir/b", "1");
         long before = server.listIndex("dir/");
         server.key("delete", "dir/b", "", "");
         long after = server.listIndex("dir/");
         assertThat(after).isGreaterThan(before);
-        server.pass(Duration.ofMinutes(15).minusSeconds(1));
+        server.advance(Duration.ofMinutes(15).minusSeconds(1));
         assertThat(server.tombstones()).isEqualTo(1);
-        server.pass(Duration.ofMinutes(1));
+        server.advance(Duration.ofMinutes(1));
         assertThat(server.tombstones()).isZero();
         assertThat(server.listIndex("dir/")).isGreaterThanOrEqualTo(after);
     }
@@ -152,7 +153,7 @@ class LeaderTasksTest {
     void reapingWakesNoBlockingQueries() { // ARCHITECTURE.md section 3
         server.put("dir/a", "1");
         server.key("delete", "dir/a", "", "");
-        server.pass(Duration.ofMinutes(10));
+        server.advance(Duration.ofMinutes(10));
         TestServer.Call<?> waiting = server.start(
                 KvMethods.LIST,
                 new KeyRequest(
@@ -162,7 +163,7 @@ class LeaderTasksTest {
                                 .maxQueryTime(Duration.ofMinutes(10))
                                 .build()));
         assertThat(server.tombstones()).isEqualTo(1);
-        server.pass(Duration.ofMinutes(9));
+        server.advance(Duration.ofMinutes(9));
         assertThat(server.tombstones()).isZero();
         assertThat(waiting.isDone()).isFalse();
     }

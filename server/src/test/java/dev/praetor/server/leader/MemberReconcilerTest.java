@@ -54,7 +54,7 @@ class MemberReconcilerTest {
         return Objects.requireNonNull(CatalogReads.check(server.node.consensus().snapshot(), name, "serfHealth"));
     }
 
-    private static long written(TestServer server) {
+    private static long lastLogIndex(TestServer server) {
         return server.node.consensus().stats().lastLogIndex();
     }
 
@@ -142,7 +142,7 @@ class MemberReconcilerTest {
                 Map.of(),
                 MemberStatus.ALIVE,
                 FakeGossip.client("x", ID).versions()));
-        server.pass(Duration.ofMinutes(2));
+        server.advance(Duration.ofMinutes(2));
         assertThat(node(server, "stranger")).isNull();
     }
 
@@ -175,11 +175,11 @@ class MemberReconcilerTest {
         gossip.alive(FakeGossip.client("web-1", ID));
         gossip.failed("web-1");
         // By then the leader has reported its datacenter's mesh gateways.
-        server.pass(Duration.ofSeconds(5));
-        long before = written(server);
+        server.advance(Duration.ofSeconds(5));
+        long before = lastLogIndex(server);
         gossip.failed("web-1");
-        server.pass(Duration.ofMinutes(10));
-        assertThat(written(server)).isEqualTo(before);
+        server.advance(Duration.ofMinutes(10));
+        assertThat(lastLogIndex(server)).isEqualTo(before);
     }
 
     @Test
@@ -230,7 +230,7 @@ class MemberReconcilerTest {
         cluster.rule = server -> server.name().equals("alien") ? "it is not a Praetor server" : "";
         TestServer server = leader();
         gossip.alive(FakeGossip.server("alien", ID, 8309, Map.of()));
-        server.pass(Duration.ofMinutes(2));
+        server.advance(Duration.ofMinutes(2));
         assertThat(server.node.consensus().members()).hasSize(1);
         assertThat(serfHealth(server, "alien").status()).isEqualTo("passing");
     }
@@ -268,7 +268,7 @@ class MemberReconcilerTest {
         cluster.consensus.isolate(List.of(TestServer.ID));
         cluster.consensus.heal();
         assertThat(node(server, "web-1")).isNotNull();
-        server.pass(Duration.ofMinutes(3));
+        server.advance(Duration.ofMinutes(3));
         assertThat(node(server, "web-1")).isNull();
     }
 

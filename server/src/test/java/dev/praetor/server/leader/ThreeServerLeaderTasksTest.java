@@ -31,7 +31,7 @@ class ThreeServerLeaderTasksTest {
 
     @BeforeEach
     void elect() {
-        first.pass(TestCluster.ELECTION);
+        first.advance(TestCluster.ELECTION);
         assertThat(first.node.consensus().leadership().leading()).isTrue();
     }
 
@@ -43,13 +43,13 @@ class ThreeServerLeaderTasksTest {
     /** Isolates the first server so that the second becomes leader. */
     private void changeLeader() {
         cluster.consensus.isolate(List.of(TestCluster.id(0)));
-        second.pass(TestCluster.ELECTION.multipliedBy(2));
+        second.advance(TestCluster.ELECTION.multipliedBy(2));
         assertThat(second.node.consensus().leadership().leading()).isTrue();
         cluster.consensus.heal();
     }
 
-    private String session(TestServer through) {
-        return through.call(
+    private String session(TestServer via) {
+        return via.call(
                 SessionMethods.APPLY,
                 new SessionRequest(
                         "",
@@ -62,29 +62,29 @@ class ThreeServerLeaderTasksTest {
                         TestServer.NO_TOKEN));
     }
 
-    private static boolean has(TestServer server, String session) {
+    private static boolean hasSession(TestServer server, String session) {
         return new GetSession(session).run(server.node.consensus().snapshot()).value() != null;
     }
 
-    private void renew(TestServer through, String session) {
-        through.call(SessionMethods.RENEW, new SessionSpecificRequest("", session, "", TestServer.DEFAULT));
+    private void renew(TestServer via, String session) {
+        via.call(SessionMethods.RENEW, new SessionSpecificRequest("", session, "", TestServer.DEFAULT));
     }
 
     @Test
-    void sessionsThatAreRenewedThroughAFollowerOutliveTheirLeader() { // row 3.2
-        String kept = session(third);
+    void sessionsRenewedViaAFollowerSurviveLeaderChange() { // row 3.2
+        String renewed = session(third);
         String idle = session(third);
-        first.pass(Duration.ofSeconds(15));
+        first.advance(Duration.ofSeconds(15));
         changeLeader();
         assertThat(first.node.expiringSessions()).isZero();
         assertThat(second.node.expiringSessions()).isEqualTo(2);
         for (int round = 0; round < 4; round++) {
-            renew(third, kept);
-            third.pass(Duration.ofSeconds(10));
+            renew(third, renewed);
+            third.advance(Duration.ofSeconds(10));
         }
         for (TestServer server : List.of(first, second, third)) {
-            assertThat(has(server, kept)).isTrue();
-            assertThat(has(server, idle)).isFalse();
+            assertThat(hasSession(server, renewed)).isTrue();
+            assertThat(hasSession(server, idle)).isFalse();
         }
     }
 
@@ -93,11 +93,11 @@ class ThreeServerLeaderTasksTest {
         String holder = session(first);
         assertThat(first.key("lock", "leader", "1", holder)).isTrue();
         changeLeader();
-        second.pass(Duration.ofSeconds(19));
+        second.advance(Duration.ofSeconds(19));
         String other = session(third);
-        assertThat(has(second, holder)).isFalse();
+        assertThat(hasSession(second, holder)).isFalse();
         assertThat(third.key("lock", "leader", "2", other)).isFalse();
-        second.pass(Duration.ofSeconds(15));
+        second.advance(Duration.ofSeconds(15));
         assertThat(third.key("lock", "leader", "2", other)).isTrue();
     }
 
@@ -106,14 +106,14 @@ class ThreeServerLeaderTasksTest {
         first.put("dir/a", "1");
         first.put("dir/b", "1");
         first.key("delete", "dir/b", "", "");
-        first.pass(Duration.ofMinutes(10));
+        first.advance(Duration.ofMinutes(10));
         changeLeader();
         long index = third.listIndex("dir/");
-        second.pass(Duration.ofMinutes(14));
+        second.advance(Duration.ofMinutes(14));
         for (TestServer server : List.of(first, second, third)) {
             assertThat(server.tombstones()).isEqualTo(1);
         }
-        second.pass(Duration.ofMinutes(2));
+        second.advance(Duration.ofMinutes(2));
         for (TestServer server : List.of(first, second, third)) {
             assertThat(server.tombstones()).isZero();
             assertThat(server.listIndex("dir/")).isGreaterThanOrEqualTo(index);
@@ -140,9 +140,9 @@ class ThreeServerLeaderTasksTest {
         cluster.gossip.failed("web-1");
         cluster.consensus.isolate(List.of(TestCluster.id(0)));
         cluster.gossip.reaped("web-1");
-        second.pass(TestCluster.ELECTION.multipliedBy(2));
+        second.advance(TestCluster.ELECTION.multipliedBy(2));
         cluster.consensus.heal();
-        second.pass(Duration.ofMinutes(2));
+        second.advance(Duration.ofMinutes(2));
         for (TestServer server : List.of(first, second, third)) {
             assertThat(hasNode(server, "web-1")).isFalse();
         }
@@ -150,20 +150,20 @@ class ThreeServerLeaderTasksTest {
 
     @Test
     void forceLeaveRemovesServerFromCatalogAndRaft() { // wire-gossip.md rows 9.5, 9.6
-        forcesToLeave(false);
+        assertForceLeave(false);
     }
 
     @Test
     void forceLeaveWithPruneRemovesServerFromCatalogAndRaft() { // wire-gossip.md rows 9.5, 9.6
-        forcesToLeave(true);
+        assertForceLeave(true);
     }
 
-    private void forcesToLeave(boolean prune) {
+    private void assertForceLeave(boolean prune) {
         third.close();
         cluster.gossip.failed("server-2");
         ForceLeave follower = new ForceLeave(cluster.gossip.pools("server-1"), TestServer.DATACENTER);
         follower.inBothPools("SERVER-2", prune).whenDone(_ -> {});
-        first.pass(Duration.ofSeconds(1));
+        first.advance(Duration.ofSeconds(1));
         assertThat(cluster.gossip.pools("server-1").lan().members())
                 .extracting(member -> member.name() + " " + member.status().text())
                 .containsExactlyElementsOf(

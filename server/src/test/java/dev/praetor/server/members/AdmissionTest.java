@@ -1,7 +1,7 @@
 package dev.praetor.server.members;
 
 import static dev.praetor.server.members.TestMembers.client;
-import static dev.praetor.server.members.TestMembers.ours;
+import static dev.praetor.server.members.TestMembers.praetorServer;
 import static dev.praetor.server.members.TestMembers.server;
 import static dev.praetor.server.members.TestMembers.with;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -81,15 +81,15 @@ class AdmissionTest {
     /** Observed in Consul 1.21.4: a member that is not a valid server may belong to any datacenter. */
     @Test
     void memberWithInvalidTagsIsNotAServer() {
-        Member far = with(server("s9", "9"), "dc", "dc9");
+        Member remote = with(server("s9", "9"), "dc", "dc9");
         for (String tag : List.of("port", "expect", "raft_vsn", "wan_join_port", "ft_x", "build", "vsn", "sl_a")) {
-            assertThat(lan.reject(List.of(with(far, tag, "x")))).as(tag).isNull();
+            assertThat(lan.reject(List.of(with(remote, tag, "x")))).as(tag).isNull();
         }
-        assertThat(lan.reject(List.of(with(far, "grpc_port", "0")))).isNull();
-        assertThat(lan.reject(List.of(with(with(far, "grpc_port", "x"), "grpc_tls_port", "5"))))
+        assertThat(lan.reject(List.of(with(remote, "grpc_port", "0")))).isNull();
+        assertThat(lan.reject(List.of(with(with(remote, "grpc_port", "x"), "grpc_tls_port", "5"))))
                 .isNotNull();
-        assertThat(lan.reject(List.of(with(far, "sl_a", "1.2.3.4:5")))).isNotNull();
-        assertThat(lan.reject(List.of(with(far, "grpc_port", "70000")))).isNotNull();
+        assertThat(lan.reject(List.of(with(remote, "sl_a", "1.2.3.4:5")))).isNotNull();
+        assertThat(lan.reject(List.of(with(remote, "grpc_port", "70000")))).isNotNull();
     }
 
     @Test
@@ -109,10 +109,10 @@ class AdmissionTest {
         assertThat(WanFloodJoiner.missing(
                         "dc1",
                         List.of(
-                                ours("s1", "1"),
-                                ours("s2", "2"),
-                                ours("s3", "3").with(MemberStatus.FAILED),
-                                with(ours("s4", "4"), "wan_join_port", "0"),
+                                praetorServer("s1", "1"),
+                                praetorServer("s2", "2"),
+                                praetorServer("s3", "3").with(MemberStatus.FAILED),
+                                with(praetorServer("s4", "4"), "wan_join_port", "0"),
                                 server("s6", "6"),
                                 client("c1", "5")),
                         List.of(wanMember, other)))

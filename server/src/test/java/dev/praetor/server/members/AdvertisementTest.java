@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 /** Advertising a server alongside non-Praetor servers (ARCHITECTURE.md section 8). */
 class AdvertisementTest {
 
-    private final List<Member> members = new ArrayList<>(List.of(TestMembers.ours("me", "id-me")));
+    private final List<Member> members = new ArrayList<>(List.of(TestMembers.praetorServer("me", "id-me")));
     private final List<Map<String, String>> lanUpdates = new ArrayList<>();
 
     private final List<Boolean> wan = new ArrayList<>();
 
     private Advertisement advertisement(boolean joins) {
         Map<String, String> tags = TestMembers.server("me", "id-me").tags();
-        Advertisement.Stage stage = new Advertisement.Stage() {
+        Advertisement.PoolControl stage = new Advertisement.PoolControl() {
             @Override
             public List<Member> members() {
                 return List.copyOf(members);
@@ -49,7 +49,7 @@ class AdvertisementTest {
     void advertisesImmediatelyWithoutJoin() {
         Advertisement advertisement = advertisement(false);
         assertThat(advertisement.currentTags()).containsEntry("role", "consul").containsEntry("praetor", "1");
-        memberJoins(advertisement, TestMembers.ours("s2", "id-2"));
+        memberJoins(advertisement, TestMembers.praetorServer("s2", "id-2"));
         memberJoins(advertisement, TestMembers.client("c1", "id-3"));
         assertThat(lanUpdates).isEmpty();
         assertThat(wan).isEmpty();
@@ -60,19 +60,19 @@ class AdvertisementTest {
         Advertisement advertisement = advertisement(true);
         assertThat(ServerMember.of(TestMembers.member("me", advertisement.currentTags())))
                 .isNull();
-        memberJoins(advertisement, TestMembers.ours("s2", "id-2"));
+        memberJoins(advertisement, TestMembers.praetorServer("s2", "id-2"));
         assertThat(lanUpdates).isEmpty();
-        advertisement.joined();
+        advertisement.onJoinAttempted();
         assertThat(lanUpdates)
                 .singleElement()
                 .satisfies(tags -> assertThat(tags).containsEntry("role", "consul"));
     }
 
     @Test
-    void staysReservedBesideAForeignServer() {
+    void doesNotAdvertiseAlongsideAForeignServer() {
         Advertisement advertisement = advertisement(true);
         memberJoins(advertisement, TestMembers.server("consul", "id-2"));
-        advertisement.joined();
+        advertisement.onJoinAttempted();
         assertThat(lanUpdates).isEmpty();
         assertThat(wan).containsExactly(false);
     }
@@ -98,7 +98,8 @@ class AdvertisementTest {
         Advertisement advertisement = advertisement(false);
         memberJoins(
                 advertisement,
-                TestMembers.member("s2.dc1", TestMembers.ours("s2", "id-2").tags()));
+                TestMembers.member(
+                        "s2.dc1", TestMembers.praetorServer("s2", "id-2").tags()));
         assertThat(wan).isEmpty();
         Member foreign = TestMembers.member(
                 "consul.dc1", TestMembers.server("consul", "id-3").tags());
@@ -119,7 +120,7 @@ class AdvertisementTest {
     }
 
     @Test
-    void clientsDoNotSeeTheMark() {
+    void clientsDoNotSeeThePraetorTag() {
         Map<String, String> tags = TestMembers.server("me", "id-me").tags();
         assertThat(PraetorTag.without(PraetorTag.addTo(tags))).isEqualTo(tags);
         assertThat(PraetorTag.without(tags)).isSameAs(tags);

@@ -13,9 +13,10 @@ import org.junit.jupiter.api.Test;
 /** ARCHITECTURE.md section 8. */
 class PraetorServersOnlyTest {
 
-    private static Member member(String name, boolean own) {
+    private static Member member(String name, boolean praetor) {
         Map<String, String> tags = new ServerTags("dc1", "id-" + name, 8300, 0, 0, 0, false, 0, false, false).lan();
-        return ServerTags.member(name, new InetSocketAddress("127.0.0.1", 8301), own ? PraetorTag.addTo(tags) : tags);
+        return ServerTags.member(
+                name, new InetSocketAddress("127.0.0.1", 8301), praetor ? PraetorTag.addTo(tags) : tags);
     }
 
     private static String rejection(Member candidate, Member local) {

@@ -36,7 +36,7 @@ class ServerRebalancerTest {
     }
 
     /** A group of servers with a fixed order. */
-    private record Known(String name, List<ServerAddress> shuffled, List<String> events)
+    private record Group(String name, List<ServerAddress> shuffled, List<String> events)
             implements ServerRebalancer.Servers {
 
         @Override
@@ -55,10 +55,10 @@ class ServerRebalancerTest {
         @Override
         public Reply<byte[]> call(ServerAddress server, String method, byte[] body, Duration timeout) {
             assertThat(method).isEqualTo("Status.Ping");
-            MsgpackWriter nothing = new MsgpackWriter();
-            nothing.mapHeader(0);
+            MsgpackWriter emptyBody = new MsgpackWriter();
+            emptyBody.mapHeader(0);
             return alive.contains(server)
-                    ? Reply.of(nothing.toByteArray())
+                    ? Reply.of(emptyBody.toByteArray())
                     : Reply.failed(new RpcException("connection refused"));
         }
 
@@ -68,11 +68,11 @@ class ServerRebalancerTest {
 
     @Test
     void prefersFirstResponsiveServerInEachGroup() {
-        List<Known> groups =
-                List.of(new Known("near", List.of(ONE, OTHER), events), new Known("far", List.of(ONE), events));
-        try (ServerRebalancer rebalancing =
+        List<Group> groups =
+                List.of(new Group("near", List.of(ONE, OTHER), events), new Group("far", List.of(ONE), events));
+        try (ServerRebalancer rebalancer =
                 new ServerRebalancer(() -> groups, new PeerClient(new Network()), timers, new Random(1))) {
-            rebalancing.start();
+            rebalancer.start();
             assertThat(events).isEmpty();
             timers.advance(ROUND);
             assertThat(events).containsExactly("near: one", "far: one");
@@ -89,10 +89,10 @@ class ServerRebalancerTest {
     @Test
     void retriesSoonWhenNoServerResponds() {
         alive.clear();
-        List<Known> groups = List.of(new Known("far", List.of(ONE, OTHER), events));
-        try (ServerRebalancer rebalancing =
+        List<Group> groups = List.of(new Group("far", List.of(ONE, OTHER), events));
+        try (ServerRebalancer rebalancer =
                 new ServerRebalancer(() -> groups, new PeerClient(new Network()), timers, new Random(1))) {
-            rebalancing.start();
+            rebalancer.start();
             for (int second = 0; events.isEmpty() && second < ROUND.toSeconds(); second++) {
                 timers.advance(Duration.ofSeconds(1));
             }

@@ -40,7 +40,7 @@ final class TestMembers {
                         "8302"));
     }
 
-    static Member ours(String name, String id) {
+    static Member praetorServer(String name, String id) {
         Member server = server(name, id);
         return member(name, PraetorTag.addTo(server.tags()));
     }

@@ -46,13 +46,13 @@ class BootstrapExpectTest {
     }
 
     private static ExpectedServers.Candidate server(
-            String id, String datacenter, boolean bootstrap, int expect, boolean ours) {
+            String id, String datacenter, boolean bootstrap, int expect, boolean eligible) {
         return new ExpectedServers.Candidate(
                 id,
                 new ServerAddress(datacenter, "node-" + id, new InetSocketAddress("127.0.0.1", 8300), false),
                 bootstrap,
                 expect,
-                ours);
+                eligible);
     }
 
     private Reply<List<String>> call(ServerAddress server) {

@@ -16,15 +16,15 @@ class MissingClusterWarningTest {
     private final ManualTimers timers = new ManualTimers(new ManualClock());
     private final List<String> log = new ArrayList<>();
     private final AtomicInteger found = new AtomicInteger(1);
-    private final AtomicBoolean over = new AtomicBoolean();
+    private final AtomicBoolean done = new AtomicBoolean();
 
-    private void begin(int expect) {
-        new MissingClusterWarning(expect, found::get, over::get, timers, log::add).start();
+    private void start(int expect) {
+        new MissingClusterWarning(expect, found::get, done::get, timers, log::add).start();
     }
 
     @Test
     void suggestsBootstrapFlagToFirstServer() {
-        begin(0);
+        start(0);
         assertThat(log).isEmpty();
         timers.advance(Duration.ofSeconds(5));
         assertThat(log).containsExactly("waiting to be added by a leader; a first server needs -bootstrap");
@@ -34,7 +34,7 @@ class MissingClusterWarningTest {
 
     @Test
     void reportsHowManyServersWereFound() {
-        begin(3);
+        start(3);
         timers.advance(Duration.ofSeconds(5));
         found.set(2);
         timers.advance(Duration.ofSeconds(10));
@@ -43,8 +43,8 @@ class MissingClusterWarningTest {
 
     @Test
     void logsNothingOnceInCluster() {
-        begin(3);
-        over.set(true);
+        start(3);
+        done.set(true);
         timers.advance(Duration.ofHours(1));
         assertThat(log).isEmpty();
     }

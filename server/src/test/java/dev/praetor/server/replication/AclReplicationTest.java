@@ -53,7 +53,7 @@ class AclReplicationTest {
             new AclSettings(true, false, "extend-cache", false, ROOT, UnaryOperator.identity(), Duration.ofMinutes(1)));
     private final TestServer secondary = new TestServer();
     private boolean reachable = true;
-    private boolean known = true;
+    private boolean discovered = true;
     private String secret = ROOT;
     private final PrimarySettings settings =
             new PrimarySettings("dc2", TestServer.DATACENTER, true, () -> secret, AclTtls.DEFAULT);
@@ -74,7 +74,7 @@ class AclReplicationTest {
 
                         @Override
                         public boolean isKnown() {
-                            return known;
+                            return discovered;
                         }
                     },
                     secondary.node.consensus(),
@@ -107,36 +107,36 @@ class AclReplicationTest {
         primary.close();
     }
 
-    private void lead() {
+    private void startTasks() {
         tasks.forEach(task -> task.start(secondary.node.consensus().leadership().term()));
-        secondary.pass(Duration.ofMillis(50));
+        secondary.advance(Duration.ofMillis(50));
     }
 
     @Test
     void replicatesExistingObjectsAndChanges() {
-        ACLPolicy policy = set("p1", "");
-        lead();
+        ACLPolicy policy = createPolicy("p1", "");
+        startTasks();
         assertReplicated();
         ACLToken token = token(policy, false);
-        secondary.pass(Duration.ofMillis(50));
+        secondary.advance(Duration.ofMillis(50));
         assertReplicated();
         primary.call(AclMethods.TOKEN_DELETE, new ACLTokenDeleteRequest(token.accessorId(), "", AS_ROOT));
         primary.call(AclMethods.POLICY_DELETE, new ACLPolicyDeleteRequest(policy.id(), "", AS_ROOT));
-        secondary.pass(Duration.ofSeconds(2));
+        secondary.advance(Duration.ofSeconds(2));
         assertReplicated();
-        ACLReplicationStatus now = status.status();
-        assertThat(now.enabled() && now.running()).isTrue();
-        assertThat(now.sourceDatacenter()).isEqualTo(TestServer.DATACENTER);
-        assertThat(now.replicationType()).isEqualTo("tokens");
-        assertThat(now.replicatedIndex()).isPositive();
-        assertThat(now.replicatedTokenIndex()).isPositive();
-        assertThat(now.lastErrorMessage()).isEmpty();
+        ACLReplicationStatus current = status.status();
+        assertThat(current.enabled() && current.running()).isTrue();
+        assertThat(current.sourceDatacenter()).isEqualTo(TestServer.DATACENTER);
+        assertThat(current.replicationType()).isEqualTo("tokens");
+        assertThat(current.replicatedIndex()).isPositive();
+        assertThat(current.replicatedTokenIndex()).isPositive();
+        assertThat(current.lastErrorMessage()).isEmpty();
     }
 
     @Test
     void doesNotReplicateLocalTokens() {
-        ACLToken local = token(set("p1", ""), true);
-        lead();
+        ACLToken local = token(createPolicy("p1", ""), true);
+        startTasks();
         assertThat(secondary
                         .node
                         .consensus()
@@ -149,21 +149,21 @@ class AclReplicationTest {
 
     @Test
     void replicatesPoliciesThatSwapNames() {
-        ACLPolicy first = set("first", "");
-        ACLPolicy second = set("second", "");
-        lead();
+        ACLPolicy first = createPolicy("first", "");
+        ACLPolicy second = createPolicy("second", "");
+        startTasks();
         rename(first, "third");
         rename(second, "first");
         rename(first, "second");
-        secondary.pass(Duration.ofSeconds(2));
+        secondary.advance(Duration.ofSeconds(2));
         assertReplicated();
     }
 
     @Test
     void replicatesNewSecretOfRecreatedToken() {
-        ACLPolicy policy = set("p1", "");
+        ACLPolicy policy = createPolicy("p1", "");
         ACLToken token = token(policy, false);
-        lead();
+        startTasks();
         reachable = false;
         primary.call(AclMethods.TOKEN_DELETE, new ACLTokenDeleteRequest(token.accessorId(), "", AS_ROOT));
         primary.call(
@@ -177,20 +177,20 @@ class AclReplicationTest {
                         "",
                         AS_ROOT));
         reachable = true;
-        secondary.pass(Duration.ofMinutes(2));
+        secondary.advance(Duration.ofMinutes(2));
         assertReplicated();
     }
 
     @Test
     void retriesUnreachablePrimaryAndKeepsLastError() {
         reachable = false;
-        lead();
+        startTasks();
         assertThat(status.status().lastErrorMessage()).isEqualTo("No path to datacenter");
         assertThat(status.status().lastError().toEpochMilli() % 1000).isZero();
         assertThat(metrics).isEqualTo(Map.of("acl-policies", -1L, "acl-roles", -1L, "acl-tokens", -1L));
         reachable = true;
-        set("p1", "");
-        secondary.pass(Duration.ofSeconds(3));
+        createPolicy("p1", "");
+        secondary.advance(Duration.ofSeconds(3));
         assertReplicated();
         assertThat(status.status().lastErrorMessage()).isEqualTo("No path to datacenter");
         assertThat(status.status().lastSuccess()).isAfter(status.status().lastError());
@@ -204,38 +204,38 @@ class AclReplicationTest {
     @Test
     void startsWhenPrimaryIsDiscovered() {
         reachable = false;
-        known = false;
-        lead();
-        secondary.pass(Duration.ofSeconds(10));
-        set("p1", "");
+        discovered = false;
+        startTasks();
+        secondary.advance(Duration.ofSeconds(10));
+        createPolicy("p1", "");
         reachable = true;
-        known = true;
-        secondary.pass(Duration.ofMillis(200));
+        discovered = true;
+        secondary.advance(Duration.ofMillis(200));
         assertReplicated();
     }
 
     @Test
     void waitsForReplicationToken() {
         secret = "";
-        lead();
+        startTasks();
         assertThat(rows(secondary, AclTables.POLICIES, ACLPolicy::id)).isEmpty();
         assertThat(status.status().running()).isTrue();
         assertThat(status.status().lastErrorMessage()).isEmpty();
         secret = ROOT;
-        secondary.pass(Duration.ofSeconds(2));
+        secondary.advance(Duration.ofSeconds(2));
         assertReplicated();
     }
 
     @Test
     void readOnlyReplicationTokenLeavesTokensUnchanged() {
-        ACLToken reader = token(set("reader", "acl = \"read\""), false);
-        var laterPolicy = set("later", "");
-        lead();
+        ACLToken reader = token(createPolicy("reader", "acl = \"read\""), false);
+        var laterPolicy = createPolicy("later", "");
+        startTasks();
         secret = reader.secretId();
         ACLToken later = token(laterPolicy, false);
-        secondary.pass(Duration.ofMinutes(10));
-        token(set("latest", ""), false);
-        secondary.pass(Duration.ofMinutes(10));
+        secondary.advance(Duration.ofMinutes(10));
+        token(createPolicy("latest", ""), false);
+        secondary.advance(Duration.ofMinutes(10));
         assertThat(status.status().lastErrorMessage())
                 .isEqualTo("failed to retrieve unredacted tokens - replication token in use does not grant acl:write");
         assertThat(rows(secondary, AclTables.TOKENS, ACLToken::accessorId))
@@ -246,10 +246,10 @@ class AclReplicationTest {
 
     @Test
     void stopsWhenTermEnds() {
-        lead();
+        startTasks();
         tasks.reversed().forEach(LeaderTask::stop);
-        ACLPolicy late = set("late", "");
-        secondary.pass(Duration.ofMinutes(10));
+        ACLPolicy late = createPolicy("late", "");
+        secondary.advance(Duration.ofMinutes(10));
         assertThat(rows(secondary, AclTables.POLICIES, ACLPolicy::id)).doesNotContainKey(late.id());
         assertThat(status.status().running()).isFalse();
     }
@@ -259,31 +259,31 @@ class AclReplicationTest {
     void convergesAfterRandomChanges() {
         long seed = Long.getLong("praetor.seed", 1);
         Random random = new Random(seed);
-        lead();
+        startTasks();
         List<ACLPolicy> policies = new ArrayList<>();
         List<ACLToken> tokens = new ArrayList<>();
         for (int step = 0; step < 400; step++) {
             reachable = random.nextInt(10) != 0;
             int choice = random.nextInt(6);
             if (choice == 0 || policies.size() < 3) {
-                policies.add(set("p" + step, "key \"" + random.nextInt(5) + "\" { policy = \"read\" }"));
+                policies.add(createPolicy("p" + step, "key \"" + random.nextInt(5) + "\" { policy = \"read\" }"));
             } else if (choice == 1) {
-                ACLPolicy gone = policies.remove(random.nextInt(policies.size()));
-                primary.call(AclMethods.POLICY_DELETE, new ACLPolicyDeleteRequest(gone.id(), "", AS_ROOT));
+                ACLPolicy deleted = policies.remove(random.nextInt(policies.size()));
+                primary.call(AclMethods.POLICY_DELETE, new ACLPolicyDeleteRequest(deleted.id(), "", AS_ROOT));
             } else if (choice == 2) {
                 swap(policies.get(0), policies.get(1 + random.nextInt(policies.size() - 1)), step);
             } else if (choice == 3) {
                 tokens.add(token(policies.get(random.nextInt(policies.size())), random.nextInt(4) == 0));
             } else if (choice == 4 && !tokens.isEmpty()) {
-                ACLToken gone = tokens.remove(random.nextInt(tokens.size()));
-                primary.call(AclMethods.TOKEN_DELETE, new ACLTokenDeleteRequest(gone.accessorId(), "", AS_ROOT));
+                ACLToken deleted = tokens.remove(random.nextInt(tokens.size()));
+                primary.call(AclMethods.TOKEN_DELETE, new ACLTokenDeleteRequest(deleted.accessorId(), "", AS_ROOT));
             } else {
                 role("r" + step, policies.get(random.nextInt(policies.size())));
             }
-            secondary.pass(Duration.ofMillis(random.nextInt(700)));
+            secondary.advance(Duration.ofMillis(random.nextInt(700)));
             if (step % 40 == 39) {
                 reachable = true;
-                secondary.pass(Duration.ofMinutes(3));
+                secondary.advance(Duration.ofMinutes(3));
                 assertReplicated();
             }
         }
@@ -307,7 +307,7 @@ class AclReplicationTest {
                 .name();
     }
 
-    private ACLPolicy set(String name, String rules) {
+    private ACLPolicy createPolicy(String name, String rules) {
         return write(new ACLPolicyBuilder().name(name).rules(rules).build());
     }
 

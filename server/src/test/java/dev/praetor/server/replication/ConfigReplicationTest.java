@@ -89,16 +89,16 @@ class ConfigReplicationTest {
     void replicatesCreatesUpdatesAndDeletes() {
         write(primary, service("web", "http"));
         replicator.start(secondary.node.consensus().leadership().term());
-        secondary.pass(Duration.ofSeconds(1));
+        secondary.advance(Duration.ofSeconds(1));
         assertThat(entries(secondary)).containsExactly("web http");
         write(primary, service("web", "grpc"));
         write(primary, service("api", "http"));
-        secondary.pass(Duration.ofSeconds(2));
+        secondary.advance(Duration.ofSeconds(2));
         assertThat(entries(secondary)).containsExactly("api http", "web grpc");
         primary.call(
                 ConfigMethods.DELETE,
                 new ConfigEntryRequest("", ConfigEntryRequest.DELETE, service("web", ""), TestServer.NO_TOKEN));
-        secondary.pass(Duration.ofSeconds(2));
+        secondary.advance(Duration.ofSeconds(2));
         assertThat(entries(secondary)).containsExactly("api http");
     }
 
@@ -110,7 +110,7 @@ class ConfigReplicationTest {
                         Map.of("Kind", "service-resolver", "Name", "web", "Redirect", Map.of("Service", "api"))));
         write(primary, service("web", "tcp"));
         replicator.start(secondary.node.consensus().leadership().term());
-        secondary.pass(Duration.ofSeconds(1));
+        secondary.advance(Duration.ofSeconds(1));
         assertThat(UsedFeatures.names(secondary.node.consensus().snapshot())).isEmpty();
 
         primary.call(
@@ -118,7 +118,7 @@ class ConfigReplicationTest {
                 ConfigBatchRequest.command(List.of(
                         ConfigBatchRequest.upsert(service("web", "http")),
                         ConfigBatchRequest.upsert(service("api", "http")))));
-        secondary.pass(Duration.ofSeconds(2));
+        secondary.advance(Duration.ofSeconds(2));
 
         assertThat(entries(secondary)).containsExactly("api http", "web http", "service-resolver");
     }
@@ -132,7 +132,7 @@ class ConfigReplicationTest {
             expected.add("web-" + number + " http");
         }
         replicator.start(secondary.node.consensus().leadership().term());
-        secondary.pass(Duration.ofSeconds(1));
+        secondary.advance(Duration.ofSeconds(1));
         assertThat(entries(secondary)).isEqualTo(expected);
     }
 
@@ -145,7 +145,7 @@ class ConfigReplicationTest {
         write(primary, exported);
         write(primary, service("web", "http"));
         replicator.start(secondary.node.consensus().leadership().term());
-        secondary.pass(Duration.ofSeconds(1));
+        secondary.advance(Duration.ofSeconds(1));
         assertThat(entries(secondary)).containsExactly("web http");
     }
 }

@@ -14,47 +14,47 @@ class PacingTest {
 
     @Test
     void allowsBurstOfFiveThenOnePerSecond() {
-        Pacing pace = Pacing.forAcls(START);
+        Pacing pacing = Pacing.forAcls(START);
         long now = START;
         List<Long> seconds = new ArrayList<>();
         for (int round = 0; round < 8; round++) {
-            now += pace.untilNext(now).toNanos();
+            now += pacing.untilNext(now).toNanos();
             seconds.add(Duration.ofNanos(now - START).toSeconds());
-            pace = pace.started(now).succeeded();
+            pacing = pacing.started(now).succeeded();
         }
         assertThat(seconds).containsExactly(0L, 0L, 0L, 0L, 0L, 1L, 2L, 3L);
     }
 
     @Test
     void burstRefillsAfterIdlePeriod() {
-        Pacing pace = Pacing.forAcls(START);
+        Pacing pacing = Pacing.forAcls(START);
         for (int round = 0; round < 5; round++) {
-            pace = pace.started(START);
+            pacing = pacing.started(START);
         }
         long later = START + Duration.ofMinutes(1).toNanos();
         for (int round = 0; round < 5; round++) {
-            assertThat(pace.untilNext(later)).isZero();
-            pace = pace.started(later);
+            assertThat(pacing.untilNext(later)).isZero();
+            pacing = pacing.started(later);
         }
-        assertThat(pace.untilNext(later)).isEqualTo(Duration.ofSeconds(1));
+        assertThat(pacing.untilNext(later)).isEqualTo(Duration.ofSeconds(1));
     }
 
     @Test
     void backsOffUntilRoundSucceeds() {
-        assertThat(pauses(Pacing.forAcls(START))).containsExactly(2L, 4L, 8L, 16L, 16L, 16L, 16L, 16L);
-        assertThat(pauses(Pacing.standard(START))).containsExactly(1L, 2L, 4L, 8L, 16L, 16L, 16L, 16L);
+        assertThat(backoffs(Pacing.forAcls(START))).containsExactly(2L, 4L, 8L, 16L, 16L, 16L, 16L, 16L);
+        assertThat(backoffs(Pacing.standard(START))).containsExactly(1L, 2L, 4L, 8L, 16L, 16L, 16L, 16L);
         Pacing recovered = Pacing.standard(START).failed().failed().succeeded();
         assertThat(recovered.untilNext(START)).isZero();
         assertThat(recovered.failed().untilNext(START)).isEqualTo(Duration.ofSeconds(1));
     }
 
-    private static List<Long> pauses(Pacing first) {
-        List<Long> pauses = new ArrayList<>();
-        Pacing pace = first;
+    private static List<Long> backoffs(Pacing first) {
+        List<Long> delays = new ArrayList<>();
+        Pacing pacing = first;
         for (int failure = 0; failure < 8; failure++) {
-            pace = pace.failed();
-            pauses.add(pace.untilNext(START).toSeconds());
+            pacing = pacing.failed();
+            delays.add(pacing.untilNext(START).toSeconds());
         }
-        return pauses;
+        return delays;
     }
 }

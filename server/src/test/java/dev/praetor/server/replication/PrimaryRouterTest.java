@@ -47,12 +47,12 @@ class PrimaryRouterTest {
         }
     };
 
-    private List<String> sent(boolean copiesTokens, String secret, boolean accessControl) {
-        PrimarySettings settings = new PrimarySettings("dc2", "dc1", copiesTokens, () -> secret, AclTtls.DEFAULT);
-        return sent(new PrimaryRouter(next, settings, accessControl));
+    private List<String> routeAll(boolean replicatesTokens, String secret, boolean aclsEnabled) {
+        PrimarySettings settings = new PrimarySettings("dc2", "dc1", replicatesTokens, () -> secret, AclTtls.DEFAULT);
+        return routeAll(new PrimaryRouter(next, settings, aclsEnabled));
     }
 
-    private List<String> sent(Router router) {
+    private List<String> routeAll(Router router) {
         routed.clear();
         call(
                 router,
@@ -100,7 +100,7 @@ class PrimaryRouterTest {
 
     @Test
     void policiesRolesAndGlobalTokensAreWrittenInThePrimary() {
-        assertThat(sent(true, "secret", true))
+        assertThat(routeAll(true, "secret", true))
                 .containsExactly(
                         "ACL.PolicySet dc1",
                         "ACL.PolicyDelete dc1",
@@ -131,18 +131,18 @@ class PrimaryRouterTest {
                 "ACL.TokenRead dc1",
                 "ACL.TokenList dc1",
                 "ACL.PolicyResolve dc1");
-        assertThat(sent(false, "secret", true)).isEqualTo(withoutReplication);
-        assertThat(sent(true, "", true)).as("no replication token").isEqualTo(withoutReplication);
+        assertThat(routeAll(false, "secret", true)).isEqualTo(withoutReplication);
+        assertThat(routeAll(true, "", true)).as("no replication token").isEqualTo(withoutReplication);
     }
 
     @Test
     void forwardsNothingWhenAclsAreDisabled() {
-        assertThat(sent(false, "", false)).noneMatch(call -> call.contains("dc1"));
+        assertThat(routeAll(false, "", false)).noneMatch(call -> call.contains("dc1"));
     }
 
     @Test
     void primaryForwardsNothing() {
-        assertThat(sent(new PrimaryRouter(next, PrimarySettings.forPrimary("dc2"), true)))
+        assertThat(routeAll(new PrimaryRouter(next, PrimarySettings.forPrimary("dc2"), true)))
                 .noneMatch(call -> call.contains("dc1"));
     }
 }

@@ -17,10 +17,10 @@ class ReplicationDiffTest {
     @Test
     void writesObjectsThatAreMissingOrNewerAndDifferent() {
         List<Entry> original = List.of(entry("new", "a", 3), entry("same", "a", 9), entry("changed", "b", 9));
-        List<Entry> copy = List.of(entry("same", "a", 50), entry("changed", "a", 51), entry("gone", "a", 52));
-        assertThat(ReplicationDiff.of(original, copy, 8))
+        List<Entry> replica = List.of(entry("same", "a", 50), entry("changed", "a", 51), entry("gone", "a", 52));
+        assertThat(ReplicationDiff.of(original, replica, 8))
                 .isEqualTo(new ReplicationDiff(List.of("gone"), List.of("changed", "new")));
-        assertThat(ReplicationDiff.of(original, copy, 9))
+        assertThat(ReplicationDiff.of(original, replica, 9))
                 .as("objects that are not newer count as replicated")
                 .isEqualTo(new ReplicationDiff(List.of("gone"), List.of("new")));
     }
@@ -28,9 +28,9 @@ class ReplicationDiffTest {
     @Test
     void writesNewerObjectWithUnknownContent() {
         List<Entry> original = List.of(new Entry("dc1", null, 5));
-        List<Entry> copy = List.of(new Entry("dc1", null, 70));
-        assertThat(ReplicationDiff.of(original, copy, 4).written()).containsExactly("dc1");
-        assertThat(ReplicationDiff.of(original, copy, 5).written()).isEmpty();
+        List<Entry> replica = List.of(new Entry("dc1", null, 70));
+        assertThat(ReplicationDiff.of(original, replica, 4).written()).containsExactly("dc1");
+        assertThat(ReplicationDiff.of(original, replica, 5).written()).isEmpty();
     }
 
     /** Covers random changes between rounds, arbitrary list order and lost progress. */
@@ -39,7 +39,7 @@ class ReplicationDiffTest {
         long seed = Long.getLong("praetor.seed", 1);
         Random random = new Random(seed);
         Map<String, Entry> original = new TreeMap<>();
-        Map<String, Entry> copy = new TreeMap<>();
+        Map<String, Entry> replica = new TreeMap<>();
         long index = 0;
         long since = 0;
         for (int round = 0; round < 5_000; round++) {
@@ -55,17 +55,18 @@ class ReplicationDiffTest {
             if (random.nextInt(20) == 0) {
                 // A new leader has no record of earlier rounds, and a restore may have changed the replica.
                 since = 0;
-                copy.remove("k" + random.nextInt(12));
-                copy.put("k1", entry("k1", "other", round));
+                replica.remove("k" + random.nextInt(12));
+                replica.put("k1", entry("k1", "other", round));
             }
-            ReplicationDiff difference = ReplicationDiff.of(shuffled(original, random), shuffled(copy, random), since);
-            difference.removed().forEach(key -> assertThat(copy.remove(key)).isNotNull());
+            ReplicationDiff difference =
+                    ReplicationDiff.of(shuffled(original, random), shuffled(replica, random), since);
+            difference.removed().forEach(key -> assertThat(replica.remove(key)).isNotNull());
             for (String key : difference.written()) {
-                copy.put(key, entry(key, original.get(key).content().utf8(), 1_000_000 + round));
+                replica.put(key, entry(key, original.get(key).content().utf8(), 1_000_000 + round));
             }
             since = index;
-            assertThat(contents(copy)).as("seed %d, round %d", seed, round).isEqualTo(contents(original));
-            assertThat(ReplicationDiff.of(List.copyOf(original.values()), List.copyOf(copy.values()), 0)
+            assertThat(contents(replica)).as("seed %d, round %d", seed, round).isEqualTo(contents(original));
+            assertThat(ReplicationDiff.of(List.copyOf(original.values()), List.copyOf(replica.values()), 0)
                             .isEmpty())
                     .isTrue();
         }

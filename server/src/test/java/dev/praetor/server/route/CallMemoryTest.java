@@ -40,9 +40,9 @@ class CallMemoryTest {
 
     @Test
     void releasesTheMemoryHoweverTheCallEnds() {
-        PendingReply<String> answered = new PendingReply<>();
-        park(100_000, answered);
-        answered.succeed("done");
+        PendingReply<String> completed = new PendingReply<>();
+        park(100_000, completed);
+        completed.succeed("done");
         park(100_000, new PendingReply<>()).cancel();
         memory.run(100_000, null, () -> {
             throw new RpcException("rejected");

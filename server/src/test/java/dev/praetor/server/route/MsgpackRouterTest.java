@@ -50,8 +50,8 @@ class MsgpackRouterTest {
         Router router = new MsgpackRouter(new Router() {
             @Override
             @SuppressWarnings("unchecked") // the test calls KVS.Get only
-            public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q arrived, Caller caller) {
-                seen.add(arrived);
+            public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q decoded, Caller caller) {
+                seen.add(decoded);
                 return Reply.of(new RpcResponse<>((R) entries, (form, encoder) -> new byte[] {1}));
             }
         });

@@ -27,7 +27,7 @@ class PlacementTest {
     private final List<Outcome<String>> outcomes = new ArrayList<>();
     private int attempts;
 
-    private Reply<String> tooEarlyAtFirst() {
+    private Reply<String> failOnce() {
         attempts++;
         if (attempts == 1) {
             throw new TryAgainException("too early");
@@ -39,7 +39,7 @@ class PlacementTest {
     void forwardsRequestForAnotherDatacenter() {
         Routing<String> write = Routing.write(datacenter -> datacenter, _ -> "");
         placement
-                .dispatch(write, "dc2", this::tooEarlyAtFirst, this::tooEarlyAtFirst, name -> Reply.of("at " + name))
+                .dispatch(write, "dc2", this::failOnce, this::failOnce, name -> Reply.of("at " + name))
                 .whenDone(outcomes::add);
         assertThat(outcomes).containsExactly(new Outcome.Success<>("at dc2"));
         assertThat(attempts).isZero();
@@ -53,7 +53,7 @@ class PlacementTest {
             outcomes.clear();
             QueryOptions request = new QueryOptionsBuilder().allowStale(stale).build();
             placement
-                    .dispatch(READ, request, this::tooEarlyAtFirst, this::tooEarlyAtFirst, Reply::of)
+                    .dispatch(READ, request, this::failOnce, this::failOnce, Reply::of)
                     .whenDone(outcomes::add);
             timers.advance(Duration.ofSeconds(1));
             assertThat(outcomes).containsExactly(new Outcome.Success<>("done"));

@@ -78,7 +78,7 @@ class LocalSnapshotsTest {
         snapshots = service(Long.MAX_VALUE, 0);
     }
 
-    private SnapshotService service(long largestState, long leastRoom) {
+    private SnapshotService service(long maxStateBytes, long minFreeBytes) {
         LeaderHold hold = new LeaderHold(Duration.ofSeconds(7), timers, Runnable::run, new Random(1), false);
         consensus.onLeadership(hold::leadership);
         LocalSnapshots local = new LocalSnapshots(
@@ -87,7 +87,7 @@ class LocalSnapshotsTest {
                 Clock.SYSTEM,
                 task -> Thread.ofPlatform().daemon().start(task),
                 Runnable::run,
-                new SnapshotSettings(directory.resolve("restore"), largestState, leastRoom, 2));
+                new SnapshotSettings(directory.resolve("restore"), maxStateBytes, minFreeBytes, 2));
         return new RoutedSnapshots(
                 new Placement("dc1", hold),
                 local,
@@ -158,11 +158,11 @@ class LocalSnapshotsTest {
         assertThat(temporaryFiles()).isZero();
     }
 
-    private void assertRejected(byte[] archive, String text) {
+    private void assertRejected(byte[] archive, String message) {
         assertThatThrownBy(() -> restore(archive))
                 .isInstanceOf(RpcException.class)
                 .message()
-                .endsWith(text);
+                .endsWith(message);
     }
 
     @Test
@@ -182,12 +182,13 @@ class LocalSnapshotsTest {
 
     @Test
     void rejectsUnknownDatacenterAndStaleRestore() {
-        SnapshotRequest elsewhere = new SnapshotRequest("mars", "", false, SnapshotRequest.SAVE);
-        InputStream nothing = InputStream.nullInputStream();
-        assertThatThrownBy(() -> await(snapshots.save(elsewhere))).hasMessage("No path to datacenter");
-        assertThatThrownBy(() -> await(snapshots.restore(elsewhere, nothing))).hasMessage("No path to datacenter");
+        SnapshotRequest unknownDatacenter = new SnapshotRequest("mars", "", false, SnapshotRequest.SAVE);
+        InputStream empty = InputStream.nullInputStream();
+        assertThatThrownBy(() -> await(snapshots.save(unknownDatacenter))).hasMessage("No path to datacenter");
+        assertThatThrownBy(() -> await(snapshots.restore(unknownDatacenter, empty)))
+                .hasMessage("No path to datacenter");
         SnapshotRequest stale = new SnapshotRequest("", "", true, SnapshotRequest.RESTORE);
-        assertThatThrownBy(() -> await(snapshots.restore(stale, nothing))).hasMessage("stale not allowed for restore");
+        assertThatThrownBy(() -> await(snapshots.restore(stale, empty))).hasMessage("stale not allowed for restore");
     }
 
     @Test

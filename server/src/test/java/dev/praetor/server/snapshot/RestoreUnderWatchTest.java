@@ -70,15 +70,15 @@ class RestoreUnderWatchTest {
             byte[] state = state(server);
             String other = session(server);
             assertThat(server.node.expiringSessions()).isEqualTo(2);
-            server.pass(Duration.ofSeconds(15));
+            server.advance(Duration.ofSeconds(15));
             restore(server, state, step -> {});
             assertThat(server.node.expiringSessions()).isEqualTo(1);
             assertThat(exists(server, other)).isFalse();
-            server.pass(Duration.ofSeconds(19));
+            server.advance(Duration.ofSeconds(19));
             assertThat(exists(server, restored))
                     .as("it has its full time again")
                     .isTrue();
-            server.pass(Duration.ofSeconds(2));
+            server.advance(Duration.ofSeconds(2));
             assertThat(exists(server, restored)).isFalse();
         }
     }
@@ -89,7 +89,7 @@ class RestoreUnderWatchTest {
             TestServer first = cluster.start(0);
             TestServer second = cluster.start(1);
             TestServer third = cluster.start(2);
-            first.pass(TestCluster.ELECTION);
+            first.advance(TestCluster.ELECTION);
             first.put("a", "1");
             first.node.consensus().apply(step(RestoreRequest.BEGIN, 0, "\u0081\u00a9LastIndex\u0005"), 0);
             first.node.consensus().apply(step(RestoreRequest.RECORDS, 1, "\u0002\u0081\u00a3Key\u00a1b"), 0);
@@ -97,10 +97,10 @@ class RestoreUnderWatchTest {
                 assertThat(server.node.consensus().snapshot().staging()).isNotNull();
             }
             cluster.consensus.isolate(List.of(TestCluster.id(0)));
-            second.pass(TestCluster.ELECTION.multipliedBy(2));
+            second.advance(TestCluster.ELECTION.multipliedBy(2));
             assertThat(second.node.consensus().leadership().leading()).isTrue();
             cluster.consensus.heal();
-            second.pass(Duration.ofSeconds(1));
+            second.advance(Duration.ofSeconds(1));
             for (TestServer server : List.of(first, second, third)) {
                 assertThat(server.node.consensus().snapshot().staging()).isNull();
             }
@@ -109,17 +109,17 @@ class RestoreUnderWatchTest {
 
     @Test
     void membersReclaimNamesFromRestoredNodesImmediately() throws IOException {
-        String past = "22222222-2222-3333-4444-555555555555";
-        String present = "33333333-2222-3333-4444-555555555555";
+        String oldId = "22222222-2222-3333-4444-555555555555";
+        String newId = "33333333-2222-3333-4444-555555555555";
         try (TestCluster cluster = new TestCluster(1)) {
             TestServer server = cluster.start(0);
-            cluster.gossip.alive(FakeGossip.client("web-1", past));
+            cluster.gossip.alive(FakeGossip.client("web-1", oldId));
             byte[] state = state(server);
-            cluster.gossip.alive(FakeGossip.client("web-1", present));
+            cluster.gossip.alive(FakeGossip.client("web-1", newId));
             restore(server, state, step -> {});
             StateSnapshot restored = server.node.consensus().snapshot();
             assertThat(CatalogReads.node(restored, "web-1"))
-                    .satisfies(node -> assertThat(node.id()).isEqualTo(present));
+                    .satisfies(node -> assertThat(node.id()).isEqualTo(newId));
             assertThat(CatalogReads.check(restored, "web-1", "serfHealth"))
                     .satisfies(check -> assertThat(check.status()).isEqualTo("passing"));
         }

@@ -41,7 +41,7 @@ class DatacentersTest {
     }
 
     @Test
-    void aServerThatFailedStaysUntilItLeaves() {
+    void keepsFailedServerUntilItLeaves() {
         Member only = server("a", "dc2", 1);
         publish(MemberEvent.Kind.JOINED, only);
         publish(MemberEvent.Kind.FAILED, only);

@@ -92,9 +92,9 @@ class BlockingReadTest {
     void waitsDefaultTimePlusJitter() { // row 1.7
         server.put("a", "1");
         TestServer.Call<IndexedDirEntries> call = server.watch("a", index(server.get("a")));
-        server.pass(Duration.ofMinutes(5).minusMillis(1));
+        server.advance(Duration.ofMinutes(5).minusMillis(1));
         assertThat(call.isDone()).isFalse();
-        server.pass(Duration.ofMinutes(5).dividedBy(16).plusMillis(2));
+        server.advance(Duration.ofMinutes(5).dividedBy(16).plusMillis(2));
         assertThat(call.isDone()).isTrue();
         assertThat(call.value().entries()).hasSize(1);
     }
@@ -108,25 +108,25 @@ class BlockingReadTest {
                 .build();
         TestServer.Call<IndexedDirEntries> call =
                 server.start(KvMethods.GET, new KeyRequest("", Bytes.of("a"), options));
-        server.pass(Duration.ofMinutes(10).minusMillis(1));
+        server.advance(Duration.ofMinutes(10).minusMillis(1));
         assertThat(call.isDone()).isFalse();
-        server.pass(Duration.ofMinutes(10).dividedBy(16).plusMillis(2));
+        server.advance(Duration.ofMinutes(10).dividedBy(16).plusMillis(2));
         assertThat(call.isDone()).isTrue();
     }
 
     @Test
-    void anIndexAheadOfTheStateWaitsTheWholeTime() { // row 1.7
+    void futureIndexBlocksUntilTimeout() { // row 1.7
         server.put("a", "1");
         TestServer.Call<IndexedDirEntries> call = server.watch("a", 1_000_000);
         server.put("a", "2");
         assertThat(call.isDone()).isFalse();
-        server.pass(Duration.ofMinutes(6));
+        server.advance(Duration.ofMinutes(6));
         assertThat(call.isDone()).isTrue();
         assertThat(index(call.value())).isLessThan(1_000_000);
     }
 
     @Test
-    void cancellingFreesTheWaiterAtOnce() {
+    void cancellingFreesTheWaiterImmediately() {
         server.put("a", "1");
         int timers = server.timers.waiting();
         TestServer.Call<IndexedDirEntries> call = server.watch("a", index(server.get("a")));
@@ -157,7 +157,7 @@ class BlockingReadTest {
         server.put("a", "1");
         server.watch("a", index(server.get("a"))).cancel();
         assertThat(server.node.watches().metrics().subscriptions()).isEqualTo(1);
-        server.pass(Duration.ofSeconds(61));
+        server.advance(Duration.ofSeconds(61));
         assertThat(server.node.watches().metrics().subscriptions()).isZero();
         assertThat(server.node.watches().metrics().encodedBytes()).isZero();
     }

@@ -71,20 +71,20 @@ class EncodingCacheTest {
     @ValueSource(longs = {1, 2, 3})
     void tracksSizeUnderRandomUseAndRelease(long seed) {
         Random random = new Random(seed);
-        List<SharedEncodings> living = new ArrayList<>();
+        List<SharedEncodings> live = new ArrayList<>();
         for (int step = 0; step < 10_000; step++) {
-            if (living.isEmpty() || random.nextInt(4) == 0) {
-                living.add(new SharedEncodings(cache));
+            if (live.isEmpty() || random.nextInt(4) == 0) {
+                live.add(new SharedEncodings(cache));
             }
-            int index = random.nextInt(living.size());
+            int index = random.nextInt(live.size());
             if (random.nextInt(3) == 0) {
-                living.remove(index).release();
+                live.remove(index).release();
             } else {
-                encode(living.get(index), "form" + random.nextInt(3), 1 + random.nextInt(30));
+                encode(live.get(index), "form" + random.nextInt(3), 1 + random.nextInt(30));
             }
             assertThat(cache.bytes()).as("seed %d, step %d", seed, step).isBetween(0L, 100L);
         }
-        living.forEach(SharedEncodings::release);
+        live.forEach(SharedEncodings::release);
         assertThat(cache.bytes()).isZero();
     }
 }

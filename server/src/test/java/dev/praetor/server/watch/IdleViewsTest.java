@@ -58,7 +58,7 @@ class IdleViewsTest {
         list("b");
         list("b");
         for (int round = 0; round < 5; round++) {
-            server.pass(Duration.ofSeconds(20));
+            server.advance(Duration.ofSeconds(20));
             list("a");
         }
         assertThat(metrics().subscriptions()).isEqualTo(1);
@@ -68,7 +68,7 @@ class IdleViewsTest {
     void keepsViewsWithWaiters() {
         server.put("k", "v");
         TestServer.Call<?> call = server.watch("k", server.get("k").meta().index());
-        server.pass(Duration.ofSeconds(200));
+        server.advance(Duration.ofSeconds(200));
         assertThat(metrics().subscriptions()).isEqualTo(1);
         server.put("k", "w");
         assertThat(call.isDone()).isTrue();

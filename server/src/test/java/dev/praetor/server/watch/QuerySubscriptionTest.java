@@ -67,7 +67,7 @@ class QuerySubscriptionTest {
     @Test
     void deliversNothingOnTimeout() {
         follow();
-        server.pass(Duration.ofHours(1));
+        server.advance(Duration.ofHours(1));
         assertThat(received).hasSize(1);
         server.put("a/1", "x");
         assertThat(sizes()).containsExactly(0, 1);
@@ -75,8 +75,8 @@ class QuerySubscriptionTest {
 
     @Test
     void deliversNothingAfterClose() {
-        QuerySubscription<List<DirEntry>> following = follow();
-        following.close();
+        QuerySubscription<List<DirEntry>> subscription = follow();
+        subscription.close();
         server.put("a/1", "x");
         assertThat(received).hasSize(1);
         assertThat(server.node.watches().metrics().waiters()).isZero();

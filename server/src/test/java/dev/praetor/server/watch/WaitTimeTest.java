@@ -15,12 +15,12 @@ class WaitTimeTest {
     @CsvSource({"PT0S, PT5M", "PT-3S, PT5M", "PT0.02S, PT0.02S", "PT10S, PT10S", "PT10M, PT10M", "PT700S, PT10M"})
     void boundsRequestedWaitAndAddsJitter(Duration requested, Duration min) {
         Random random = new Random(7);
-        Duration longest = Duration.ZERO;
+        Duration maxWait = Duration.ZERO;
         for (int count = 0; count < 1000; count++) {
             Duration wait = WaitTime.of(requested, QueryTimes.DEFAULT, random);
             assertThat(wait).isBetween(min, min.plus(min.dividedBy(16)));
-            longest = longest.compareTo(wait) > 0 ? longest : wait;
+            maxWait = maxWait.compareTo(wait) > 0 ? maxWait : wait;
         }
-        assertThat(longest).isGreaterThan(min.plus(min.dividedBy(20)));
+        assertThat(maxWait).isGreaterThan(min.plus(min.dividedBy(20)));
     }
 }

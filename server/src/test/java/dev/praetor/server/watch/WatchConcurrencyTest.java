@@ -86,7 +86,7 @@ class WatchConcurrencyTest {
 
         private final String key;
         private volatile long seen;
-        private volatile boolean wentBack;
+        private volatile boolean indexRegressed;
         private volatile boolean stopped;
 
         Poller(String key) {
@@ -100,7 +100,7 @@ class WatchConcurrencyTest {
                 }
                 long index = success(outcome).meta().index();
                 if (index <= seen) {
-                    wentBack = true;
+                    indexRegressed = true;
                 }
                 seen = index;
                 if (!stopped) {
@@ -139,7 +139,7 @@ class WatchConcurrencyTest {
         await().atMost(Duration.ofSeconds(20))
                 .pollInterval(Duration.ofMillis(5))
                 .until(() -> pollers.stream().allMatch(poller -> poller.seen == index(poller.key)));
-        assertThat(pollers).as("seed %d", seed).noneMatch(poller -> poller.wentBack);
+        assertThat(pollers).as("seed %d", seed).noneMatch(poller -> poller.indexRegressed);
         await().until(() -> node.watches().metrics().waiters() == pollers.size());
         pollers.forEach(poller -> poller.stopped = true);
     }
@@ -204,7 +204,7 @@ class WatchConcurrencyTest {
     }
 
     @Test
-    void aReadAfterAnAcknowledgedWriteSeesIt() throws InterruptedException {
+    void readsSeeAcknowledgedWrites() throws InterruptedException {
         readEachWrite();
     }
 
@@ -222,7 +222,7 @@ class WatchConcurrencyTest {
     }
 
     @Test
-    void aReadAfterAnAcknowledgedWriteSeesItWhileViewsComeAndGo() throws InterruptedException {
+    void readsSeeAcknowledgedWritesDuringViewChurn() throws InterruptedException {
         List<Thread> churners = new ArrayList<>();
         for (int churner = 0; churner < 2; churner++) {
             int first = churner;
@@ -251,20 +251,20 @@ class WatchConcurrencyTest {
         long index = index("parked");
         List<Reply<?>> replies = new ArrayList<>(count);
         Runtime.getRuntime().gc();
-        long before = used();
+        long before = usedHeap();
         for (int number = 0; number < count; number++) {
             Reply<RpcResponse<IndexedDirEntries>> reply = read("parked", index);
             reply.whenDone(outcome -> {});
             replies.add(reply);
         }
         Runtime.getRuntime().gc();
-        reporter.publishEntry("bytes of heap for a parked waiter", Long.toString((used() - before) / count));
+        reporter.publishEntry("bytes of heap for a parked waiter", Long.toString((usedHeap() - before) / count));
         assertThat(node.watches().metrics().waiters()).isEqualTo(count);
         replies.forEach(Reply::cancel);
         assertThat(node.watches().metrics().waiters()).isZero();
     }
 
-    private static long used() {
+    private static long usedHeap() {
         Runtime runtime = Runtime.getRuntime();
         return runtime.totalMemory() - runtime.freeMemory();
     }

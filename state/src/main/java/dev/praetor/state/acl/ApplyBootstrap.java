@@ -18,8 +18,8 @@ public final class ApplyBootstrap implements CommandHandler<ACLTokenBootstrapReq
 
     @Override
     public @Nullable Object apply(ACLTokenBootstrapRequest command, Transaction transaction) {
-        @Unsigned long done = resetIndex(transaction);
-        if (done != 0 && command.resetIndex() != done) {
+        @Unsigned long expectedResetIndex = resetIndex(transaction);
+        if (expectedResetIndex != 0 && command.resetIndex() != expectedResetIndex) {
             throw new CommandRejectedException(
                     command.resetIndex() == 0 ? NOT_ALLOWED : "Invalid ACL bootstrap reset index");
         }

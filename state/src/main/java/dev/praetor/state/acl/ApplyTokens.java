@@ -23,7 +23,7 @@ public final class ApplyTokens implements CommandHandler<ACLTokenBatchSetRequest
             for (ACLToken token : command.tokens()) {
                 ACLToken existing = find(transaction, token);
                 if (!command.cas() || indexMatches(existing, token)) {
-                    require(token, command, transaction);
+                    validate(token, command, transaction);
                     write(token, existing, transaction);
                 }
             }
@@ -43,7 +43,7 @@ public final class ApplyTokens implements CommandHandler<ACLTokenBatchSetRequest
                 : expectedIndex == existing.raftIndex().modifyIndex();
     }
 
-    private static void require(ACLToken token, ACLTokenBatchSetRequest command, Transaction transaction) {
+    private static void validate(ACLToken token, ACLTokenBatchSetRequest command, Transaction transaction) {
         if (command.fromReplication() && token.local()) {
             throw new CommandRejectedException("Cannot replicate local tokens");
         }
@@ -56,7 +56,7 @@ public final class ApplyTokens implements CommandHandler<ACLTokenBatchSetRequest
                 && transaction.table(AclTables.AUTH_METHODS).rows().get(AclTables.key(token.authMethod())) == null) {
             throw new CommandRejectedException("No such auth method with Name: " + token.authMethod());
         }
-        if (command.prohibitUnprivileged() && !hasPrivileges(Links.resolved(transaction, token))) {
+        if (command.prohibitUnprivileged() && !hasPrivileges(Links.resolve(transaction, token))) {
             throw new CommandRejectedException(NO_PRIVILEGES);
         }
     }

@@ -22,9 +22,9 @@ public final class Links {
     private Links() {}
 
     /** Returns the token with current link names and without dangling links. */
-    public static ACLToken resolved(StateReader state, ACLToken token) {
-        List<ACLLink> policies = resolved(state, token.policies(), Links::policyName);
-        List<ACLLink> roles = resolved(state, token.roles(), Links::roleName);
+    public static ACLToken resolve(StateReader state, ACLToken token) {
+        List<ACLLink> policies = resolve(state, token.policies(), Links::policyName);
+        List<ACLLink> roles = resolve(state, token.roles(), Links::roleName);
         if (isSame(policies, token.policies()) && isSame(roles, token.roles())) {
             return token;
         }
@@ -32,8 +32,8 @@ public final class Links {
     }
 
     /** Returns the role with current link names and without dangling links. */
-    public static ACLRole resolved(StateReader state, ACLRole role) {
-        List<ACLLink> policies = resolved(state, role.policies(), Links::policyName);
+    public static ACLRole resolve(StateReader state, ACLRole role) {
+        List<ACLLink> policies = resolve(state, role.policies(), Links::policyName);
         return isSame(policies, role.policies())
                 ? role
                 : ACLRoleBuilder.from(role).policies(policies).build();
@@ -44,21 +44,21 @@ public final class Links {
         return links == before;
     }
 
-    private static @Nullable List<ACLLink> resolved(
+    private static @Nullable List<ACLLink> resolve(
             StateReader state,
             @Nullable List<ACLLink> links,
             BiFunction<StateReader, String, @Nullable String> nameOf) {
         if (links == null) {
             return null;
         }
-        List<ACLLink> present = new ArrayList<>(links.size());
+        List<ACLLink> resolvedLinks = new ArrayList<>(links.size());
         for (ACLLink link : links) {
             String name = nameOf.apply(state, link.id());
             if (name != null) {
-                present.add(name.equals(link.name()) ? link : new ACLLink(link.id(), name));
+                resolvedLinks.add(name.equals(link.name()) ? link : new ACLLink(link.id(), name));
             }
         }
-        return present.equals(links) ? links : List.copyOf(present);
+        return resolvedLinks.equals(links) ? links : List.copyOf(resolvedLinks);
     }
 
     /**

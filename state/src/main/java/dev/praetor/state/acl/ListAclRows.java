@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lists all rows of an ACL table.
  *
- * @param order the secondary index to sort by; {@code null} for the primary key
+ * @param secondaryIndex the secondary index to sort by; {@code null} for the primary key
  */
-public record ListAclRows<R>(Table<R> table, @Nullable Index<R> order) implements Query<List<R>> {
+public record ListAclRows<R>(Table<R> table, @Nullable Index<R> secondaryIndex) implements Query<List<R>> {
 
     public ListAclRows(Table<R> table) {
         this(table, null);
@@ -25,10 +25,10 @@ public record ListAclRows<R>(Table<R> table, @Nullable Index<R> order) implement
 
     @Override
     public Indexed<List<R>> run(StateSnapshot snapshot) {
-        TableVersion<R> rowsOfTable = snapshot.table(table);
-        OrderedTree<R> ordered = order == null ? rowsOfTable.rows() : rowsOfTable.rows(order);
+        TableVersion<R> version = snapshot.table(table);
+        OrderedTree<R> ordered = secondaryIndex == null ? version.rows() : version.rows(secondaryIndex);
         List<R> rows = new ArrayList<>(ordered.prefix(new byte[0]).toList());
-        rows.replaceAll(row -> GetAclRow.linked(snapshot, row));
+        rows.replaceAll(row -> GetAclRow.resolveLinks(snapshot, row));
         return snapshot.indexed(LinkedTables.index(snapshot, table), List.copyOf(rows));
     }
 

@@ -17,20 +17,21 @@ public final class RemoveAuthMethods implements CommandHandler<ACLAuthMethodBatc
         if (command.authMethodNames() != null) {
             for (String name : command.authMethodNames()) {
                 if (transaction.remove(AclTables.AUTH_METHODS, AclTables.key(name)) != null) {
-                    removeOf(
+                    removeByMethod(
                             name,
                             AclTables.TOKENS,
                             token -> token.authMethod(),
                             token -> token.accessorId(),
                             transaction);
-                    removeOf(name, AclTables.BINDING_RULES, rule -> rule.authMethod(), rule -> rule.id(), transaction);
+                    removeByMethod(
+                            name, AclTables.BINDING_RULES, rule -> rule.authMethod(), rule -> rule.id(), transaction);
                 }
             }
         }
         return null;
     }
 
-    private static <R> void removeOf(
+    private static <R> void removeByMethod(
             String method,
             Table<R> table,
             Function<R, String> methodOf,

@@ -12,9 +12,9 @@ final class RowIndexes {
     /**
      * Returns the indexes for a row that the current command writes.
      *
-     * @param present the indexes of the replaced row; {@code null} for a new row
+     * @param existing the indexes of the replaced row; {@code null} for a new row
      */
-    static RaftIndex of(@Nullable RaftIndex present, Transaction transaction) {
-        return new RaftIndex(present == null ? transaction.index() : present.createIndex(), transaction.index());
+    static RaftIndex of(@Nullable RaftIndex existing, Transaction transaction) {
+        return new RaftIndex(existing == null ? transaction.index() : existing.createIndex(), transaction.index());
     }
 }

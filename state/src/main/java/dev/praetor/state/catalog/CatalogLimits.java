@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CatalogLimits {
 
-    private static final List<String> WRITES = List.of("set", "cas");
+    private static final List<String> WRITE_VERBS = List.of("set", "cas");
 
     /** Characters that one write may copy into checks. */
     private static final long MAX_COPIED = 8 << 20;
@@ -46,7 +46,7 @@ public final class CatalogLimits {
         if (request instanceof RegisterRequest register) {
             CatalogLimits limits = new CatalogLimits(state);
             limits.addService(register.service());
-            givenChecks(register).forEach(check -> limits.addCheck(register.node(), check));
+            requestChecks(register).forEach(check -> limits.addCheck(register.node(), check));
         } else if (request instanceof TxnRequest transaction && transaction.ops() != null) {
             transaction.ops().forEach(new CatalogLimits(state)::addOperation);
         }
@@ -56,7 +56,7 @@ public final class CatalogLimits {
         if (operation.service() != null) {
             addService(operation.service().service());
         }
-        if (operation.check() != null && WRITES.contains(operation.check().verb())) {
+        if (operation.check() != null && WRITE_VERBS.contains(operation.check().verb())) {
             addCheck(operation.check().check().node(), operation.check().check());
         }
     }
@@ -90,7 +90,7 @@ public final class CatalogLimits {
     }
 
     /** Returns the checks in both check fields of a request, in a new list. */
-    public static List<HealthCheck> givenChecks(RegisterRequest command) {
+    public static List<HealthCheck> requestChecks(RegisterRequest command) {
         List<HealthCheck> checks = new ArrayList<>();
         if (command.checks() != null) {
             checks.addAll(command.checks());

@@ -36,8 +36,8 @@ public final class CatalogReads {
      * Looks up a node by an ID prefix of at least two hex digits, ignoring dashes; null if it is ambiguous.
      * An odd last character is ignored as in Consul.
      */
-    static @Nullable Node nodeByIdPrefix(StateReader state, Scope scope, String start) {
-        String even = start.substring(0, start.length() / 2 * 2);
+    static @Nullable Node nodeByIdPrefix(StateReader state, Scope scope, String idPrefix) {
+        String even = idPrefix.substring(0, idPrefix.length() / 2 * 2);
         long digits = even.chars().filter(character -> character != '-').count();
         if (digits < 2 || digits % 2 != 0) {
             return null;

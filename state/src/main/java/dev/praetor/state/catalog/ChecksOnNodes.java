@@ -20,15 +20,15 @@ final class ChecksOnNodes {
         if (nodeMeta.isEmpty()) {
             return checks;
         }
-        List<HealthCheck> kept = new ArrayList<>();
+        List<HealthCheck> matching = new ArrayList<>();
         for (HealthCheck check : checks.value()) {
             Node node = CatalogReads.node(snapshot, scope, check.node());
             if (node != null && CatalogReads.matches(node.meta(), nodeMeta)) {
-                kept.add(check);
+                matching.add(check);
             }
         }
         return snapshot.indexed(
-                Math.max(checks.index(), snapshot.table(CatalogTables.NODES).lastChange(scope)), kept);
+                Math.max(checks.index(), snapshot.table(CatalogTables.NODES).lastChange(scope)), matching);
     }
 
     static Interest interest(Scope scope, Interest checks, Map<String, String> nodeMeta) {

@@ -37,20 +37,20 @@ public record ListChecksInState(Scope scope, String state, Map<String, String> n
 
     @Override
     public Indexed<List<HealthCheck>> run(StateSnapshot snapshot) {
-        return ChecksOnNodes.filter(snapshot, scope, onAllNodes(snapshot), nodeMeta);
+        return ChecksOnNodes.filter(snapshot, scope, unfiltered(snapshot), nodeMeta);
     }
 
-    private Indexed<List<HealthCheck>> onAllNodes(StateSnapshot snapshot) {
+    private Indexed<List<HealthCheck>> unfiltered(StateSnapshot snapshot) {
         TableVersion<HealthCheck> checks = snapshot.table(CatalogTables.CHECKS);
         if (state.equals(ANY)) {
             return snapshot.indexed(
                     checks.lastChange(scope),
                     checks.rows().prefix(scope.prefix()).toList());
         }
-        List<HealthCheck> some = checks.rows(CatalogTables.CHECKS_BY_STATUS)
+        List<HealthCheck> matching = checks.rows(CatalogTables.CHECKS_BY_STATUS)
                 .prefix(new KeyBuilder(scope).text(state).build())
                 .toList();
-        return snapshot.indexed(Marks.index(snapshot, scope, MarkKind.STATUS, state), some);
+        return snapshot.indexed(Marks.index(snapshot, scope, MarkKind.STATUS, state), matching);
     }
 
     @Override

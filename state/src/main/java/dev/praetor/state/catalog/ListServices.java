@@ -47,7 +47,7 @@ public record ListServices(Scope scope, Map<String, String> nodeMeta) implements
             long index = Math.max(
                     snapshot.table(CatalogTables.NODES).lastChange(scope),
                     snapshot.table(CatalogTables.SERVICES).lastChange(scope));
-            return snapshot.indexed(index, ofSomeNodes(snapshot));
+            return snapshot.indexed(index, filteredByNodeMeta(snapshot));
         }
         Map<String, List<String>> services = new LinkedHashMap<>();
         Cursor<ServiceSummary> summaries =
@@ -60,7 +60,7 @@ public record ListServices(Scope scope, Map<String, String> nodeMeta) implements
         return snapshot.indexed(Marks.index(snapshot, scope, MarkKind.SERVICE_NAMES, ""), services);
     }
 
-    private Map<String, List<String>> ofSomeNodes(StateSnapshot snapshot) {
+    private Map<String, List<String>> filteredByNodeMeta(StateSnapshot snapshot) {
         SortedMap<String, TreeSet<String>> tags = new TreeMap<>();
         Cursor<Node> nodes = snapshot.table(CatalogTables.NODES).rows().prefix(scope.prefix());
         while (nodes.next()) {

@@ -18,7 +18,7 @@ public final class MeshGateways {
     static final String KIND = "mesh-gateway";
 
     /** The metadata key that marks a gateway for WAN federation. */
-    static final String MARK = "consul-wan-federation";
+    static final String WAN_FEDERATION_KEY = "consul-wan-federation";
 
     private MeshGateways() {}
 
@@ -58,7 +58,7 @@ public final class MeshGateways {
 
     private static <T> boolean areSame(List<T> left, List<T> right, BiPredicate<T, T> same) {
         return left.size() == right.size()
-                && IntStream.range(0, left.size()).allMatch(at -> same.test(left.get(at), right.get(at)));
+                && IntStream.range(0, left.size()).allMatch(i -> same.test(left.get(i), right.get(i)));
     }
 
     private static <T> boolean isSame(@Nullable T left, @Nullable T right, BiPredicate<T, T> same) {

@@ -10,16 +10,16 @@ import org.jspecify.annotations.Nullable;
 /** The limits of metadata (http-api.md row "Service meta" of section 1.6). */
 public final class MetaLimits {
 
-    private static final int PAIRS = 64;
-    private static final int KEY_BYTES = 128;
-    private static final int VALUE_BYTES = 512;
-    private static final String RESERVED = "consul-";
+    private static final int MAX_PAIRS = 64;
+    private static final int MAX_KEY_BYTES = 128;
+    private static final int MAX_VALUE_BYTES = 512;
+    private static final String RESERVED_PREFIX = "consul-";
 
     private MetaLimits() {}
 
     /** Rejects a service whose metadata violates a limit, naming the first offending pair in key order. */
     public static void check(String node, NodeService service) {
-        String problem = problem(withoutMark(service), false);
+        String problem = problem(withoutFederationKey(service), false);
         if (problem != null) {
             throw new CommandRejectedException(
                     "Invalid Service Meta for node " + node + " and serviceID " + service.id() + ": " + problem);
@@ -27,30 +27,32 @@ public final class MetaLimits {
     }
 
     /** Returns the metadata without the WAN federation marker, the only reserved key that a service may have. */
-    private static @Nullable Map<String, String> withoutMark(NodeService service) {
+    private static @Nullable Map<String, String> withoutFederationKey(NodeService service) {
         Map<String, String> meta = service.meta();
-        if (meta == null || !service.kind().equals(MeshGateways.KIND) || !meta.containsKey(MeshGateways.MARK)) {
+        if (meta == null
+                || !service.kind().equals(MeshGateways.KIND)
+                || !meta.containsKey(MeshGateways.WAN_FEDERATION_KEY)) {
             return meta;
         }
         Map<String, String> rest = new TreeMap<>(meta);
-        rest.remove(MeshGateways.MARK);
+        rest.remove(MeshGateways.WAN_FEDERATION_KEY);
         return rest;
     }
 
     /**
      * Returns the first violation, or {@code null} if there is none.
      *
-     * @param reservedKeys whether keys with Consul's reserved prefix are allowed
+     * @param allowReserved whether keys with Consul's reserved prefix are allowed
      */
-    public static @Nullable String problem(@Nullable Map<String, String> meta, boolean reservedKeys) {
+    public static @Nullable String problem(@Nullable Map<String, String> meta, boolean allowReserved) {
         if (meta == null) {
             return null;
         }
-        if (meta.size() > PAIRS) {
+        if (meta.size() > MAX_PAIRS) {
             return "Node metadata cannot contain more than 64 key/value pairs";
         }
         for (Map.Entry<String, String> pair : new TreeMap<>(meta).entrySet()) {
-            String problem = problem(pair.getKey(), pair.getValue(), reservedKeys);
+            String problem = problem(pair.getKey(), pair.getValue(), allowReserved);
             if (problem != null) {
                 return "Couldn't load metadata pair ('" + pair.getKey() + "', '" + pair.getValue() + "'): " + problem;
             }
@@ -58,20 +60,20 @@ public final class MetaLimits {
         return null;
     }
 
-    private static @Nullable String problem(String key, String value, boolean reservedKeys) {
+    private static @Nullable String problem(String key, String value, boolean allowReserved) {
         if (key.isEmpty()) {
             return "Key cannot be blank";
         }
         if (!key.chars().allMatch(MetaLimits::isKeyCharacter)) {
             return "Key contains invalid characters";
         }
-        if (key.length() > KEY_BYTES) {
+        if (key.length() > MAX_KEY_BYTES) {
             return "Key is too long (limit: 128 characters)";
         }
-        if (key.startsWith(RESERVED) && !reservedKeys) {
+        if (key.startsWith(RESERVED_PREFIX) && !allowReserved) {
             return "Key prefix 'consul-' is reserved for internal use";
         }
-        if (value.getBytes(StandardCharsets.UTF_8).length > VALUE_BYTES) {
+        if (value.getBytes(StandardCharsets.UTF_8).length > MAX_VALUE_BYTES) {
             return "Value is too long (limit: 512 characters)";
         }
         return null;

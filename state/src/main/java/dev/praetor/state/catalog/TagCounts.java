@@ -32,15 +32,15 @@ public final class TagCounts extends AbstractMap<String, Integer> {
     }
 
     /** Returns a version in which {@code delta} is added to the count of each tag. Tags that reach zero are dropped. */
-    public TagCounts plus(List<String> tags, int change) {
+    public TagCounts plus(List<String> tags, int delta) {
         if (tags.isEmpty()) {
             return this;
         }
         ArtEditor<Entry<String, Integer>> editor = counts.edit();
         for (String tag : tags) {
             byte[] key = key(tag);
-            Entry<String, Integer> present = editor.get(key);
-            int count = change + (present == null ? 0 : present.getValue());
+            Entry<String, Integer> existing = editor.get(key);
+            int count = delta + (existing == null ? 0 : existing.getValue());
             if (count == 0) {
                 editor.remove(key);
             } else {

@@ -43,14 +43,14 @@ public final class ApplyConfigBatch implements CommandHandler<ConfigBatchRequest
                 return false;
             }
             // Loading a snapshot fills in a missing hash, so a replica that never loaded one would differ.
-            entries.add(entry.hash() == 0 ? EntryHash.hashed(entry) : entry);
+            entries.add(entry.hash() == 0 ? EntryHash.withHash(entry) : entry);
             replaced.add(stored.find(entry.kind(), entry.name()));
         }
         entries.forEach(store::setUnchecked);
         ChainChecks chains = ChainChecks.forBatch();
         for (int position = 0; position < entries.size(); position++) {
             try {
-                EntryChecks.requireFit(transaction, entries.get(position), replaced.get(position), chains);
+                EntryChecks.validate(transaction, entries.get(position), replaced.get(position), chains);
             } catch (CommandRejectedException invalid) {
                 transaction.rollback();
                 return new Rejection(position, invalid.text());

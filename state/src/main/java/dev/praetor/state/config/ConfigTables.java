@@ -23,7 +23,7 @@ public final class ConfigTables {
                     RowCodec.of(ConfigEntrySnapshotFormat::write, ConfigEntrySnapshotFormat::read),
                     entry -> key(Scope.LOCAL, entry.kind(), entry.name()),
                     entry -> entry.raftIndex().modifyIndex())
-            .touching(ConfigTables::interests);
+            .withInterests(ConfigTables::interests);
 
     private ConfigTables() {}
 

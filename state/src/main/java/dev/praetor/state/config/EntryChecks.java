@@ -26,33 +26,33 @@ final class EntryChecks {
     private EntryChecks() {}
 
     /**
-     * @param present the entry being replaced; {@code null} for a new entry
+     * @param existing the entry being replaced; {@code null} for a new entry
      */
-    static void requireFit(StateReader state, ConfigEntry entry, @Nullable ConfigEntry present) {
-        requireFit(state, entry, present, ChainChecks.forSingleWrite());
+    static void validate(StateReader state, ConfigEntry entry, @Nullable ConfigEntry existing) {
+        validate(state, entry, existing, ChainChecks.forSingleWrite());
     }
 
-    static void requireFit(StateReader state, ConfigEntry entry, @Nullable ConfigEntry present, ChainChecks chains) {
+    static void validate(StateReader state, ConfigEntry entry, @Nullable ConfigEntry existing, ChainChecks chains) {
         Entries entries = new Entries(state, entry, false);
         switch (entry) {
             case ServiceConfigEntry service ->
-                requirePermission(
+                requirePermissiveAllowed(
                         entries,
                         service.mutualTlsMode(),
-                        present instanceof ServiceConfigEntry before ? before.mutualTlsMode() : "");
+                        existing instanceof ServiceConfigEntry before ? before.mutualTlsMode() : "");
             case ProxyConfigEntry proxies ->
-                requirePermission(
+                requirePermissiveAllowed(
                         entries,
                         proxies.mutualTlsMode(),
-                        present instanceof ProxyConfigEntry before ? before.mutualTlsMode() : "");
+                        existing instanceof ProxyConfigEntry before ? before.mutualTlsMode() : "");
             case IngressGatewayConfigEntry gateway ->
-                requireNoOther(entries, gateway, TerminatingGatewayConfigEntry.KIND);
+                requireNoConflictingGateway(entries, gateway, TerminatingGatewayConfigEntry.KIND);
             case TerminatingGatewayConfigEntry gateway ->
-                requireNoOther(entries, gateway, IngressGatewayConfigEntry.KIND);
+                requireNoConflictingGateway(entries, gateway, IngressGatewayConfigEntry.KIND);
             case ServiceIntentionsConfigEntry intentions -> requireProviders(entries, intentions);
             default -> {}
         }
-        ServiceGraph.require(entries, chains, entry, false);
+        ServiceGraph.validate(entries, chains, entry, false);
     }
 
     static void requireUnused(StateReader state, ConfigEntry entry) {
@@ -67,11 +67,11 @@ final class EntryChecks {
                 }
             }
         }
-        ServiceGraph.require(entries, ChainChecks.forSingleWrite(), entry, true);
+        ServiceGraph.validate(entries, ChainChecks.forSingleWrite(), entry, true);
     }
 
     /** The mesh config entry must allow permissive mode only at the time it is enabled. */
-    private static void requirePermission(Entries entries, String mode, String before) {
+    private static void requirePermissiveAllowed(Entries entries, String mode, String before) {
         if (!mode.equals(PERMISSIVE) || before.equals(PERMISSIVE)) {
             return;
         }
@@ -83,7 +83,7 @@ final class EntryChecks {
         }
     }
 
-    private static void requireNoOther(Entries entries, ConfigEntry gateway, String otherKind) {
+    private static void requireNoConflictingGateway(Entries entries, ConfigEntry gateway, String otherKind) {
         if (entries.get(ConfigEntry.class, otherKind, gateway.name()) != null) {
             throw new CommandRejectedException(
                     "cannot create a " + GoQuote.quote(gateway.kind()) + " config entry with name "
@@ -98,7 +98,7 @@ final class EntryChecks {
                 .map(name -> "Referenced JWT Provider does not exist. Provider Name: " + name)
                 .toList();
         if (!errors.isEmpty()) {
-            throw new CommandRejectedException(GoErrors.together(errors));
+            throw new CommandRejectedException(GoErrors.format(errors));
         }
     }
 }

@@ -24,31 +24,33 @@ public final class EntryStore {
      * @throws CommandRejectedException before any write, if it conflicts with other entries
      */
     void set(ConfigEntry entry) {
-        ConfigEntry present = present(entry);
-        ConfigEntry written = entry instanceof ControlledEntry controlled ? controlled.withStatusOf(present) : entry;
-        put(written, present);
+        ConfigEntry existing = find(entry);
+        ConfigEntry written = entry instanceof ControlledEntry controlled ? controlled.withStatusOf(existing) : entry;
+        put(written, existing);
     }
 
     /** Like {@link #set}, but also writes the controller status. */
     void setWithStatus(ConfigEntry entry) {
-        put(entry, present(entry));
+        put(entry, find(entry));
     }
 
     /** Like {@link #set}, for a caller that validates the entry afterwards. */
     void setUnchecked(ConfigEntry entry) {
-        ConfigEntry present = present(entry);
-        store(entry instanceof ControlledEntry controlled ? controlled.withStatusOf(present) : entry, present);
+        ConfigEntry existing = find(entry);
+        store(entry instanceof ControlledEntry controlled ? controlled.withStatusOf(existing) : entry, existing);
     }
 
-    private void put(ConfigEntry entry, @Nullable ConfigEntry present) {
-        EntryChecks.requireFit(transaction, entry, present);
-        store(entry, present);
+    private void put(ConfigEntry entry, @Nullable ConfigEntry existing) {
+        EntryChecks.validate(transaction, entry, existing);
+        store(entry, existing);
     }
 
-    private void store(ConfigEntry entry, @Nullable ConfigEntry present) {
+    private void store(ConfigEntry entry, @Nullable ConfigEntry existing) {
         long created =
-                present == null ? transaction.index() : present.raftIndex().createIndex();
-        transaction.put(ConfigTables.ENTRIES, entry.stored(entry.hash(), new RaftIndex(created, transaction.index())));
+                existing == null ? transaction.index() : existing.raftIndex().createIndex();
+        transaction.put(
+                ConfigTables.ENTRIES,
+                entry.withHashAndIndex(entry.hash(), new RaftIndex(created, transaction.index())));
     }
 
     /**
@@ -57,21 +59,21 @@ public final class EntryStore {
      * @throws CommandRejectedException if other entries depend on it
      */
     void delete(ConfigEntry entry) {
-        ConfigEntry present = present(entry);
-        if (present == null) {
+        ConfigEntry existing = find(entry);
+        if (existing == null) {
             return;
         }
-        EntryChecks.requireUnused(transaction, present);
+        EntryChecks.requireUnused(transaction, existing);
         transaction.remove(ConfigTables.ENTRIES, ConfigTables.key(Scope.LOCAL, entry.kind(), entry.name()));
     }
 
     /** Returns whether the stored modify index equals {@code index}. A missing entry has index 0. */
     boolean isUnchanged(ConfigEntry entry, @Unsigned long index) {
-        ConfigEntry present = present(entry);
-        return index == (present == null ? 0 : present.raftIndex().modifyIndex());
+        ConfigEntry existing = find(entry);
+        return index == (existing == null ? 0 : existing.raftIndex().modifyIndex());
     }
 
-    private @Nullable ConfigEntry present(ConfigEntry entry) {
+    private @Nullable ConfigEntry find(ConfigEntry entry) {
         return transaction
                 .table(ConfigTables.ENTRIES)
                 .rows()

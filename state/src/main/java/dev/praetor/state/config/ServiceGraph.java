@@ -44,7 +44,7 @@ final class ServiceGraph {
     /**
      * @param removed whether the change is a delete
      */
-    static void require(Entries entries, ChainChecks checks, ConfigEntry changed, boolean removed) {
+    static void validate(Entries entries, ChainChecks checks, ConfigEntry changed, boolean removed) {
         ServiceGraph graph = new ServiceGraph(entries, checks);
         switch (changed) {
             case ServiceIntentionsConfigEntry written when !removed -> graph.intentions.add(written);

@@ -39,7 +39,7 @@ public final class CoordinateTables {
     }
 
     /** Removes the coordinates of a node. */
-    public static void removeOf(Transaction transaction, String node) {
+    public static void removeForNode(Transaction transaction, String node) {
         for (Coordinate coordinate : of(transaction, node)) {
             transaction.remove(COORDINATES, key(coordinate));
         }

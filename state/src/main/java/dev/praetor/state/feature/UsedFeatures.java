@@ -36,7 +36,7 @@ public final class UsedFeatures {
 
     public static NavigableSet<String> names(StateReader state) {
         NavigableSet<String> names = new TreeSet<>();
-        for (SystemMetadataEntry entry : SystemMetadata.beginningWith(state, PREFIX)) {
+        for (SystemMetadataEntry entry : SystemMetadata.withPrefix(state, PREFIX)) {
             names.add(entry.key().substring(PREFIX.length()));
         }
         return names;

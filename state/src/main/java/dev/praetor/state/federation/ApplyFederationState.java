@@ -27,7 +27,7 @@ public final class ApplyFederationState implements CommandHandler<FederationStat
     }
 
     private static void write(FederationState state, Transaction transaction) {
-        FederationState present =
+        FederationState existing =
                 transaction.table(FederationTables.STATES).rows().get(FederationTables.key(state.datacenter()));
         @Unsigned long index = transaction.index();
         transaction.put(
@@ -39,6 +39,6 @@ public final class ApplyFederationState implements CommandHandler<FederationStat
                         // Replicated states carry the primary's index. A write without one is made in the primary.
                         state.primaryModifyIndex() == 0 ? index : state.primaryModifyIndex(),
                         new RaftIndex(
-                                present == null ? index : present.raftIndex().createIndex(), index)));
+                                existing == null ? index : existing.raftIndex().createIndex(), index)));
     }
 }

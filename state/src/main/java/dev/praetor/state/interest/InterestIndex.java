@@ -36,12 +36,12 @@ public final class InterestIndex<S> {
             case Interest.Prefix prefix -> {
                 ArtEditor<Set<S>> prefixes = prefixesByScope.computeIfAbsent(
                         prefix.scope(), _ -> ArtTree.<Set<S>>empty().edit());
-                Set<S> present = prefixes.get(prefix.prefix().array());
-                if (present == null) {
-                    present = new HashSet<>();
-                    prefixes.put(prefix.prefix().array(), present);
+                Set<S> registered = prefixes.get(prefix.prefix().array());
+                if (registered == null) {
+                    registered = new HashSet<>();
+                    prefixes.put(prefix.prefix().array(), registered);
                 }
-                present.add(subscription);
+                registered.add(subscription);
             }
             default -> exact.computeIfAbsent(interest, any -> new HashSet<>()).add(subscription);
         }
@@ -57,8 +57,8 @@ public final class InterestIndex<S> {
             }
             case Interest.Prefix prefix -> removePrefix(prefix, subscription);
             default -> {
-                Set<S> present = exact.get(interest);
-                if (present != null && present.remove(subscription) && present.isEmpty()) {
+                Set<S> registered = exact.get(interest);
+                if (registered != null && registered.remove(subscription) && registered.isEmpty()) {
                     exact.remove(interest);
                 }
             }
@@ -70,8 +70,8 @@ public final class InterestIndex<S> {
         if (prefixes == null) {
             return;
         }
-        Set<S> present = prefixes.get(interest.prefix().array());
-        if (present != null && present.remove(subscription) && present.isEmpty()) {
+        Set<S> registered = prefixes.get(interest.prefix().array());
+        if (registered != null && registered.remove(subscription) && registered.isEmpty()) {
             prefixes.remove(interest.prefix().array());
             if (prefixes.size() == 0) {
                 prefixesByScope.remove(interest.scope());

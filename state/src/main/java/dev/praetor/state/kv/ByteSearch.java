@@ -5,30 +5,30 @@ import dev.praetor.base.Bytes;
 /** Linear-time substring search on bytes (Knuth-Morris-Pratt). Immutable. */
 public final class ByteSearch {
 
-    private final Bytes part;
+    private final Bytes pattern;
     /** The failure function: for each match length, the next shorter match that ends at the same position. */
-    private final int[] shorter;
+    private final int[] failure;
 
-    public ByteSearch(Bytes part) {
-        this.part = part;
-        this.shorter = new int[part.length() + 1];
+    public ByteSearch(Bytes pattern) {
+        this.pattern = pattern;
+        this.failure = new int[pattern.length() + 1];
         int matched = 0;
-        for (int length = 2; length <= part.length(); length++) {
-            matched = extended(matched, part.at(length - 1));
-            shorter[length] = matched;
+        for (int length = 2; length <= pattern.length(); length++) {
+            matched = advance(matched, pattern.at(length - 1));
+            failure[length] = matched;
         }
     }
 
     /** Returns the offset of the first occurrence at or after {@code from}, or -1. */
     int find(Bytes text, int from) {
         int matched = 0;
-        for (int at = from; at < text.length() && matched < part.length(); at++) {
-            matched = extended(matched, text.at(at));
-            if (matched == part.length()) {
-                return at + 1 - matched;
+        for (int offset = from; offset < text.length() && matched < pattern.length(); offset++) {
+            matched = advance(matched, text.at(offset));
+            if (matched == pattern.length()) {
+                return offset + 1 - matched;
             }
         }
-        return part.isEmpty() ? from : -1;
+        return pattern.isEmpty() ? from : -1;
     }
 
     /**
@@ -36,11 +36,11 @@ public final class ByteSearch {
      *
      * @param matched the previous length, which may be the full pattern because occurrences can overlap
      */
-    public int extended(int matched, byte next) {
-        int length = matched == part.length() ? shorter[matched] : matched;
-        while (length > 0 && part.at(length) != next) {
-            length = shorter[length];
+    public int advance(int matched, byte next) {
+        int length = matched == pattern.length() ? failure[matched] : matched;
+        while (length > 0 && pattern.at(length) != next) {
+            length = failure[length];
         }
-        return part.at(length) == next ? length + 1 : 0;
+        return pattern.at(length) == next ? length + 1 : 0;
     }
 }

@@ -18,7 +18,7 @@ final class KeyIndexes {
     }
 
     /** Returns the index for a prefix: the maximum of its rows, its tombstones and the floor. */
-    static @Unsigned long below(StateReader state, byte[] prefix) {
+    static @Unsigned long ofPrefix(StateReader state, byte[] prefix) {
         @Unsigned long rows = state.table(KeyTables.KEYS).rows().mark(prefix);
         @Unsigned long tombstones = state.table(KeyTables.TOMBSTONES).rows().mark(prefix);
         return Math.max(Math.max(rows, tombstones), Counters.keysFloor(state));
@@ -26,6 +26,6 @@ final class KeyIndexes {
 
     /** Returns the index for a list. An empty list uses the watched prefix, so that blocking resumes from there. */
     static @Unsigned long list(StateReader state, Scope scope, Bytes prefix, Bytes watched, boolean empty) {
-        return below(state, KeyTables.rowKey(scope, empty ? watched : prefix));
+        return ofPrefix(state, KeyTables.rowKey(scope, empty ? watched : prefix));
     }
 }

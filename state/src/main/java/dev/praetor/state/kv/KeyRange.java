@@ -48,7 +48,7 @@ public final class KeyRange {
         Cursor<DirEntry> cursor = rows.from(prefix);
         while (cursor.next() && hasPrefix(cursor.key())) {
             byte[] name = cursor.value().key().array();
-            byte[] next = allowed.from(name);
+            byte[] next = allowed.firstAllowed(name);
             if (next == null) {
                 return true;
             }

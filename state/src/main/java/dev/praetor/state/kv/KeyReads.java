@@ -33,13 +33,13 @@ public final class KeyReads {
      * folder. Consul similarly wakes on siblings of a missing prefix (semantics.md row 1.9), and clients depend on it.
      * Spring Cloud polls its prefixes in turn on one thread, including missing ones for unused profiles.
      */
-    public static Bytes watched(StateReader state, Bytes prefix) {
+    public static Bytes watchedPrefix(StateReader state, Bytes prefix) {
         byte[] row = KeyTables.rowKey(Scope.LOCAL, prefix);
-        int held = state.table(KeyTables.KEYS).rows().shared(row) - (row.length - prefix.length());
-        if (held >= prefix.length()) {
+        int sharedLength = state.table(KeyTables.KEYS).rows().commonPrefixLength(row) - (row.length - prefix.length());
+        if (sharedLength >= prefix.length()) {
             return prefix;
         }
-        int end = Math.max(held, 0);
+        int end = Math.max(sharedLength, 0);
         while (end > 0 && prefix.at(end - 1) != '/') {
             end--;
         }

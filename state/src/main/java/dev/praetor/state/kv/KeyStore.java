@@ -30,19 +30,19 @@ public final class KeyStore {
 
     /** Sets a key's value, flags and lock index, keeping its lock holder. */
     public void set(DirEntry entry) {
-        DirEntry present = get(entry.key());
-        write(entry, present, entry.lockIndex(), present == null ? "" : present.session());
+        DirEntry existing = get(entry.key());
+        write(entry, existing, entry.lockIndex(), existing == null ? "" : existing.session());
     }
 
     /** Sets a key if its modify index matches the entry's. Index 0 means that the key must not exist. */
     public boolean compareAndSet(DirEntry entry) {
-        DirEntry present = get(entry.key());
+        DirEntry existing = get(entry.key());
         @Unsigned long expected = entry.raftIndex().modifyIndex();
-        boolean matches = present == null
+        boolean matches = existing == null
                 ? expected == 0
-                : expected != 0 && present.raftIndex().modifyIndex() == expected;
+                : expected != 0 && existing.raftIndex().modifyIndex() == expected;
         if (matches) {
-            write(entry, present, entry.lockIndex(), present == null ? "" : present.session());
+            write(entry, existing, entry.lockIndex(), existing == null ? "" : existing.session());
         }
         return matches;
     }
@@ -53,30 +53,30 @@ public final class KeyStore {
         if (transaction.table(SessionTables.SESSIONS).rows().get(SessionTables.sessionKey(entry.session())) == null) {
             throw new CommandRejectedException("invalid session \"" + entry.session() + "\"");
         }
-        DirEntry present = get(entry.key());
-        if (present == null) {
+        DirEntry existing = get(entry.key());
+        if (existing == null) {
             write(entry, null, 1, entry.session());
             return true;
         }
-        if (present.session().equals(entry.session())) {
-            write(entry, present, present.lockIndex(), entry.session());
+        if (existing.session().equals(entry.session())) {
+            write(entry, existing, existing.lockIndex(), entry.session());
             return true;
         }
-        if (!present.session().isEmpty()) {
+        if (!existing.session().isEmpty()) {
             return false;
         }
-        write(entry, present, present.lockIndex() + 1, entry.session());
+        write(entry, existing, existing.lockIndex() + 1, entry.session());
         return true;
     }
 
     /** Sets a key and releases its lock. Returns false unless the session holds it. */
     public boolean unlock(DirEntry entry) {
         requireSession(entry);
-        DirEntry present = get(entry.key());
-        if (present == null || !present.session().equals(entry.session())) {
+        DirEntry existing = get(entry.key());
+        if (existing == null || !existing.session().equals(entry.session())) {
             return false;
         }
-        write(entry, present, present.lockIndex(), "");
+        write(entry, existing, existing.lockIndex(), "");
         return true;
     }
 
@@ -86,9 +86,9 @@ public final class KeyStore {
         }
     }
 
-    private void write(DirEntry entry, @Nullable DirEntry present, @Unsigned long lockIndex, String session) {
+    private void write(DirEntry entry, @Nullable DirEntry existing, @Unsigned long lockIndex, String session) {
         Bytes value = entry.value() == null || entry.value().isEmpty() ? null : entry.value();
-        if (present == null) {
+        if (existing == null) {
             put(new DirEntry(
                     lockIndex,
                     entry.key(),
@@ -98,19 +98,19 @@ public final class KeyStore {
                     new RaftIndex(transaction.index(), transaction.index())));
             return;
         }
-        if (present.lockIndex() == lockIndex
-                && present.flags() == entry.flags()
-                && present.session().equals(session)
-                && Objects.equals(present.value(), value)) {
+        if (existing.lockIndex() == lockIndex
+                && existing.flags() == entry.flags()
+                && existing.session().equals(session)
+                && Objects.equals(existing.value(), value)) {
             return;
         }
         put(new DirEntry(
                 lockIndex,
-                present.key(),
+                existing.key(),
                 entry.flags(),
                 value,
                 session,
-                new RaftIndex(present.raftIndex().createIndex(), transaction.index())));
+                new RaftIndex(existing.raftIndex().createIndex(), transaction.index())));
     }
 
     private void put(DirEntry entry) {
@@ -126,11 +126,11 @@ public final class KeyStore {
 
     /** Deletes a key if its modify index matches. Also returns true if the key does not exist. */
     public boolean compareAndDelete(Bytes key, @Unsigned long expected) {
-        DirEntry present = get(key);
-        if (present == null) {
+        DirEntry existing = get(key);
+        if (existing == null) {
             return true;
         }
-        if (present.raftIndex().modifyIndex() != expected) {
+        if (existing.raftIndex().modifyIndex() != expected) {
             return false;
         }
         delete(key);

@@ -22,7 +22,7 @@ public final class KeyTables {
                     RowCodec.of(DirEntryCodec.INSTANCE),
                     entry -> rowKey(Scope.LOCAL, entry.key()),
                     entry -> entry.raftIndex().modifyIndex())
-            .touching((change, visitor) ->
+            .withInterests((change, visitor) ->
                     visitor.accept(new Interest.Key(Scope.LOCAL, change.row().key())));
 
     /** The keys that a session holds. */

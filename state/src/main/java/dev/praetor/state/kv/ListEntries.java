@@ -13,7 +13,7 @@ import java.util.List;
 /**
  * Lists the entries under a prefix, in byte order.
  *
- * @param watched the prefix or a parent of it; see {@link KeyReads#watched}
+ * @param watched the prefix or a parent of it; see {@link KeyReads#watchedPrefix}
  */
 public record ListEntries(Scope scope, Bytes prefix, Bytes watched) implements Query<List<DirEntry>> {
 
@@ -29,7 +29,7 @@ public record ListEntries(Scope scope, Bytes prefix, Bytes watched) implements Q
 
     /** Chooses the watched prefix from the current state. */
     public static ListEntries in(StateReader state, Bytes prefix) {
-        return new ListEntries(prefix, KeyReads.watched(state, prefix));
+        return new ListEntries(prefix, KeyReads.watchedPrefix(state, prefix));
     }
 
     @Override

@@ -17,7 +17,7 @@ import java.util.List;
  * Lists the keys under a prefix, grouping them at the first separator after the prefix (semantics.md row 2.11). An
  * empty separator disables grouping. The cost depends on the size of the result, not of the groups.
  *
- * @param watched the prefix or a parent of it; see {@link KeyReads#watched}
+ * @param watched the prefix or a parent of it; see {@link KeyReads#watchedPrefix}
  */
 public record ListKeyNames(Scope scope, Bytes prefix, Bytes separator, Bytes watched) implements Query<List<Bytes>> {
 
@@ -33,7 +33,7 @@ public record ListKeyNames(Scope scope, Bytes prefix, Bytes separator, Bytes wat
 
     /** Chooses the watched prefix from the current state. */
     public static ListKeyNames in(StateReader state, Bytes prefix, Bytes separator) {
-        return new ListKeyNames(prefix, separator, KeyReads.watched(state, prefix));
+        return new ListKeyNames(prefix, separator, KeyReads.watchedPrefix(state, prefix));
     }
 
     @Override
@@ -59,7 +59,7 @@ public record ListKeyNames(Scope scope, Bytes prefix, Bytes separator, Bytes wat
     }
 
     /** Groups the keys of the given entries in the same way, for callers whose ACLs hide some keys. */
-    public static List<Bytes> grouped(List<DirEntry> entries, Bytes prefix, Bytes separator) {
+    public static List<Bytes> groupKeys(List<DirEntry> entries, Bytes prefix, Bytes separator) {
         List<Bytes> names = new ArrayList<>();
         ByteSearch separators = new ByteSearch(separator);
         for (DirEntry entry : entries) {

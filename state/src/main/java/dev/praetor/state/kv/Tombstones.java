@@ -21,24 +21,24 @@ public final class Tombstones {
 
     /** Removes tombstones up to and including an index, and raises the floor to it. Wakes no watchers. */
     public static void reap(Transaction transaction, @Unsigned long upTo) {
-        List<Tombstone> old = new ArrayList<>();
+        List<Tombstone> expired = new ArrayList<>();
         Cursor<Tombstone> cursor = transaction
                 .table(KeyTables.TOMBSTONES)
                 .rows(KeyTables.TOMBSTONES_BY_INDEX)
                 .prefix(Scope.LOCAL.prefix());
         while (cursor.next() && Long.compareUnsigned(cursor.value().index(), upTo) <= 0) {
-            old.add(cursor.value());
+            expired.add(cursor.value());
         }
-        for (Tombstone tombstone : old) {
+        for (Tombstone tombstone : expired) {
             transaction.remove(KeyTables.TOMBSTONES, KeyTables.rowKey(Scope.LOCAL, tombstone.key()));
         }
-        if (!old.isEmpty()) {
+        if (!expired.isEmpty()) {
             Counters.raise(transaction, Counter.KEYS_FLOOR, upTo);
         }
     }
 
     /** Returns whether the changes created anything that must be reaped later. */
-    public static boolean leftBy(ChangeSet changes) {
+    public static boolean createdBy(ChangeSet changes) {
         for (Change<?> change : changes.changes()) {
             if (change.after() instanceof Tombstone || change.after() instanceof Extinction) {
                 return true;
@@ -48,7 +48,7 @@ public final class Tombstones {
     }
 
     /** Returns whether the state holds anything that must be reaped later. */
-    public static boolean areIn(StateReader state) {
+    public static boolean existIn(StateReader state) {
         return state.table(KeyTables.TOMBSTONES).rows().size() > 0
                 || state.table(SystemTables.EXTINCTIONS).rows().size() > 0;
     }

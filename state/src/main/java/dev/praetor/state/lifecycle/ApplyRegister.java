@@ -29,23 +29,23 @@ public final class ApplyRegister implements CommandHandler<RegisterRequest> {
         }
         transaction.protect();
         if (!command.skipNodeUpdate() || CatalogReads.node(transaction, command.node()) == null) {
-            within("failed inserting node: ", () -> new NodeStore(transaction).put(node(command)));
+            withErrorPrefix("failed inserting node: ", () -> new NodeStore(transaction).put(node(command)));
         }
         NodeService service = command.service();
         if (service != null) {
-            within(
+            withErrorPrefix(
                     "failed inserting service: ",
-                    () -> new ServiceStore(transaction).put(command.node(), named(service)));
+                    () -> new ServiceStore(transaction).put(command.node(), withDefaultId(service)));
         }
         for (HealthCheck check : checks) {
-            within(
+            withErrorPrefix(
                     "failed inserting check on node \"" + check.node() + "\": ",
                     () -> new CheckStore(transaction).put(check));
         }
         return null;
     }
 
-    private static void within(String prefix, Runnable write) {
+    private static void withErrorPrefix(String prefix, Runnable write) {
         try {
             write.run();
         } catch (CommandRejectedException rejection) {
@@ -54,8 +54,8 @@ public final class ApplyRegister implements CommandHandler<RegisterRequest> {
     }
 
     private static List<HealthCheck> checks(RegisterRequest command) {
-        List<HealthCheck> checks = CatalogLimits.givenChecks(command);
-        checks.replaceAll(check -> complete(check, command));
+        List<HealthCheck> checks = CatalogLimits.requestChecks(command);
+        checks.replaceAll(check -> withDefaults(check, command));
         for (HealthCheck check : checks) {
             if (!Names.same(check.node(), command.node())) {
                 throw new CommandRejectedException("Node '" + check.node() + "' for check '" + check.checkId()
@@ -65,32 +65,33 @@ public final class ApplyRegister implements CommandHandler<RegisterRequest> {
         return checks;
     }
 
-    private static HealthCheck complete(HealthCheck check, RegisterRequest command) {
-        HealthCheckBuilder complete = HealthCheckBuilder.from(check);
+    private static HealthCheck withDefaults(HealthCheck check, RegisterRequest command) {
+        HealthCheckBuilder builder = HealthCheckBuilder.from(check);
         if (check.checkId().isEmpty()) {
-            complete.checkId(check.name());
+            builder.checkId(check.name());
         }
         if (check.node().isEmpty()) {
-            complete.node(command.node());
+            builder.node(command.node());
         }
-        return complete.build();
+        return builder.build();
     }
 
     /** A check's service must be in the same request or already on the node. The ID is case-sensitive here. */
     private static void requireService(HealthCheck check, RegisterRequest command, Transaction transaction) {
         String id = check.serviceId();
         NodeService registered = command.service();
-        if (id.isEmpty() || (registered != null && named(registered).id().equals(id))) {
+        if (id.isEmpty()
+                || (registered != null && withDefaultId(registered).id().equals(id))) {
             return;
         }
-        ServiceInstance present = CatalogReads.service(transaction, command.node(), id);
-        if (present == null || !present.service().id().equals(id)) {
+        ServiceInstance existing = CatalogReads.service(transaction, command.node(), id);
+        if (existing == null || !existing.service().id().equals(id)) {
             throw new CommandRejectedException(
                     "Unknown service ID '" + id + "' for check ID '" + check.checkId() + "'");
         }
     }
 
-    private static NodeService named(NodeService service) {
+    private static NodeService withDefaultId(NodeService service) {
         return service.id().isEmpty()
                 ? NodeServiceBuilder.from(service).id(service.service()).build()
                 : service;

@@ -37,12 +37,13 @@ public final class CheckStore {
         if (CatalogReads.node(transaction, check.node()) == null) {
             throw new CommandRejectedException("Missing node registration");
         }
-        HealthCheck present = CatalogReads.check(transaction, check.node(), check.checkId());
-        HealthCheck stored = complete(check);
-        boolean changed = present == null || !CatalogEquality.same(present, stored);
+        HealthCheck existing = CatalogReads.check(transaction, check.node(), check.checkId());
+        HealthCheck stored = withDefaults(check);
+        boolean changed = existing == null || !CatalogEquality.same(existing, stored);
         if (changed) {
-            long createIndex =
-                    present == null ? transaction.index() : present.raftIndex().createIndex();
+            long createIndex = existing == null
+                    ? transaction.index()
+                    : existing.raftIndex().createIndex();
             transaction.put(
                     CatalogTables.CHECKS,
                     HealthCheckBuilder.from(stored)
@@ -50,14 +51,14 @@ public final class CheckStore {
                             .build());
         }
         if (stored.status().equals(CRITICAL)) {
-            new SessionStore(transaction).destroyOfCheck(stored.node(), stored.checkId());
+            new SessionStore(transaction).destroyForCheck(stored.node(), stored.checkId());
         }
     }
 
-    private HealthCheck complete(HealthCheck check) {
-        HealthCheckBuilder complete = HealthCheckBuilder.from(check);
+    private HealthCheck withDefaults(HealthCheck check) {
+        HealthCheckBuilder builder = HealthCheckBuilder.from(check);
         if (check.status().isEmpty()) {
-            complete.status(CRITICAL);
+            builder.status(CRITICAL);
         }
         if (!check.serviceId().isEmpty()) {
             ServiceInstance instance = CatalogReads.service(transaction, check.node(), check.serviceId());
@@ -65,15 +66,15 @@ public final class CheckStore {
                 throw new CommandRejectedException("Missing service registration");
             }
             NodeService service = instance.service();
-            complete.serviceName(service.service()).serviceTags(service.tags());
+            builder.serviceName(service.service()).serviceTags(service.tags());
         }
-        return complete.build();
+        return builder.build();
     }
 
     /** Deletes a check, if it exists, and invalidates the sessions that depend on it. */
     public void delete(String node, String checkId) {
         if (transaction.remove(CatalogTables.CHECKS, CatalogTables.checkKey(node, checkId)) != null) {
-            new SessionStore(transaction).destroyOfCheck(node, checkId);
+            new SessionStore(transaction).destroyForCheck(node, checkId);
         }
     }
 
@@ -81,7 +82,7 @@ public final class CheckStore {
      * Updates the node's session checks that watch this session's name: passing when it is created, critical when it
      * ends. As in Consul, their modify index does not change.
      */
-    public void followSession(Session session, boolean started) {
+    public void updateSessionChecks(Session session, boolean started) {
         String status = started ? "passing" : CRITICAL;
         String output = "Session '" + session.id() + "' " + (started ? "in force" : "is invalid");
         for (HealthCheck check : CatalogReads.checks(transaction, session.node())) {
@@ -93,7 +94,7 @@ public final class CheckStore {
                     CatalogTables.CHECKS,
                     HealthCheckBuilder.from(check).status(status).output(output).build());
             if (!started) {
-                new SessionStore(transaction).destroyOfCheck(check.node(), check.checkId());
+                new SessionStore(transaction).destroyForCheck(check.node(), check.checkId());
             }
         }
     }

@@ -30,13 +30,13 @@ public final class NodeStore {
      * @throws CommandRejectedException if the name belongs to a healthy node with another ID
      */
     public void put(Node node) {
-        Node present = owner(node);
-        if (present == null) {
+        Node existing = findReplaced(node);
+        if (existing == null) {
             write(node, transaction.index());
             return;
         }
-        if (!CatalogEquality.same(present, node)) {
-            write(node, present.raftIndex().createIndex());
+        if (!CatalogEquality.same(existing, node)) {
+            write(node, existing.raftIndex().createIndex());
         }
     }
 
@@ -47,7 +47,7 @@ public final class NodeStore {
     }
 
     /** The node whose record is replaced. */
-    private @Nullable Node owner(Node node) {
+    private @Nullable Node findReplaced(Node node) {
         Node byName = CatalogReads.node(transaction, node.node());
         if (node.id().isEmpty()) {
             return byName;
@@ -68,14 +68,14 @@ public final class NodeStore {
         return byId;
     }
 
-    private void requireUnhealthy(Node holder, Node expected, String address) {
-        HealthCheck gossip = CatalogReads.check(transaction, holder.node(), "serfHealth");
-        if (gossip == null || gossip.status().equals("critical")) {
+    private void requireUnhealthy(Node holder, Node claimant, String address) {
+        HealthCheck serfHealth = CatalogReads.check(transaction, holder.node(), "serfHealth");
+        if (serfHealth == null || serfHealth.status().equals("critical")) {
             return;
         }
         throw new CommandRejectedException(
-                "Error while renaming Node ID: \"" + expected.id() + "\"" + address + ": Node name "
-                        + expected.node() + " is reserved by node " + holder.id() + " with name " + holder.node() + " ("
+                "Error while renaming Node ID: \"" + claimant.id() + "\"" + address + ": Node name "
+                        + claimant.node() + " is reserved by node " + holder.id() + " with name " + holder.node() + " ("
                         + holder.address() + ")");
     }
 
@@ -92,8 +92,8 @@ public final class NodeStore {
         for (HealthCheck check : CatalogReads.checks(transaction, name)) {
             checks.delete(check.node(), check.checkId());
         }
-        CoordinateTables.removeOf(transaction, name);
+        CoordinateTables.removeForNode(transaction, name);
         transaction.remove(CatalogTables.NODES, CatalogTables.nodeKey(name));
-        new SessionStore(transaction).destroyOfNode(name);
+        new SessionStore(transaction).destroyForNode(name);
     }
 }

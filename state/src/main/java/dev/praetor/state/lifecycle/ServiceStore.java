@@ -38,26 +38,26 @@ public final class ServiceStore {
         if (CatalogReads.node(transaction, node) == null) {
             throw new CommandRejectedException("Missing node registration");
         }
-        ServiceInstance present = CatalogReads.service(transaction, node, service.id());
-        NodeService stored = VirtualIpStore.withAddress(transaction, normal(service));
+        ServiceInstance existing = CatalogReads.service(transaction, node, service.id());
+        NodeService stored = VirtualIpStore.withAddress(transaction, normalize(service));
         long createIndex = transaction.index();
-        if (present != null) {
-            if (CatalogEquality.same(present.service(), stored)) {
+        if (existing != null) {
+            if (CatalogEquality.same(existing.service(), stored)) {
                 return;
             }
-            createIndex = present.service().raftIndex().createIndex();
+            createIndex = existing.service().raftIndex().createIndex();
         }
         RaftIndex indexes = new RaftIndex(createIndex, transaction.index());
         transaction.put(
                 CatalogTables.SERVICES,
                 new ServiceInstance(
                         node, NodeServiceBuilder.from(stored).raftIndex(indexes).build()));
-        summarize(present == null ? null : present.service(), stored);
+        summarize(existing == null ? null : existing.service(), stored);
     }
 
     /** Adds an instance from a snapshot, preserving its indexes. */
     public void restore(String node, NodeService service) {
-        NodeService stored = normal(service);
+        NodeService stored = normalize(service);
         ServiceInstance before = transaction.put(CatalogTables.SERVICES, new ServiceInstance(node, stored));
         summarize(before == null ? null : before.service(), stored);
     }
@@ -66,7 +66,7 @@ public final class ServiceStore {
      * Resets both weights to 1 if they are missing or invalid: passing below 1, or warning below 0, as observed in
      * Consul.
      */
-    private static NodeService normal(NodeService service) {
+    private static NodeService normalize(NodeService service) {
         Weights weights = service.weights();
         if (weights == null || weights.passing() < 1 || weights.warning() < 0) {
             return NodeServiceBuilder.from(service).weights(new Weights(1, 1)).build();
@@ -76,8 +76,8 @@ public final class ServiceStore {
 
     /** Deletes an instance and its checks, if it exists. */
     public void delete(String node, String id) {
-        ServiceInstance present = CatalogReads.service(transaction, node, id);
-        if (present == null) {
+        ServiceInstance existing = CatalogReads.service(transaction, node, id);
+        if (existing == null) {
             return;
         }
         CheckStore checks = new CheckStore(transaction);
@@ -85,7 +85,7 @@ public final class ServiceStore {
             checks.delete(check.node(), check.checkId());
         }
         transaction.remove(CatalogTables.SERVICES, CatalogTables.serviceKey(node, id));
-        summarize(present.service(), null);
+        summarize(existing.service(), null);
     }
 
     /** Updates the service summaries for a change to one instance. */
@@ -104,17 +104,17 @@ public final class ServiceStore {
         }
     }
 
-    private void count(NodeService service, int change) {
+    private void count(NodeService service, int delta) {
         byte[] key = CatalogTables.summaryKey(service.service());
-        ServiceSummary present =
+        ServiceSummary existing =
                 transaction.table(CatalogTables.SERVICE_NAMES).rows().get(key);
-        int instances = (present == null ? 0 : present.instances()) + change;
+        int instances = (existing == null ? 0 : existing.instances()) + delta;
         if (instances == 0) {
             transaction.remove(CatalogTables.SERVICE_NAMES, key);
             return;
         }
-        TagCounts before = present == null ? TagCounts.EMPTY : present.tags();
-        TagCounts tags = before.plus(service.tags() == null ? List.of() : service.tags(), change);
+        TagCounts before = existing == null ? TagCounts.EMPTY : existing.tags();
+        TagCounts tags = before.plus(service.tags() == null ? List.of() : service.tags(), delta);
         transaction.put(CatalogTables.SERVICE_NAMES, new ServiceSummary(service.service(), instances, tags));
     }
 }

@@ -50,21 +50,21 @@ public final class SessionStore {
                 .behavior(behavior)
                 .raftIndex(new RaftIndex(transaction.index(), transaction.index()))
                 .build());
-        new CheckStore(transaction).followSession(session, true);
+        new CheckStore(transaction).updateSessionChecks(session, true);
     }
 
     /** Stores a new or restored session with its own indexes, replacing any with the same ID. */
     public void write(Session session) {
         Session before = transaction.put(SessionTables.SESSIONS, session);
         if (before != null) {
-            forgetChecks(before);
+            unlinkChecks(before);
         }
         for (String check : checksOf(session)) {
             transaction.put(SessionTables.SESSION_CHECKS, new SessionCheck(session.node(), check, session.id()));
         }
     }
 
-    private void forgetChecks(Session session) {
+    private void unlinkChecks(Session session) {
         for (String check : checksOf(session)) {
             transaction.remove(
                     SessionTables.SESSION_CHECKS,
@@ -106,7 +106,7 @@ public final class SessionStore {
         if (session == null) {
             return;
         }
-        forgetChecks(session);
+        unlinkChecks(session);
         KeyStore keys = new KeyStore(transaction);
         boolean delete = session.behavior().equals("delete");
         List<DirEntry> held = transaction
@@ -121,12 +121,12 @@ public final class SessionStore {
                 keys.release(entry);
             }
         }
-        new QueryStore(transaction).deleteOfSession(id);
-        new CheckStore(transaction).followSession(session, false);
+        new QueryStore(transaction).deleteForSession(id);
+        new CheckStore(transaction).updateSessionChecks(session, false);
     }
 
     /** Destroys all sessions of a deleted node. */
-    public void destroyOfNode(String node) {
+    public void destroyForNode(String node) {
         List<Session> sessions = transaction
                 .table(SessionTables.SESSIONS)
                 .rows(SessionTables.SESSIONS_BY_NODE)
@@ -138,7 +138,7 @@ public final class SessionStore {
     }
 
     /** Destroys all sessions that depend on a deleted or critical check. */
-    public void destroyOfCheck(String node, String checkId) {
+    public void destroyForCheck(String node, String checkId) {
         List<SessionCheck> dependents = transaction
                 .table(SessionTables.SESSION_CHECKS)
                 .rows()

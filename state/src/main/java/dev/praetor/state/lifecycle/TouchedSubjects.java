@@ -38,22 +38,22 @@ public final class TouchedSubjects {
         TouchedSubjects touches = new TouchedSubjects(transaction);
         for (int position = 0; position < written; position++) {
             Change<?> change = changes.get(position);
-            touches.row(change.before());
-            touches.row(change.after());
+            touches.touchRow(change.before());
+            touches.touchRow(change.after());
         }
     }
 
     /** Raises the marks that one version of a row affects. */
-    private void row(@Nullable Object row) {
+    private void touchRow(@Nullable Object row) {
         switch (row) {
-            case Node node -> node(node);
+            case Node node -> touchNode(node);
             case ServiceInstance instance -> {
                 raise(MarkKind.NODE_SERVICES, instance.node());
                 MarkStore.raise(transaction, MarkKind.SERVICE_NAMES, "");
-                instance(instance);
-                health(instance);
+                touchInstance(instance);
+                touchHealth(instance);
             }
-            case HealthCheck check -> check(check);
+            case HealthCheck check -> touchCheck(check);
             case Session session -> {
                 raise(MarkKind.NODE_SESSIONS, session.node());
                 MarkStore.raise(transaction, MarkKind.SESSION, session.id());
@@ -63,15 +63,15 @@ public final class TouchedSubjects {
         }
     }
 
-    private void node(Node node) {
+    private void touchNode(Node node) {
         raise(MarkKind.NODE_SERVICES, node.node());
         for (ServiceInstance instance : CatalogReads.services(transaction, node.node())) {
-            instance(instance);
-            health(instance);
+            touchInstance(instance);
+            touchHealth(instance);
         }
     }
 
-    private void check(HealthCheck check) {
+    private void touchCheck(HealthCheck check) {
         raise(MarkKind.NODE_CHECKS, check.node());
         raise(MarkKind.STATUS, check.status());
         if (!check.serviceName().isEmpty()) {
@@ -79,17 +79,17 @@ public final class TouchedSubjects {
         }
         if (check.serviceId().isEmpty()) {
             if (checkedNodes.add(check.node())) {
-                CatalogReads.services(transaction, check.node()).forEach(this::health);
+                CatalogReads.services(transaction, check.node()).forEach(this::touchHealth);
             }
             return;
         }
         ServiceInstance instance = CatalogReads.service(transaction, check.node(), check.serviceId());
         if (instance != null) {
-            health(instance);
+            touchHealth(instance);
         }
     }
 
-    private void instance(ServiceInstance instance) {
+    private void touchInstance(ServiceInstance instance) {
         raise(MarkKind.INSTANCES, instance.service().service());
         String destination = CatalogTables.destination(instance.service());
         if (!destination.isEmpty()) {
@@ -97,7 +97,7 @@ public final class TouchedSubjects {
         }
     }
 
-    private void health(ServiceInstance instance) {
+    private void touchHealth(ServiceInstance instance) {
         raise(MarkKind.HEALTH, instance.service().service());
         String destination = CatalogTables.destination(instance.service());
         if (!destination.isEmpty()) {

@@ -112,7 +112,7 @@ public final class StateMachine {
         }
         Applied applied;
         try {
-            applied = applyOnAnyStack(raftIndex, command);
+            applied = applyWithStackRetry(raftIndex, command);
         } catch (RuntimeException | StackOverflowError failure) {
             undo();
             index = clientIndex(raftIndex);
@@ -129,7 +129,7 @@ public final class StateMachine {
         return applied;
     }
 
-    private Applied applyOnAnyStack(long raftIndex, Command command) {
+    private Applied applyWithStackRetry(long raftIndex, Command command) {
         try {
             return execute(raftIndex, command);
         } catch (StackOverflowError overflow) {
@@ -202,22 +202,22 @@ public final class StateMachine {
             restoration = Restoration.begin(schema, request);
             return false;
         }
-        Restoration present = restoration;
-        boolean known = present != null && present.id().equals(request.id());
+        Restoration current = restoration;
+        boolean known = current != null && current.id().equals(request.id());
         if (request.op().equals(RestoreRequest.ABORT)) {
-            restoration = known ? null : present;
+            restoration = known ? null : current;
             return false;
         }
-        if (!known || present == null) {
+        if (!known || current == null) {
             throw new CommandRejectedException("restore failed: aborted by another restore or a leader change");
         }
         if (request.op().equals(RestoreRequest.COMMIT)) {
-            StateSnapshot restored = present.finish(request, transaction);
+            StateSnapshot restored = current.finish(request, transaction);
             restoration = null;
             replace(raftIndex, restored);
             return true;
         }
-        present.take(request);
+        current.applyStep(request);
         return false;
     }
 
@@ -230,14 +230,14 @@ public final class StateMachine {
      * Returns an immutable snapshot of everything applied so far. Taking one per batch is cheaper than one per command.
      */
     public StateSnapshot snapshot() {
-        StateSnapshot present = published;
-        if (present == null) {
-            present = StateSnapshot.of(index, offset, floor, transaction.freeze())
+        StateSnapshot current = published;
+        if (current == null) {
+            current = StateSnapshot.of(index, offset, floor, transaction.freeze())
                     .with(restoration == null ? null : restoration.staging());
-            published = present;
-            setCheckpoint(present);
+            published = current;
+            setCheckpoint(current);
         }
-        return present;
+        return current;
     }
 
     /** Installs a Raft snapshot of the same log, including its offset. */

@@ -22,7 +22,7 @@ public final class VirtualIpTables {
                     RowCodec.of(ServiceVirtualIpCodec.INSTANCE),
                     row -> key(row.service().peer(), row.service().serviceName().name()),
                     row -> row.raftIndex().modifyIndex())
-            .touching((change, visitor) -> visitor.accept(
+            .withInterests((change, visitor) -> visitor.accept(
                     VirtualIps.interest(change.row().service().serviceName().name())));
 
     /** The services that have manual addresses. */

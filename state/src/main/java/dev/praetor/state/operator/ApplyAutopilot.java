@@ -12,18 +12,19 @@ public final class ApplyAutopilot implements CommandHandler<AutopilotSetConfigRe
 
     @Override
     public @Nullable Object apply(AutopilotSetConfigRequest command, Transaction transaction) {
-        AutopilotConfig present = AutopilotTable.read(transaction);
-        if (command.cas() && !indexMatches(present, command.config())) {
+        AutopilotConfig existing = AutopilotTable.read(transaction);
+        if (command.cas() && !indexMatches(existing, command.config())) {
             return false;
         }
         long created =
-                present == null ? transaction.index() : present.raftIndex().createIndex();
-        transaction.put(AutopilotTable.AUTOPILOT, command.config().at(new RaftIndex(created, transaction.index())));
+                existing == null ? transaction.index() : existing.raftIndex().createIndex();
+        transaction.put(
+                AutopilotTable.AUTOPILOT, command.config().withRaftIndex(new RaftIndex(created, transaction.index())));
         return command.cas() ? true : null;
     }
 
-    private static boolean indexMatches(@Nullable AutopilotConfig present, AutopilotConfig expected) {
-        return present != null
-                && present.raftIndex().modifyIndex() == expected.raftIndex().modifyIndex();
+    private static boolean indexMatches(@Nullable AutopilotConfig existing, AutopilotConfig expected) {
+        return existing != null
+                && existing.raftIndex().modifyIndex() == expected.raftIndex().modifyIndex();
     }
 }

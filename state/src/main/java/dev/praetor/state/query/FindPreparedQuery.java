@@ -24,7 +24,7 @@ public final class FindPreparedQuery {
             return named;
         }
         AtomicReference<@Nullable PreparedQuery> longest = new AtomicReference<>();
-        table.rows(QueryTables.TEMPLATES).forEachPrefixOf(QueryTables.beginning(name), longest::set);
+        table.rows(QueryTables.TEMPLATES).forEachPrefixOf(QueryTables.prefixKey(name), longest::set);
         return longest.get();
     }
 }

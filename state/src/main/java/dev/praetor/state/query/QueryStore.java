@@ -44,9 +44,9 @@ public final class QueryStore {
         if (query.isTemplate()) {
             requireWellFormed(query);
         }
-        PreparedQuery present = table.rows().get(QueryTables.key(query.id()));
+        PreparedQuery existing = table.rows().get(QueryTables.key(query.id()));
         long created =
-                present == null ? transaction.index() : present.raftIndex().createIndex();
+                existing == null ? transaction.index() : existing.raftIndex().createIndex();
         transaction.put(
                 QueryTables.QUERIES,
                 PreparedQueryBuilder.from(query)
@@ -63,7 +63,7 @@ public final class QueryStore {
             QueryTemplate.compile(template);
         } catch (TemplateException invalid) {
             if (!invalid.isOverLimit()) {
-                throw new CommandRejectedException(BAD_TEMPLATE + invalid.text());
+                throw new CommandRejectedException(BAD_TEMPLATE + invalid.message());
             }
         }
     }
@@ -72,13 +72,13 @@ public final class QueryStore {
     private static void requireFreeName(PreparedQuery query, TableEditor<PreparedQuery> table) {
         String name = query.name();
         if (name.isEmpty()) {
-            PreparedQuery nameless = table.rows(QueryTables.TEMPLATES).get(QueryTables.beginning(""));
-            if (query.isTemplate() && isAnother(nameless, query)) {
+            PreparedQuery unnamed = table.rows(QueryTables.TEMPLATES).get(QueryTables.prefixKey(""));
+            if (query.isTemplate() && isOtherQuery(unnamed, query)) {
                 throw new CommandRejectedException("a query template with an empty name already exists");
             }
             return;
         }
-        if (isAnother(table.rows(QueryTables.QUERIES_BY_NAME).get(QueryTables.key(name)), query)) {
+        if (isOtherQuery(table.rows(QueryTables.QUERIES_BY_NAME).get(QueryTables.key(name)), query)) {
             throw new CommandRejectedException("name '" + name + "' aliases an existing query name");
         }
         if (table.rows().get(QueryTables.key(name)) != null) {
@@ -86,7 +86,7 @@ public final class QueryStore {
         }
     }
 
-    private static boolean isAnother(@Nullable PreparedQuery found, PreparedQuery query) {
+    private static boolean isOtherQuery(@Nullable PreparedQuery found, PreparedQuery query) {
         return found != null && !found.id().equalsIgnoreCase(query.id());
     }
 
@@ -96,7 +96,7 @@ public final class QueryStore {
     }
 
     /** Deletes the queries bound to a session. */
-    public void deleteOfSession(String session) {
+    public void deleteForSession(String session) {
         List<PreparedQuery> bound = transaction
                 .table(QueryTables.QUERIES)
                 .rows(QueryTables.QUERIES_BY_SESSION)

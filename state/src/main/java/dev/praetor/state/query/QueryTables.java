@@ -27,7 +27,7 @@ public final class QueryTables {
 
     /** Templates by name prefix, which is empty for an unnamed template. */
     static final Index<PreparedQuery> TEMPLATES =
-            QUERIES.index(query -> query.isTemplate() ? beginning(query.name()) : null);
+            QUERIES.index(query -> query.isTemplate() ? prefixKey(query.name()) : null);
 
     /** Queries that are bound to a session. */
     static final Index<PreparedQuery> QUERIES_BY_SESSION =
@@ -43,7 +43,7 @@ public final class QueryTables {
     }
 
     /** Returns the unterminated key of a name in {@link #TEMPLATES}, for prefix matching. */
-    static byte[] beginning(String name) {
+    static byte[] prefixKey(String name) {
         return new KeyBuilder()
                 .raw(Names.lower(name).getBytes(StandardCharsets.UTF_8))
                 .build();

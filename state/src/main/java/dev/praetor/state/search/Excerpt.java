@@ -11,7 +11,7 @@ final class Excerpt {
     private static final int BEFORE = 30;
 
     private static final int LENGTH = 80;
-    private static final String LEFT_OUT = "…";
+    private static final String ELLIPSIS = "…";
 
     private Excerpt() {}
 
@@ -29,10 +29,10 @@ final class Excerpt {
      * Returns up to 80 characters around an offset, with ellipses where text is omitted.
      *
      * @param text UTF-8
-     * @param place the byte offset of a character
+     * @param offset the byte offset of a character
      */
-    static String of(byte[] text, int place) {
-        int from = place;
+    static String of(byte[] text, int offset) {
+        int from = offset;
         for (int count = 0; count < BEFORE && from > 0; count++) {
             from--;
             while (!beginsCharacter(text[from])) {
@@ -46,9 +46,9 @@ final class Excerpt {
                 to++;
             }
         }
-        return (from > 0 ? LEFT_OUT : "")
+        return (from > 0 ? ELLIPSIS : "")
                 + new String(text, from, to - from, StandardCharsets.UTF_8)
-                + (to < text.length ? LEFT_OUT : "");
+                + (to < text.length ? ELLIPSIS : "");
     }
 
     private static boolean beginsCharacter(byte part) {

@@ -52,7 +52,7 @@ final class InstanceRows implements Rows<ServiceInstance> {
     }
 
     @Override
-    public @Nullable MatchQuality fit(byte[] key, ServiceInstance instance) {
+    public @Nullable MatchQuality matchQuality(byte[] key, ServiceInstance instance) {
         String address = address(instance);
         return terms.match(
                 List.of(
@@ -65,9 +65,9 @@ final class InstanceRows implements Rows<ServiceInstance> {
     }
 
     private String address(ServiceInstance instance) {
-        String own = instance.service().address();
-        if (!own.isEmpty()) {
-            return own;
+        String serviceAddress = instance.service().address();
+        if (!serviceAddress.isEmpty()) {
+            return serviceAddress;
         }
         if (!instance.node().equals(nodeName)) {
             nodeName = instance.node();

@@ -23,7 +23,7 @@ record KeyRows(StateSnapshot state, SearchTerms terms, VisibleKeys visible) impl
 
     /** Reads only the row key, to avoid loading millions of entries from memory. */
     @Override
-    public @Nullable MatchQuality fit(byte[] key, DirEntry entry) {
+    public @Nullable MatchQuality matchQuality(byte[] key, DirEntry entry) {
         return terms.match(List.of(SearchField.key(key)));
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Nodes, by name, address and ID. */
-record NodeRows(StateSnapshot state, SearchTerms terms, Authorizer permissions) implements Rows<Node> {
+record NodeRows(StateSnapshot state, SearchTerms terms, Authorizer authorizer) implements Rows<Node> {
 
     @Override
     public OrderedTree<Node> tree() {
@@ -21,11 +21,11 @@ record NodeRows(StateSnapshot state, SearchTerms terms, Authorizer permissions) 
 
     @Override
     public byte @Nullable [] visibleFrom(byte[] key, Node node) {
-        return permissions.allows(Resource.NODE, Access.READ, node.node()) ? key : Rows.next(key);
+        return authorizer.allows(Resource.NODE, Access.READ, node.node()) ? key : Rows.next(key);
     }
 
     @Override
-    public @Nullable MatchQuality fit(byte[] key, Node node) {
+    public @Nullable MatchQuality matchQuality(byte[] key, Node node) {
         return terms.match(
                 List.of(SearchField.name(node.node()), SearchField.name(node.address()), SearchField.name(node.id())));
     }

@@ -26,7 +26,7 @@ interface Rows<R> {
 
     /** Returns the quality of the match, or {@code null} if the row does not match. */
     @Nullable
-    MatchQuality fit(byte[] key, R row);
+    MatchQuality matchQuality(byte[] key, R row);
 
     /** Describes a matching row. */
     SearchMatch match(R row);

@@ -24,12 +24,12 @@ record ScanRange(
     static final ScanRange FIRST = new ScanRange(new ScanPosition(SearchCategory.SERVICE, Bytes.EMPTY), null, null);
 
     /** The rank of a match within a range. */
-    record Ranked(MatchQuality fit, ScanPosition place) implements Comparable<Ranked> {
+    record Ranked(MatchQuality quality, ScanPosition position) implements Comparable<Ranked> {
 
         @Override
         public int compareTo(Ranked other) {
-            int fits = fit.compareTo(other.fit);
-            return fits == 0 ? place.compareTo(other.place) : fits;
+            int byQuality = quality.compareTo(other.quality);
+            return byQuality == 0 ? position.compareTo(other.position) : byQuality;
         }
     }
 
@@ -45,9 +45,9 @@ record ScanRange(
         }
         try {
             return read(new MsgpackReader(Base64.getUrlDecoder().decode(text)));
-        } catch (MsgpackException | IllegalArgumentException damaged) {
+        } catch (MsgpackException | IllegalArgumentException malformed) {
             throw new IllegalArgumentException(
-                    "Invalid cursor \"" + text + "\": use the Next value of a previous response", damaged);
+                    "Invalid cursor \"" + text + "\": use the Next value of a previous response", malformed);
         }
     }
 
@@ -71,14 +71,14 @@ record ScanRange(
         }
         out.bool(last != null);
         if (last != null) {
-            out.string(last.fit().name());
-            write(last.place(), out);
+            out.string(last.quality().name());
+            write(last.position(), out);
         }
         return Base64.getUrlEncoder().withoutPadding().encodeToString(out.toByteArray());
     }
 
-    private static void write(ScanPosition place, MsgpackWriter out) {
-        out.string(place.kind().name());
-        out.rawString(place.row());
+    private static void write(ScanPosition position, MsgpackWriter out) {
+        out.string(position.kind().name());
+        out.rawString(position.row());
     }
 }

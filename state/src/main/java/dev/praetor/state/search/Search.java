@@ -53,7 +53,7 @@ public final class Search {
         this.authorizer = authorizer;
         this.keyAccess = keyAccess;
         this.bounds = bounds;
-        this.best = new TopMatches(query.limit(), query.stretch().last());
+        this.best = new TopMatches(query.limit(), query.range().last());
     }
 
     /**
@@ -74,15 +74,15 @@ public final class Search {
                 end = scan(kind);
             }
         }
-        ScanRange stretch = query.stretch();
-        ScanRange.Ranked last = best.lastOfMore();
+        ScanRange range = query.range();
+        ScanRange.Ranked last = best.lastIfMore();
         String next = "";
         if (last != null) {
-            next = new ScanRange(stretch.from(), end, last).text();
+            next = new ScanRange(range.from(), end, last).text();
         } else if (end != null) {
             next = new ScanRange(end, null, null).text();
         }
-        return new Result(new SearchAnswer(best.matches(), next, stretch.last() == null ? rows : 0), isRestricted());
+        return new Result(new SearchAnswer(best.matches(), next, range.last() == null ? rows : 0), isRestricted());
     }
 
     /** Depends on the permissions alone. If it depended on the rows, a forged cursor could probe for hidden names. */
@@ -117,16 +117,16 @@ public final class Search {
     }
 
     /** Scans the rows of one kind. Returns the end of the range if it lies among them. */
-    private <R> @Nullable ScanPosition scan(SearchCategory kind, Rows<R> of) {
-        ScanPosition from = query.stretch().from();
+    private <R> @Nullable ScanPosition scan(SearchCategory kind, Rows<R> source) {
+        ScanPosition from = query.range().from();
         if (kind.compareTo(from.kind()) < 0) {
             return null;
         }
-        Cursor<R> cursor = of.tree().from(kind == from.kind() ? from.row().array() : new byte[0]);
+        Cursor<R> cursor = source.tree().from(kind == from.kind() ? from.row().array() : new byte[0]);
         while (cursor.next()) {
             byte[] key = cursor.key();
             R row = cursor.value();
-            byte[] visible = of.visibleFrom(key, row);
+            byte[] visible = source.visibleFrom(key, row);
             if (!Arrays.equals(visible, key)) {
                 if (visible == null) {
                     return null;
@@ -138,17 +138,17 @@ public final class Search {
                 return new ScanPosition(kind, Bytes.wrap(key));
             }
             rows++;
-            valueBytes += of.valueBytes(row);
-            MatchQuality fit = of.fit(key, row);
-            if (fit != null) {
-                best.offer(fit, kind, key, () -> of.match(row));
+            valueBytes += source.valueBytes(row);
+            MatchQuality quality = source.matchQuality(key, row);
+            if (quality != null) {
+                best.offer(quality, kind, key, () -> source.match(row));
             }
         }
         return null;
     }
 
     private boolean isEnd(SearchCategory kind, byte[] key) {
-        ScanPosition to = query.stretch().to();
+        ScanPosition to = query.range().to();
         return rows >= bounds.rows() || valueBytes >= bounds.valueBytes() || (to != null && !to.isAfter(kind, key));
     }
 }

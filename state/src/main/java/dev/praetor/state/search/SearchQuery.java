@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
  *
  * @param text not empty
  * @param limit the maximum number of matches per response
- * @param stretch the range to scan
+ * @param range the range to scan
  */
-public record SearchQuery(String text, Set<SearchCategory> kinds, int limit, ScanRange stretch) {
+public record SearchQuery(String text, Set<SearchCategory> kinds, int limit, ScanRange range) {
 
     private static final int MAX_TEXT_LENGTH = 1024;
     private static final int MAX_LIMIT = 1000;

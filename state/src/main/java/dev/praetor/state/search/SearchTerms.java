@@ -25,7 +25,7 @@ final class SearchTerms {
         MatchQuality match(List<SearchField> fields) {
             MatchQuality best = null;
             for (SearchField field : fields) {
-                best = MatchQuality.better(best, text.fit(field));
+                best = MatchQuality.better(best, text.quality(field));
                 if (best == null
                         && typos != null
                         && field.allowsTypos()
@@ -98,7 +98,7 @@ final class SearchTerms {
     Set<String> matchingTags(String name, Collection<String> tags) {
         Set<String> found = new LinkedHashSet<>();
         List<Term> remaining = new ArrayList<>(terms);
-        remaining.removeIf(term -> term.text().fit(name) != null);
+        remaining.removeIf(term -> term.text().quality(name) != null);
         for (Term term : remaining) {
             String bestTag = null;
             MatchQuality best = term.match(List.of(SearchField.name(name)));

@@ -10,7 +10,7 @@ final class SearchText {
 
     private final int length;
     private final byte first;
-    private final byte firstAsCapital;
+    private final byte firstUpperCase;
     private final ByteSearch search;
 
     /** @param text not empty */
@@ -21,7 +21,7 @@ final class SearchText {
         }
         length = lower.length;
         first = lower[0];
-        firstAsCapital = first >= 'a' && first <= 'z' ? (byte) (first - ('a' - 'A')) : first;
+        firstUpperCase = first >= 'a' && first <= 'z' ? (byte) (first - ('a' - 'A')) : first;
         search = new ByteSearch(Bytes.wrap(lower));
     }
 
@@ -31,13 +31,13 @@ final class SearchText {
 
     /** Returns the quality of the match, or {@code null} if there is none. */
     @Nullable
-    MatchQuality fit(String text) {
-        return fit(SearchField.name(text));
+    MatchQuality quality(String text) {
+        return quality(SearchField.name(text));
     }
 
     @Nullable
-    MatchQuality fit(SearchField field) {
-        return fit(field.bytes(), field.from(), find(field.bytes(), field.from()));
+    MatchQuality quality(SearchField field) {
+        return quality(field.bytes(), field.from(), find(field.bytes(), field.from()));
     }
 
     /**
@@ -46,7 +46,7 @@ final class SearchText {
      * @param from the start offset
      * @param position the result of {@link #find}
      */
-    private @Nullable MatchQuality fit(byte[] in, int from, int position) {
+    private @Nullable MatchQuality quality(byte[] in, int from, int position) {
         if (position < 0) {
             return null;
         }
@@ -60,16 +60,16 @@ final class SearchText {
     int find(byte[] in, int from) {
         int found = -1;
         int matched = 0;
-        for (int at = from; at < in.length; at++) {
+        for (int offset = from; offset < in.length; offset++) {
             if (matched == 0) {
-                at = firstLetter(in, at);
-                if (at == in.length) {
+                offset = firstLetter(in, offset);
+                if (offset == in.length) {
                     break;
                 }
             }
-            matched = search.extended(matched, lower(in[at]));
+            matched = search.advance(matched, lower(in[offset]));
             if (matched == length) {
-                int position = at + 1 - length;
+                int position = offset + 1 - length;
                 if (position == from || beginsWord(in, position)) {
                     return position;
                 }
@@ -81,11 +81,11 @@ final class SearchText {
 
     /** Returns the next offset where a match could start. */
     private int firstLetter(byte[] in, int from) {
-        int at = from;
-        while (at < in.length && in[at] != first && in[at] != firstAsCapital) {
-            at++;
+        int offset = from;
+        while (offset < in.length && in[offset] != first && in[offset] != firstUpperCase) {
+            offset++;
         }
-        return at;
+        return offset;
     }
 
     /** Returns whether no letter or digit precedes an offset. Non-ASCII bytes count as letters. */

@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  * Searches services by name and tag. As in the catalog's list, a service and its tags are visible only through
  * instances on visible nodes.
  */
-record ServiceRows(StateSnapshot state, SearchTerms terms, Authorizer permissions, boolean allNodes)
+record ServiceRows(StateSnapshot state, SearchTerms terms, Authorizer authorizer, boolean allNodes)
         implements Rows<ServiceSummary> {
 
-    ServiceRows(StateSnapshot state, SearchTerms terms, Authorizer permissions) {
-        this(state, terms, permissions, permissions.allowsAll(Resource.NODE, Access.READ));
+    ServiceRows(StateSnapshot state, SearchTerms terms, Authorizer authorizer) {
+        this(state, terms, authorizer, authorizer.allowsAll(Resource.NODE, Access.READ));
     }
 
     @Override
@@ -35,7 +35,7 @@ record ServiceRows(StateSnapshot state, SearchTerms terms, Authorizer permission
 
     @Override
     public byte @Nullable [] visibleFrom(byte[] key, ServiceSummary service) {
-        return permissions.allows(Resource.SERVICE, Access.READ, service.name()) && hasVisibleInstance(service)
+        return authorizer.allows(Resource.SERVICE, Access.READ, service.name()) && hasVisibleInstance(service)
                 ? key
                 : Rows.next(key);
     }
@@ -45,7 +45,7 @@ record ServiceRows(StateSnapshot state, SearchTerms terms, Authorizer permission
     }
 
     @Override
-    public @Nullable MatchQuality fit(byte[] key, ServiceSummary service) {
+    public @Nullable MatchQuality matchQuality(byte[] key, ServiceSummary service) {
         List<SearchField> fields = new ArrayList<>();
         fields.add(SearchField.name(service.name()));
         tags(service).forEach(tag -> fields.add(SearchField.name(tag)));
@@ -65,8 +65,8 @@ record ServiceRows(StateSnapshot state, SearchTerms terms, Authorizer permission
         Set<String> tags = new TreeSet<>();
         VisibleInstances instances = new VisibleInstances(service.name());
         while (instances.next()) {
-            if (instances.here().service().tags() != null) {
-                tags.addAll(instances.here().service().tags());
+            if (instances.current().service().tags() != null) {
+                tags.addAll(instances.current().service().tags());
             }
         }
         return tags;
@@ -87,15 +87,16 @@ record ServiceRows(StateSnapshot state, SearchTerms terms, Authorizer permission
 
         boolean next() {
             while (all.next()) {
-                if (here().service().service().equals(name)
-                        && permissions.allows(Resource.NODE, Access.READ, here().node())) {
+                if (current().service().service().equals(name)
+                        && authorizer.allows(
+                                Resource.NODE, Access.READ, current().node())) {
                     return true;
                 }
             }
             return false;
         }
 
-        ServiceInstance here() {
+        ServiceInstance current() {
             return all.value();
         }
     }

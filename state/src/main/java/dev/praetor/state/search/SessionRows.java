@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Sessions, by ID and name. */
-record SessionRows(StateSnapshot state, SearchTerms terms, Authorizer permissions) implements Rows<Session> {
+record SessionRows(StateSnapshot state, SearchTerms terms, Authorizer authorizer) implements Rows<Session> {
 
     @Override
     public OrderedTree<Session> tree() {
@@ -21,11 +21,11 @@ record SessionRows(StateSnapshot state, SearchTerms terms, Authorizer permission
 
     @Override
     public byte @Nullable [] visibleFrom(byte[] key, Session session) {
-        return permissions.allows(Resource.SESSION, Access.READ, session.node()) ? key : Rows.next(key);
+        return authorizer.allows(Resource.SESSION, Access.READ, session.node()) ? key : Rows.next(key);
     }
 
     @Override
-    public @Nullable MatchQuality fit(byte[] key, Session session) {
+    public @Nullable MatchQuality matchQuality(byte[] key, Session session) {
         return terms.match(List.of(SearchField.name(session.id()), SearchField.name(session.name())));
     }
 

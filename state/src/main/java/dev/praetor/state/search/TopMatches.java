@@ -30,37 +30,37 @@ final class TopMatches {
     TopMatches(int limit, ScanRange.@Nullable Ranked after) {
         this.limit = limit;
         this.after = after;
-        for (MatchQuality fit : MatchQuality.values()) {
-            found.put(fit, new ArrayList<>());
+        for (MatchQuality quality : MatchQuality.values()) {
+            found.put(quality, new ArrayList<>());
         }
     }
 
     /** Adds a match, unless better ones already fill the page. */
-    void offer(MatchQuality fit, SearchCategory kind, byte[] row, Supplier<SearchMatch> match) {
-        if (after != null && fit.compareTo(after.fit()) < 0) {
+    void offer(MatchQuality quality, SearchCategory kind, byte[] row, Supplier<SearchMatch> match) {
+        if (after != null && quality.compareTo(after.quality()) < 0) {
             return;
         }
-        if (isFull(fit)) {
+        if (isFull(quality)) {
             complete = false;
             return;
         }
-        ScanRange.Ranked ranked = new ScanRange.Ranked(fit, new ScanPosition(kind, Bytes.wrap(row)));
+        ScanRange.Ranked ranked = new ScanRange.Ranked(quality, new ScanPosition(kind, Bytes.wrap(row)));
         if (after == null || ranked.compareTo(after) > 0) {
-            of(fit).add(new Found(ranked, match.get()));
+            of(quality).add(new Found(ranked, match.get()));
         }
     }
 
     /** Returns whether matches of this quality or better fill the page. */
     private boolean isFull(MatchQuality worst) {
         int count = 0;
-        for (MatchQuality fit : MatchQuality.values()) {
-            count += fit.compareTo(worst) <= 0 ? of(fit).size() : 0;
+        for (MatchQuality quality : MatchQuality.values()) {
+            count += quality.compareTo(worst) <= 0 ? of(quality).size() : 0;
         }
         return count >= limit;
     }
 
-    private List<Found> of(MatchQuality fit) {
-        return Objects.requireNonNull(found.get(fit));
+    private List<Found> of(MatchQuality quality) {
+        return Objects.requireNonNull(found.get(quality));
     }
 
     private List<Found> sorted() {
@@ -73,8 +73,8 @@ final class TopMatches {
     }
 
     /** Returns the last match of this page if more follow, otherwise {@code null}. */
-    ScanRange.@Nullable Ranked lastOfMore() {
-        int kept = found.values().stream().mapToInt(List::size).sum();
-        return complete && kept <= limit ? null : sorted().getLast().ranked();
+    ScanRange.@Nullable Ranked lastIfMore() {
+        int collected = found.values().stream().mapToInt(List::size).sum();
+        return complete && collected <= limit ? null : sorted().getLast().ranked();
     }
 }

@@ -33,7 +33,7 @@ record ValueRows(StateSnapshot state, SearchTerms terms, VisibleKeys visible) im
     }
 
     @Override
-    public @Nullable MatchQuality fit(byte[] key, DirEntry entry) {
+    public @Nullable MatchQuality matchQuality(byte[] key, DirEntry entry) {
         byte[] value = value(entry);
         MatchQuality quality = terms.match(List.of(SearchField.value(value)), List.of(SearchField.key(key)));
         return quality != null && Excerpt.isText(value) ? quality : null;

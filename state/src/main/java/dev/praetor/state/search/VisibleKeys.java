@@ -30,11 +30,11 @@ final class VisibleKeys {
             return row;
         }
         byte[] name = Arrays.copyOfRange(row, SCOPE.length, row.length);
-        byte[] visible = allowed.from(name);
+        byte[] visible = allowed.firstAllowed(name);
         if (visible == null) {
             return null;
         }
-        byte[] hidden = allowed.until(visible);
+        byte[] hidden = allowed.firstDenied(visible);
         end = hidden == null ? null : row(hidden);
         return Arrays.equals(visible, name) ? row : row(visible);
     }

@@ -25,7 +25,7 @@ final class Frames {
         }
         DataOutputStream data = new DataOutputStream(out);
         data.writeInt(content.length);
-        data.writeInt(sum(content));
+        data.writeInt(checksum(content));
         data.write(content);
         data.flush();
     }
@@ -38,10 +38,10 @@ final class Frames {
     static byte[] read(InputStream in) throws IOException {
         DataInputStream data = new DataInputStream(in);
         int length;
-        int sum;
+        int crc;
         try {
             length = data.readInt();
-            sum = data.readInt();
+            crc = data.readInt();
         } catch (EOFException end) {
             throw new IOException("snapshot is truncated", end);
         }
@@ -53,15 +53,15 @@ final class Frames {
         if (content.length < length) {
             throw new IOException("snapshot is truncated");
         }
-        if (sum(content) != sum) {
+        if (checksum(content) != crc) {
             throw new IOException("snapshot is damaged: wrong checksum");
         }
         return content;
     }
 
-    private static int sum(byte[] content) {
-        CRC32C sum = new CRC32C();
-        sum.update(content, 0, content.length);
-        return (int) sum.getValue();
+    private static int checksum(byte[] content) {
+        CRC32C crc = new CRC32C();
+        crc.update(content, 0, content.length);
+        return (int) crc.getValue();
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
  */
 final class KeptKeys {
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] NO_SCOPE = {};
     private static final String NAME = "Name";
 
     private KeptKeys() {}
@@ -21,38 +21,40 @@ final class KeptKeys {
     /** Returns the key of a kept record. */
     static Bytes of(RecordType type, Bytes value) {
         return switch (type) {
-            case INTENTION, CONNECT_CA, CONNECT_CA_PROVIDER_STATE -> parts(text(value, "ID"));
-            case SYSTEM_METADATA, INDEX -> parts(text(value, "Key"));
-            case CONNECT_CA_CONFIG -> only(value);
-            case SERVICE_VIRTUAL_IP -> virtualAddress(value);
+            case INTENTION, CONNECT_CA, CONNECT_CA_PROVIDER_STATE -> join(stringAt(value, "ID"));
+            case SYSTEM_METADATA, INDEX -> join(stringAt(value, "Key"));
+            case CONNECT_CA_CONFIG -> singletonKey(value);
+            case SERVICE_VIRTUAL_IP -> virtualIpKey(value);
             case FREE_VIRTUAL_IP -> {
-                only(value);
+                singletonKey(value);
                 yield value;
             }
             case PEERING, PEERING_SECRET, RESOURCE -> protobuf(value, 1);
             case PEERING_TRUST_BUNDLE -> protobuf(value, 2);
-            case REGISTER -> registration(value);
+            case REGISTER -> registrationKey(value);
             default -> throw new IllegalArgumentException(type + " is not kept");
         };
     }
 
-    private static Bytes only(Bytes value) {
-        text(value, NAME);
+    private static Bytes singletonKey(Bytes value) {
+        stringAt(value, NAME);
         return Bytes.EMPTY;
     }
 
     /** Keyed by peer and service. Before Consul 1.13 there was no peer, and the name was one level higher. */
-    private static Bytes virtualAddress(Bytes value) {
-        String old = text(value, "Service", NAME);
-        return parts(text(value, "Service", "Peer"), old.isEmpty() ? text(value, "Service", "ServiceName", NAME) : old);
+    private static Bytes virtualIpKey(Bytes value) {
+        String legacyName = stringAt(value, "Service", NAME);
+        return join(
+                stringAt(value, "Service", "Peer"),
+                legacyName.isEmpty() ? stringAt(value, "Service", "ServiceName", NAME) : legacyName);
     }
 
     /** An imported node, then its services, then its checks. */
-    private static Bytes registration(Bytes value) {
-        String service = text(value, "Service", "ID");
-        String check = text(value, "Check", "CheckID");
+    private static Bytes registrationKey(Bytes value) {
+        String service = stringAt(value, "Service", "ID");
+        String check = stringAt(value, "Check", "CheckID");
         String kind = !check.isEmpty() ? "2" : !service.isEmpty() ? "1" : "0";
-        return parts(text(value, "PeerName"), text(value, "Node"), kind, service, check);
+        return join(stringAt(value, "PeerName"), stringAt(value, "Node"), kind, service, check);
     }
 
     private static Bytes protobuf(Bytes value, int number) {
@@ -60,8 +62,8 @@ final class KeptKeys {
         return Bytes.wrap(ProtobufField.first(message, number));
     }
 
-    private static Bytes parts(String... parts) {
-        KeyBuilder key = new KeyBuilder(NOTHING);
+    private static Bytes join(String... parts) {
+        KeyBuilder key = new KeyBuilder(NO_SCOPE);
         for (String part : parts) {
             key.text(part);
         }
@@ -69,7 +71,7 @@ final class KeptKeys {
     }
 
     /** Returns the string at a path within a struct, or an empty string. */
-    private static String text(Bytes value, String... path) {
+    private static String stringAt(Bytes value, String... path) {
         MsgpackReader in = new MsgpackReader(value.array());
         for (String name : path) {
             if (!in.beginStruct(new MsgpackFields(List.of(name), List.of(0))) || in.nextField() < 0) {

@@ -12,7 +12,7 @@ final class ProtobufField {
     private static final int FIXED32 = 5;
 
     private final byte[] message;
-    private int at;
+    private int position;
 
     private ProtobufField(byte[] message) {
         this.message = message;
@@ -28,21 +28,21 @@ final class ProtobufField {
     }
 
     private byte[] find(int number) {
-        while (at < message.length) {
+        while (position < message.length) {
             long tag = varint();
-            int form = (int) tag & 7;
-            int length = length(form);
-            if (form == BYTES && tag >>> 3 == number) {
-                return Arrays.copyOfRange(message, at, at + length);
+            int wireType = (int) tag & 7;
+            int length = length(wireType);
+            if (wireType == BYTES && tag >>> 3 == number) {
+                return Arrays.copyOfRange(message, position, position + length);
             }
-            at += length;
+            position += length;
         }
         return new byte[0];
     }
 
     /** Returns the length of the current value. A varint is consumed immediately and has length 0. */
-    private int length(int form) {
-        long length = switch (form) {
+    private int length(int wireType) {
+        long length = switch (wireType) {
             case VARINT -> {
                 varint();
                 yield 0;
@@ -50,10 +50,10 @@ final class ProtobufField {
             case FIXED64 -> Long.BYTES;
             case FIXED32 -> Integer.BYTES;
             case BYTES -> varint();
-            default -> throw damaged();
+            default -> throw malformed();
         };
-        if (length < 0 || length > message.length - at) {
-            throw damaged();
+        if (length < 0 || length > message.length - position) {
+            throw malformed();
         }
         return (int) length;
     }
@@ -61,19 +61,19 @@ final class ProtobufField {
     private long varint() {
         long value = 0;
         for (int shift = 0; shift < Long.SIZE; shift += 7) {
-            if (at >= message.length) {
-                throw damaged();
+            if (position >= message.length) {
+                throw malformed();
             }
-            byte part = message[at++];
+            byte part = message[position++];
             value |= (part & 0x7fL) << shift;
             if (part >= 0) {
                 return value;
             }
         }
-        throw damaged();
+        throw malformed();
     }
 
-    private static MsgpackException damaged() {
+    private static MsgpackException malformed() {
         return new MsgpackException("proto: cannot parse invalid wire-format data");
     }
 }

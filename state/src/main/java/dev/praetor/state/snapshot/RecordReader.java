@@ -52,7 +52,7 @@ final class RecordReader implements RecordFormat.Target {
     }
 
     /** Reads the header that a state begins with. */
-    void header(byte[] value) throws StateException {
+    void readHeader(byte[] value) throws StateException {
         MsgpackReader in = new MsgpackReader(value);
         if (!in.beginStruct(HEADER)) {
             return;
@@ -64,22 +64,23 @@ final class RecordReader implements RecordFormat.Target {
     }
 
     /** Reads whole records, one after the other. */
-    void records(byte[] data) throws StateException {
-        int at = 0;
-        while (at < data.length) {
-            RecordType type = RecordType.of(data[at] & 0xff);
+    void readRecords(byte[] data) throws StateException {
+        int offset = 0;
+        while (offset < data.length) {
+            RecordType type = RecordType.of(data[offset] & 0xff);
             try {
-                MsgpackReader in = new MsgpackReader(data, at + 1, data.length);
+                MsgpackReader in = new MsgpackReader(data, offset + 1, data.length);
                 in.skip();
-                record(type, Bytes.copyOf(data, at + 1, in.position()));
-                at = in.position();
-            } catch (MsgpackException damaged) {
-                throw new StateException("failed to decode msg type " + type.shownName() + ": " + damaged.getMessage());
+                readRecord(type, Bytes.copyOf(data, offset + 1, in.position()));
+                offset = in.position();
+            } catch (MsgpackException malformed) {
+                throw new StateException(
+                        "failed to decode msg type " + type.displayName() + ": " + malformed.getMessage());
             }
         }
     }
 
-    private void record(RecordType type, Bytes value) throws StateException {
+    private void readRecord(RecordType type, Bytes value) throws StateException {
         RecordFormat format = formats.get(type);
         if (type == RecordType.INDEX) {
             index(value);
@@ -94,7 +95,7 @@ final class RecordReader implements RecordFormat.Target {
     /** Moves the kept records of a type into their table. */
     void migrate(RecordType type) throws StateException {
         for (KeptRecord record : KeptTables.ofType(tables, type.number())) {
-            record(type, record.value());
+            readRecord(type, record.value());
             tables.remove(KeptTables.KEPT, KeptTables.key(record));
         }
     }

@@ -28,15 +28,16 @@ public final class Restoration {
     private final Transaction tables;
     private final RecordReader records;
     private long next;
-    private Bytes part;
+    private Bytes partialRecord;
 
-    private Restoration(Schema schema, String id, Transaction tables, RecordReader records, long next, Bytes part) {
+    private Restoration(
+            Schema schema, String id, Transaction tables, RecordReader records, long next, Bytes partialRecord) {
         this.schema = schema;
         this.id = id;
         this.tables = tables;
         this.records = records;
         this.next = next;
-        this.part = part;
+        this.partialRecord = partialRecord;
     }
 
     /**
@@ -48,9 +49,9 @@ public final class Restoration {
         Transaction tables = new Transaction(schema.emptyState().tables());
         RecordReader records = reader(schema, tables, 0);
         try {
-            records.header(bytes(request).array());
-        } catch (StateException | MsgpackException damaged) {
-            throw rejection(damaged);
+            records.readHeader(bytes(request).array());
+        } catch (StateException | MsgpackException cause) {
+            throw rejection(cause);
         }
         return new Restoration(schema, request.id(), tables, records, 1, Bytes.EMPTY);
     }
@@ -69,7 +70,7 @@ public final class Restoration {
 
     /** Returns the data restored so far. */
     public Staging staging() {
-        return new Staging(id, next, records.index(), part, tables.freeze());
+        return new Staging(id, next, records.index(), partialRecord, tables.freeze());
     }
 
     public String id() {
@@ -81,22 +82,22 @@ public final class Restoration {
      *
      * @throws CommandRejectedException if it is out of sequence or corrupt, after which the restore cannot continue
      */
-    public void take(RestoreRequest request) {
+    public void applyStep(RestoreRequest request) {
         requireNext(request);
         next++;
-        Bytes data = joined(part, bytes(request));
+        Bytes data = concat(partialRecord, bytes(request));
         if (request.op().equals(RestoreRequest.PART)) {
             if (data.length() > StateStream.MAX_RECORD_LENGTH) {
                 throw new CommandRejectedException("restore failed: a record is too long");
             }
-            part = data;
+            partialRecord = data;
             return;
         }
-        part = Bytes.EMPTY;
+        partialRecord = Bytes.EMPTY;
         try {
-            records.records(data.array());
-        } catch (StateException | MsgpackException damaged) {
-            throw rejection(damaged);
+            records.readRecords(data.array());
+        } catch (StateException | MsgpackException cause) {
+            throw rejection(cause);
         }
         tables.takeChanges();
     }
@@ -110,7 +111,7 @@ public final class Restoration {
      */
     public StateSnapshot finish(RestoreRequest request, StateReader current) {
         requireNext(request);
-        if (!part.isEmpty()) {
+        if (!partialRecord.isEmpty()) {
             throw new CommandRejectedException("restore failed: a record is not complete");
         }
         @Unsigned long highest = records.index();
@@ -135,8 +136,8 @@ public final class Restoration {
         }
     }
 
-    private static CommandRejectedException rejection(Exception damaged) {
-        return new CommandRejectedException("restore failed: " + damaged.getMessage());
+    private static CommandRejectedException rejection(Exception cause) {
+        return new CommandRejectedException("restore failed: " + cause.getMessage());
     }
 
     private static Bytes bytes(RestoreRequest request) {
@@ -144,7 +145,7 @@ public final class Restoration {
         return data == null ? Bytes.EMPTY : data;
     }
 
-    private static Bytes joined(Bytes first, Bytes second) {
+    private static Bytes concat(Bytes first, Bytes second) {
         if (first.isEmpty()) {
             return second;
         }

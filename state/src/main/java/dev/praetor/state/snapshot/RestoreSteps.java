@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
 public final class RestoreSteps {
 
     /** The approximate size of a step. A longer record is split across steps. */
-    static final int STEP = 256 << 10;
+    static final int STEP_BYTES = 256 << 10;
 
     private final String id;
     private final StateStream state;
     private final ArrayDeque<RestoreRequest> ready = new ArrayDeque<>();
     private long sequence;
-    private byte @Nullable [] held;
-    private boolean over;
+    private byte @Nullable [] lookahead;
+    private boolean finished;
 
     /**
      * @param id a unique ID for the restore
@@ -39,7 +39,7 @@ public final class RestoreSteps {
      * @throws StateException if the state is corrupt
      */
     public @Nullable RestoreRequest next() throws IOException {
-        if (ready.isEmpty() && !over) {
+        if (ready.isEmpty() && !finished) {
             read();
         }
         return ready.poll();
@@ -53,36 +53,38 @@ public final class RestoreSteps {
     private void read() throws IOException {
         if (sequence == 0) {
             add(RestoreRequest.BEGIN, state.header());
-            held = state.next();
+            lookahead = state.next();
             return;
         }
         ByteArrayOutputStream records = new ByteArrayOutputStream();
-        byte[] record = held;
-        while (record != null && records.size() + record.length <= STEP) {
+        byte[] record = lookahead;
+        while (record != null && records.size() + record.length <= STEP_BYTES) {
             records.write(record, 0, record.length);
             record = state.next();
         }
-        held = record;
+        lookahead = record;
         if (records.size() > 0) {
             add(RestoreRequest.RECORDS, records.toByteArray());
             return;
         }
         if (record == null) {
-            over = true;
+            finished = true;
             ready.add(new RestoreRequest(id, RestoreRequest.COMMIT, sequence, null));
             return;
         }
         addParts(record);
-        held = state.next();
+        lookahead = state.next();
     }
 
     private void addParts(byte[] record) {
-        int at = 0;
-        while (record.length - at > STEP) {
-            add(RestoreRequest.PART, Bytes.copyOf(record, at, at + STEP).array());
-            at += STEP;
+        int offset = 0;
+        while (record.length - offset > STEP_BYTES) {
+            add(
+                    RestoreRequest.PART,
+                    Bytes.copyOf(record, offset, offset + STEP_BYTES).array());
+            offset += STEP_BYTES;
         }
-        add(RestoreRequest.RECORDS, Bytes.copyOf(record, at, record.length).array());
+        add(RestoreRequest.RECORDS, Bytes.copyOf(record, offset, record.length).array());
     }
 
     private void add(String operation, byte[] data) {

@@ -12,10 +12,10 @@ import java.io.InputStream;
 public final class StateCheck {
 
     /** The loaded rows are discarded after this many records. */
-    private static final int RECORDS = 1_000;
+    private static final int BATCH_RECORDS = 1_000;
 
     /** Or this many bytes of records, whichever comes first. */
-    private static final int BYTES = 4 << 20;
+    private static final int BATCH_BYTES = 4 << 20;
 
     private StateCheck() {}
 
@@ -29,20 +29,20 @@ public final class StateCheck {
         StateStream stream = new StateStream(state);
         try {
             RecordReader reader = reader();
-            reader.header(stream.header());
+            reader.readHeader(stream.header());
             int count = 0;
             long bytes = 0;
             for (byte[] record = stream.next(); record != null; record = stream.next()) {
-                reader.records(record);
+                reader.readRecords(record);
                 count++;
                 bytes += record.length;
-                if (count % RECORDS == 0 || bytes >= BYTES) {
+                if (count % BATCH_RECORDS == 0 || bytes >= BATCH_BYTES) {
                     bytes = 0;
                     reader = reader();
                 }
             }
-        } catch (MsgpackException damaged) {
-            throw new StateException(String.valueOf(damaged.getMessage()));
+        } catch (MsgpackException malformed) {
+            throw new StateException(String.valueOf(malformed.getMessage()));
         }
     }
 

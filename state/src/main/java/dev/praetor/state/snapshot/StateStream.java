@@ -26,7 +26,7 @@ public final class StateStream {
     private final InputStream in;
     private final @Nullable IntFunction<String> names;
     private final byte[] chunk = new byte[CHUNK];
-    private int at;
+    private int chunkOffset;
     private int end;
     private byte[] record = new byte[1024];
     private int length;
@@ -56,7 +56,7 @@ public final class StateStream {
         if (!fill()) {
             throw new StateException("EOF");
         }
-        value();
+        readValue();
         byte[] header = Arrays.copyOf(record, length);
         try {
             new MsgpackReader(header).beginStruct(NO_FIELDS);
@@ -76,29 +76,29 @@ public final class StateStream {
         if (!fill()) {
             return null;
         }
-        int type = take();
+        int type = readByte();
         if (names == null) {
             RecordType.of(type);
-            value();
+            readValue();
         } else {
-            named(type, names);
+            readValueForInspection(type, names);
         }
         return Arrays.copyOf(record, length);
     }
 
-    private void named(int type, IntFunction<String> known) throws IOException {
+    private void readValueForInspection(int type, IntFunction<String> typeNames) throws IOException {
         try {
-            value();
-        } catch (StateException damaged) {
-            String text = length == 1 ? "EOF" : damaged.text();
-            throw new StateException("failed to decode msg type " + known.apply(type) + ", error " + text);
+            readValue();
+        } catch (StateException malformed) {
+            String reason = length == 1 ? "EOF" : malformed.text();
+            throw new StateException("failed to decode msg type " + typeNames.apply(type) + ", error " + reason);
         }
     }
 
     /** Consumes one value, including any nested values. */
-    private void value() throws IOException {
-        for (long left = 1; left > 0; left--) {
-            left += one();
+    private void readValue() throws IOException {
+        for (long remaining = 1; remaining > 0; remaining--) {
+            remaining += readElement();
         }
     }
 
@@ -106,8 +106,8 @@ public final class StateStream {
      * Consumes one header and its payload, and returns the number of nested values that follow (wire-rpc.md section
      * 3.1).
      */
-    private long one() throws IOException {
-        int type = take();
+    private long readElement() throws IOException {
+        int type = readByte();
         if ((type & 0xf0) == 0x80) {
             return 2L * (type & 15);
         }
@@ -115,37 +115,37 @@ public final class StateStream {
             return type & 15;
         }
         if ((type & 0xe0) == 0xa0) {
-            bytes(type & 31);
+            readBytes(type & 31);
             return 0;
         }
         switch (type) {
             case 0xde -> {
-                return 2L * number(2);
+                return 2L * readUnsigned(2);
             }
             case 0xdf -> {
-                return 2L * number(4);
+                return 2L * readUnsigned(4);
             }
             case 0xdc -> {
-                return number(2);
+                return readUnsigned(2);
             }
             case 0xdd -> {
-                return number(4);
+                return readUnsigned(4);
             }
-            case 0xcc, 0xd0 -> bytes(1);
-            case 0xcd, 0xd1 -> bytes(2);
-            case 0xca, 0xce, 0xd2 -> bytes(4);
-            case 0xcb, 0xcf, 0xd3 -> bytes(8);
-            case 0xc4, 0xd9 -> bytes(number(1));
-            case 0xc5, 0xda -> bytes(number(2));
-            case 0xc6, 0xdb -> bytes(number(4));
-            case 0xc7 -> bytes(1 + number(1));
-            case 0xc8 -> bytes(1 + number(2));
-            case 0xc9 -> bytes(1 + number(4));
-            case 0xd4 -> bytes(2);
-            case 0xd5 -> bytes(3);
-            case 0xd6 -> bytes(5);
-            case 0xd7 -> bytes(9);
-            case 0xd8 -> bytes(17);
+            case 0xcc, 0xd0 -> readBytes(1);
+            case 0xcd, 0xd1 -> readBytes(2);
+            case 0xca, 0xce, 0xd2 -> readBytes(4);
+            case 0xcb, 0xcf, 0xd3 -> readBytes(8);
+            case 0xc4, 0xd9 -> readBytes(readUnsigned(1));
+            case 0xc5, 0xda -> readBytes(readUnsigned(2));
+            case 0xc6, 0xdb -> readBytes(readUnsigned(4));
+            case 0xc7 -> readBytes(1 + readUnsigned(1));
+            case 0xc8 -> readBytes(1 + readUnsigned(2));
+            case 0xc9 -> readBytes(1 + readUnsigned(4));
+            case 0xd4 -> readBytes(2);
+            case 0xd5 -> readBytes(3);
+            case 0xd6 -> readBytes(5);
+            case 0xd7 -> readBytes(9);
+            case 0xd8 -> readBytes(17);
             case 0xc1 -> throw new StateException("codec.decoder: Unrecognized descriptor byte: hex: c1, dec: 193");
             default -> {
                 // A fixint, nil or boolean has no payload.
@@ -154,57 +154,57 @@ public final class StateStream {
         return 0;
     }
 
-    private long number(int size) throws IOException {
+    private long readUnsigned(int size) throws IOException {
         long value = 0;
         for (int position = 0; position < size; position++) {
-            value = value << 8 | take();
+            value = value << 8 | readByte();
         }
         return value;
     }
 
-    private int take() throws IOException {
+    private int readByte() throws IOException {
         if (!fill()) {
             throw new StateException("unexpected EOF");
         }
-        int value = chunk[at++] & 0xff;
+        int value = chunk[chunkOffset++] & 0xff;
         reserve(1);
         record[length++] = (byte) value;
         return value;
     }
 
-    private void bytes(long count) throws IOException {
+    private void readBytes(long count) throws IOException {
         if (count > MAX_RECORD_LENGTH - length) {
             throw new StateException("a record is longer than " + MAX_RECORD_LENGTH + " bytes");
         }
-        for (int left = (int) count; left > 0; ) {
+        for (int remaining = (int) count; remaining > 0; ) {
             if (!fill()) {
                 throw new StateException("unexpected EOF");
             }
-            int part = Math.min(left, end - at);
+            int part = Math.min(remaining, end - chunkOffset);
             reserve(part);
-            System.arraycopy(chunk, at, record, length, part);
-            at += part;
+            System.arraycopy(chunk, chunkOffset, record, length, part);
+            chunkOffset += part;
             length += part;
-            left -= part;
+            remaining -= part;
         }
     }
 
     /** Grows the buffer with the bytes actually read, not with a declared length. */
-    private void reserve(int more) throws StateException {
-        if (length + more > MAX_RECORD_LENGTH) {
+    private void reserve(int extra) throws StateException {
+        if (length + extra > MAX_RECORD_LENGTH) {
             throw new StateException("a record is longer than " + MAX_RECORD_LENGTH + " bytes");
         }
-        if (length + more > record.length) {
-            record = Arrays.copyOf(record, Math.max(length + more, record.length * 2));
+        if (length + extra > record.length) {
+            record = Arrays.copyOf(record, Math.max(length + extra, record.length * 2));
         }
     }
 
     /** Returns whether another byte is available. */
     private boolean fill() throws IOException {
-        if (at < end) {
+        if (chunkOffset < end) {
             return true;
         }
-        at = 0;
+        chunkOffset = 0;
         end = Math.max(0, in.read(chunk));
         return end > 0;
     }

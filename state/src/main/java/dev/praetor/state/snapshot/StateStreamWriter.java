@@ -45,9 +45,9 @@ public final class StateStreamWriter {
     /** Writes a state that has the given schema. */
     public static void write(Schema schema, StateSnapshot state, OutputStream out) throws IOException {
         StateStreamWriter writer = new StateStreamWriter(schema, state, out);
-        writer.header();
+        writer.writeHeader();
         for (RecordType type : RecordType.values()) {
-            writer.records(type);
+            writer.writeRecords(type);
         }
         writer.flush();
     }
@@ -57,34 +57,34 @@ public final class StateStreamWriter {
         return Math.max(1, state.index());
     }
 
-    private void header() throws IOException {
+    private void writeHeader() throws IOException {
         frame.mapHeader(1);
         frame.key("LastIndex");
         frame.uint64(index(state));
-        end();
+        flushIfFull();
     }
 
-    private void records(RecordType type) throws IOException {
+    private void writeRecords(RecordType type) throws IOException {
         switch (type) {
-            case INDEX -> indexes();
-            case CHUNKING_STATE -> noChunks();
+            case INDEX -> writeIndexes();
+            case CHUNKING_STATE -> writeEmptyChunkingState();
             default -> {
-                kept(type);
+                writeKeptRecords(type);
                 RecordFormat format = schema.format(type);
                 if (format != null) {
-                    rows(format);
+                    writeRows(format);
                 }
             }
         }
     }
 
-    private void rows(RecordFormat format) throws IOException {
+    private void writeRows(RecordFormat format) throws IOException {
         try {
             format.write(state, encoder -> {
                 frame.rawByte(format.type().number());
                 encoder.accept(frame);
                 try {
-                    end();
+                    flushIfFull();
                 } catch (IOException failure) {
                     throw new UncheckedIOException(failure);
                 }
@@ -94,7 +94,7 @@ public final class StateStreamWriter {
         }
     }
 
-    private void kept(RecordType type) throws IOException {
+    private void writeKeptRecords(RecordType type) throws IOException {
         Cursor<KeptRecord> cursor = state.table(KeptTables.KEPT).rows().prefix(KeptTables.prefix(type.number()));
         while (cursor.next()) {
             if (type == RecordType.SYSTEM_METADATA
@@ -103,35 +103,35 @@ public final class StateStreamWriter {
             }
             frame.rawByte(type.number());
             frame.verbatim(cursor.value().value().array());
-            end();
+            flushIfFull();
         }
     }
 
     /** Writes Consul's index table, merging the derived rows with those kept from a restore. */
-    private void indexes() throws IOException {
-        SortedMap<String, Long> known = ConsulIndexes.of(schema, state);
+    private void writeIndexes() throws IOException {
+        SortedMap<String, Long> indexRows = ConsulIndexes.of(schema, state);
         Cursor<KeptRecord> cursor =
                 state.table(KeptTables.KEPT).rows().prefix(KeptTables.prefix(RecordType.INDEX.number()));
         while (cursor.next()) {
             IndexRow row = IndexRow.read(cursor.value().value());
-            known.merge(row.key(), row.value(), Math::max);
+            indexRows.merge(row.key(), row.value(), Math::max);
         }
-        for (Map.Entry<String, Long> row : known.entrySet()) {
+        for (Map.Entry<String, Long> row : indexRows.entrySet()) {
             frame.rawByte(RecordType.INDEX.number());
             new IndexRow(row.getKey(), row.getValue()).write(frame);
-            end();
+            flushIfFull();
         }
     }
 
-    private void noChunks() throws IOException {
+    private void writeEmptyChunkingState() throws IOException {
         frame.rawByte(RecordType.CHUNKING_STATE.number());
         frame.mapHeader(1);
         frame.key("ChunkMap");
         frame.mapHeader(0);
-        end();
+        flushIfFull();
     }
 
-    private void end() throws IOException {
+    private void flushIfFull() throws IOException {
         if (frame.length() >= FRAME) {
             flush();
         }

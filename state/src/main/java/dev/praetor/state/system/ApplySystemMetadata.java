@@ -15,20 +15,20 @@ public final class ApplySystemMetadata implements CommandHandler<SystemMetadataR
     @Override
     public @Nullable Object apply(SystemMetadataRequest command, Transaction transaction) {
         SystemMetadataEntry entry = command.entry();
-        SystemMetadataEntry present = SystemMetadata.get(transaction, entry.key());
+        SystemMetadataEntry existing = SystemMetadata.get(transaction, entry.key());
         switch (command.op()) {
             case SystemMetadataRequest.UPSERT -> {
                 @Unsigned
-                long created = present == null
+                long created = existing == null
                         ? transaction.index()
-                        : present.raftIndex().createIndex();
+                        : existing.raftIndex().createIndex();
                 RaftIndex indexes = new RaftIndex(created, transaction.index());
                 SystemMetadata.put(transaction, new SystemMetadataEntry(entry.key(), entry.value(), indexes));
             }
             case SystemMetadataRequest.DELETE -> {
                 @Unsigned long expected = entry.raftIndex().modifyIndex();
-                if (present != null
-                        && (expected == 0 || expected == present.raftIndex().modifyIndex())) {
+                if (existing != null
+                        && (expected == 0 || expected == existing.raftIndex().modifyIndex())) {
                     SystemMetadata.remove(transaction, entry.key());
                 }
             }

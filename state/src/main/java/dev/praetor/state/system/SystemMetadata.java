@@ -37,7 +37,7 @@ public final class SystemMetadata {
     }
 
     /** Returns the entries whose keys start with a prefix, in key order. */
-    public static List<SystemMetadataEntry> beginningWith(StateReader state, String prefix) {
+    public static List<SystemMetadataEntry> withPrefix(StateReader state, String prefix) {
         byte[] terminated = rowKey(prefix);
         Cursor<KeptRecord> rows =
                 state.table(KeptTables.KEPT).rows().prefix(Arrays.copyOf(terminated, terminated.length - 1));

@@ -18,7 +18,7 @@ public final class SystemTables {
                     Mark.CODEC,
                     mark -> markKey(Scope.LOCAL, mark.kind(), mark.name()),
                     Mark::index)
-            .touching(SystemTables::markInterests);
+            .withInterests(SystemTables::markInterests);
 
     /** In the order of their indexes. */
     public static final Table<Extinction> EXTINCTIONS = new Table<>(

@@ -40,7 +40,7 @@ public final class KeyBuilder {
             char character = name.charAt(position);
             if (character <= ESCAPE || character >= 0x80) {
                 length = start;
-                return escaped(Names.lower(name));
+                return appendEscaped(Names.lower(name));
             }
             bytes[length] = (byte) (character >= 'A' && character <= 'Z' ? character + ('a' - 'A') : character);
             length++;
@@ -57,7 +57,7 @@ public final class KeyBuilder {
             char character = text.charAt(position);
             if (character <= ESCAPE || character >= 0x80) {
                 length = start;
-                return escaped(text);
+                return appendEscaped(text);
             }
             bytes[length] = (byte) character;
             length++;
@@ -66,7 +66,7 @@ public final class KeyBuilder {
         return this;
     }
 
-    private KeyBuilder escaped(String text) {
+    private KeyBuilder appendEscaped(String text) {
         for (byte part : text.getBytes(StandardCharsets.UTF_8)) {
             if (part == END || part == ESCAPE) {
                 append(ESCAPE);
@@ -118,9 +118,9 @@ public final class KeyBuilder {
         length++;
     }
 
-    private void reserve(int more) {
-        if (length + more > bytes.length) {
-            bytes = Arrays.copyOf(bytes, Math.max(length + more, bytes.length * 2));
+    private void reserve(int extra) {
+        if (length + extra > bytes.length) {
+            bytes = Arrays.copyOf(bytes, Math.max(length + extra, bytes.length * 2));
         }
     }
 }

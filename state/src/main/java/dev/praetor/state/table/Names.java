@@ -10,13 +10,13 @@ public final class Names {
         for (int position = 0; position < name.length(); position++) {
             char character = name.charAt(position);
             if (character >= 0x80 || (character >= 'A' && character <= 'Z')) {
-                return lowerSlowly(name);
+                return lowerSlowPath(name);
             }
         }
         return name;
     }
 
-    private static String lowerSlowly(String name) {
+    private static String lowerSlowPath(String name) {
         StringBuilder lower = new StringBuilder(name.length());
         name.codePoints().map(Character::toLowerCase).forEach(lower::appendCodePoint);
         return lower.toString();

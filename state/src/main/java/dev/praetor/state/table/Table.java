@@ -58,7 +58,7 @@ public final class Table<R> {
      *
      * @return this table
      */
-    public Table<R> touching(BiConsumer<Change<R>, Consumer<Interest>> interests) {
+    public Table<R> withInterests(BiConsumer<Change<R>, Consumer<Interest>> interests) {
         narrowInterests = interests;
         return this;
     }

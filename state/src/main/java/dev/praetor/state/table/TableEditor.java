@@ -36,14 +36,14 @@ public final class TableEditor<R> implements TableReader<R> {
         lastChange = index;
         R before = rows.put(table.key(row), row);
         for (Index<R> each : table.indexes()) {
-            ArtEditor<R> order = indexes.get(each.position());
+            ArtEditor<R> indexEditor = indexes.get(each.position());
             byte[] keyAfter = each.key(row);
             byte[] keyBefore = before == null ? null : each.key(before);
             if (keyBefore != null && !Arrays.equals(keyBefore, keyAfter)) {
-                order.remove(keyBefore);
+                indexEditor.remove(keyBefore);
             }
             if (keyAfter != null) {
-                order.put(keyAfter, row);
+                indexEditor.put(keyAfter, row);
             }
         }
         return before;
@@ -74,17 +74,17 @@ public final class TableEditor<R> implements TableReader<R> {
 
     /** Publishes the current version. Returns the same object if nothing has changed. */
     public TableVersion<R> freeze() {
-        TableVersion<R> present = frozen;
-        if (present != null) {
-            return present;
+        TableVersion<R> current = frozen;
+        if (current != null) {
+            return current;
         }
-        List<ArtTree<R>> orders = new ArrayList<>(indexes.size());
-        for (ArtEditor<R> order : indexes) {
-            orders.add(order.freeze());
+        List<ArtTree<R>> indexTrees = new ArrayList<>(indexes.size());
+        for (ArtEditor<R> indexEditor : indexes) {
+            indexTrees.add(indexEditor.freeze());
         }
-        present = new TableVersion<>(table, rows.freeze(), orders, lastChange);
-        frozen = present;
-        return present;
+        current = new TableVersion<>(table, rows.freeze(), indexTrees, lastChange);
+        frozen = current;
+        return current;
     }
 
     /** Goes back to an earlier version. */

@@ -64,30 +64,30 @@ public final class ArtEditor<V> extends OrderedTree<V> {
         byte via = 0;
         int depth = 0;
         while (node instanceof Inner branch) {
-            int matched = branch.matching(key, depth);
+            int matched = branch.matchLength(key, depth);
             if (matched < branch.prefix.length) {
                 link(parent, via, split(branch, matched, added, depth, mark));
                 size++;
                 return null;
             }
             depth += matched;
-            Inner own = own(branch, parent, via);
-            own.mark = Math.max(own.mark, mark);
+            Inner owned = ensureOwned(branch, parent, via);
+            owned.mark = Math.max(owned.mark, mark);
             if (depth == key.length) {
-                Leaf replaced = own.leaf;
-                own.leaf = added;
+                Leaf replaced = owned.leaf;
+                owned.leaf = added;
                 return replaced(replaced);
             }
-            Node child = own.child(key[depth]);
+            Node child = owned.child(key[depth]);
             if (child == null) {
-                Inner holder = own.add(key[depth], added);
-                if (holder != own) {
+                Inner holder = owned.add(key[depth], added);
+                if (holder != owned) {
                     link(parent, via, holder);
                 }
                 size++;
                 return null;
             }
-            parent = own;
+            parent = owned;
             via = key[depth];
             node = child;
             depth++;
@@ -156,18 +156,18 @@ public final class ArtEditor<V> extends OrderedTree<V> {
         Node node = root;
         int depth = 0;
         while (node instanceof Inner branch) {
-            Inner own = own(branch, parent, via);
-            depth += own.prefix.length;
+            Inner owned = ensureOwned(branch, parent, via);
+            depth += owned.prefix.length;
             if (depth == key.length) {
-                own.leaf = null;
-                collapse(own, parent, via);
+                owned.leaf = null;
+                collapse(owned, parent, via);
                 return value(found);
             }
             grandparent = parent;
             viaGrandparent = via;
-            parent = own;
+            parent = owned;
             via = key[depth];
-            node = own.child(via);
+            node = owned.child(via);
             depth++;
         }
         if (parent == null) {
@@ -195,18 +195,18 @@ public final class ArtEditor<V> extends OrderedTree<V> {
         switch (branch.atSlot(slot)) {
             case Leaf leaf -> link(parent, via, leaf);
             case Inner inner -> {
-                Inner own = inner.owner == owner ? inner : inner.copy(owner);
+                Inner owned = inner.owner == owner ? inner : inner.copy(owner);
                 byte[] joined = Arrays.copyOf(branch.prefix, branch.prefix.length + 1 + inner.prefix.length);
                 joined[branch.prefix.length] = branch.byteAt(slot);
                 System.arraycopy(inner.prefix, 0, joined, branch.prefix.length + 1, inner.prefix.length);
-                own.prefix = joined;
-                link(parent, via, own);
+                owned.prefix = joined;
+                link(parent, via, owned);
             }
         }
     }
 
     /** Returns the branch if this editor owns it, otherwise replaces it with an owned copy. */
-    private Inner own(Inner branch, @Nullable Inner parent, byte via) {
+    private Inner ensureOwned(Inner branch, @Nullable Inner parent, byte via) {
         if (branch.owner == owner) {
             return branch;
         }

@@ -27,7 +27,7 @@ public final class Cursor<V> {
 
     static <V> Cursor<V> prefix(@Nullable Node root, byte[] prefix) {
         Cursor<V> cursor = new Cursor<>(root);
-        Node node = Reads.cover(root, prefix);
+        Node node = Reads.subtree(root, prefix);
         if (node != null) {
             cursor.enter(node);
         }
@@ -48,7 +48,7 @@ public final class Cursor<V> {
         Node node = root;
         int offset = 0;
         while (node instanceof Inner inner) {
-            int matched = inner.matching(bound, offset);
+            int matched = inner.matchLength(bound, offset);
             if (offset + matched == bound.length) {
                 enter(inner);
                 return;
@@ -114,12 +114,12 @@ public final class Cursor<V> {
 
     /** Returns the current key, which the caller must not modify. */
     public byte[] key() {
-        return here().key;
+        return currentLeaf().key;
     }
 
     @SuppressWarnings("unchecked") // a tree holds only values of its type
     public V value() {
-        return (V) here().value;
+        return (V) currentLeaf().value;
     }
 
     /** The values of all entries not visited yet, in order. */
@@ -136,7 +136,7 @@ public final class Cursor<V> {
         }
     }
 
-    private Leaf here() {
+    private Leaf currentLeaf() {
         if (current == null) {
             throw new IllegalStateException("cursor is not positioned on an entry");
         }

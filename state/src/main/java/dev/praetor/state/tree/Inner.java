@@ -61,7 +61,7 @@ abstract sealed class Inner extends Node permits InnerSorted, Inner48, Inner256 
     abstract byte byteAt(int slot);
 
     /** How many bytes of the prefix a key matches from an offset on. */
-    int matching(byte[] key, int offset) {
+    int matchLength(byte[] key, int offset) {
         int limit = Math.min(prefix.length, key.length - offset);
         int matched = 0;
         while (matched < limit && prefix[matched] == key[offset + matched]) {

@@ -25,7 +25,7 @@ final class Leaf extends Node {
     }
 
     /** Returns the length of the prefix that this key shares with another. */
-    int shared(byte[] other) {
+    int commonPrefixLength(byte[] other) {
         int mismatch = Arrays.mismatch(key, other);
         return mismatch < 0 ? key.length : mismatch;
     }

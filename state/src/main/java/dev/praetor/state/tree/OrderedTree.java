@@ -38,12 +38,12 @@ public abstract sealed class OrderedTree<V> permits ArtTree, ArtEditor {
 
     /** Whether any key begins with a prefix. */
     public final boolean hasPrefix(byte[] prefix) {
-        return Reads.cover(root(), prefix) != null;
+        return Reads.subtree(root(), prefix) != null;
     }
 
     /** Returns the length of the longest prefix of {@code key} that some entry's key starts with. */
-    public final int shared(byte[] key) {
-        return Reads.shared(root(), key);
+    public final int commonPrefixLength(byte[] key) {
+        return Reads.commonPrefixLength(root(), key);
     }
 
     /** Visits the entries whose keys are prefixes of the given key, shortest first. */

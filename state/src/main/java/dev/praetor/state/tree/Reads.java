@@ -14,7 +14,7 @@ final class Reads {
         Node node = root;
         int depth = 0;
         while (node instanceof Inner inner) {
-            if (inner.matching(key, depth) < inner.prefix.length) {
+            if (inner.matchLength(key, depth) < inner.prefix.length) {
                 return null;
             }
             depth += inner.prefix.length;
@@ -45,11 +45,11 @@ final class Reads {
     }
 
     /** The node that holds all keys with the prefix and no others. */
-    static @Nullable Node cover(@Nullable Node root, byte[] prefix) {
+    static @Nullable Node subtree(@Nullable Node root, byte[] prefix) {
         Node node = root;
         int depth = 0;
         while (node instanceof Inner inner) {
-            int matched = inner.matching(prefix, depth);
+            int matched = inner.matchLength(prefix, depth);
             if (depth + matched == prefix.length) {
                 return inner;
             }
@@ -64,11 +64,11 @@ final class Reads {
     }
 
     /** Returns the length of the longest prefix of {@code key} that some key under the root starts with. */
-    static int shared(@Nullable Node root, byte[] key) {
+    static int commonPrefixLength(@Nullable Node root, byte[] key) {
         Node node = root;
         int depth = 0;
         while (node instanceof Inner inner) {
-            int matched = inner.matching(key, depth);
+            int matched = inner.matchLength(key, depth);
             depth += matched;
             Node child = matched < inner.prefix.length || depth == key.length ? null : inner.child(key[depth]);
             if (child == null) {
@@ -77,14 +77,14 @@ final class Reads {
             node = child;
             depth++;
         }
-        return node instanceof Leaf leaf ? leaf.shared(key) : 0;
+        return node instanceof Leaf leaf ? leaf.commonPrefixLength(key) : 0;
     }
 
     static void forEachPrefixOf(@Nullable Node root, byte[] key, Consumer<Leaf> visitor) {
         Node node = root;
         int depth = 0;
         while (node instanceof Inner inner) {
-            if (inner.matching(key, depth) < inner.prefix.length) {
+            if (inner.matchLength(key, depth) < inner.prefix.length) {
                 return;
             }
             depth += inner.prefix.length;
@@ -128,7 +128,7 @@ final class Reads {
     }
 
     static <V> long mark(@Nullable Node root, byte[] prefix, ToLongFunction<? super V> measure) {
-        Node node = cover(root, prefix);
+        Node node = subtree(root, prefix);
         if (node == null) {
             return 0;
         }

@@ -51,24 +51,24 @@ final class ReadOperations {
 
     private boolean key(TxnKVOp operation, TxnResults results) {
         DirEntry requested = operation.dirEnt();
-        DirEntry present = KeyReads.get(state, requested.key());
+        DirEntry existing = KeyReads.get(state, requested.key());
         switch (operation.verb()) {
-            case GET -> results.add(of(require(present, "", requested.key())));
-            case "get-or-empty" -> results.add(present == null ? withoutValue(requested) : of(present));
+            case GET -> results.add(of(require(existing, "", requested.key())));
+            case "get-or-empty" -> results.add(existing == null ? withoutValue(requested) : of(existing));
             case "get-tree" -> results.addRange(KeyRange.of(state, requested.key()));
             case "check-session" -> {
-                DirEntry held = require(present, "failed to check session, ", requested.key());
+                DirEntry held = require(existing, "failed to check session, ", requested.key());
                 requireSession(held, requested);
                 results.add(withoutValue(held));
             }
             case "check-index" -> {
-                DirEntry entry = require(present, "failed to check index, ", requested.key());
+                DirEntry entry = require(existing, "failed to check index, ", requested.key());
                 requireIndex(entry, requested);
                 results.add(withoutValue(entry));
             }
             case "check-not-exists" -> {
-                if (present != null) {
-                    throw new CommandRejectedException("key " + quoted(requested.key()) + " exists");
+                if (existing != null) {
+                    throw new CommandRejectedException("key " + quote(requested.key()) + " exists");
                 }
             }
             default -> {
@@ -78,59 +78,59 @@ final class ReadOperations {
         return true;
     }
 
-    private static DirEntry require(@Nullable DirEntry present, String prefix, Bytes key) {
-        if (present == null) {
-            throw new CommandRejectedException(prefix + "key " + quoted(key) + " doesn't exist");
+    private static DirEntry require(@Nullable DirEntry existing, String prefix, Bytes key) {
+        if (existing == null) {
+            throw new CommandRejectedException(prefix + "key " + quote(key) + " doesn't exist");
         }
-        return present;
+        return existing;
     }
 
-    private static void requireSession(DirEntry present, DirEntry requested) {
-        if (!present.session().equals(requested.session())) {
+    private static void requireSession(DirEntry existing, DirEntry requested) {
+        if (!existing.session().equals(requested.session())) {
             throw new CommandRejectedException(
-                    "failed session check for key " + quoted(requested.key()) + ", current session "
-                            + GoQuote.quote(present.session()) + " != " + GoQuote.quote(requested.session()));
+                    "failed session check for key " + quote(requested.key()) + ", current session "
+                            + GoQuote.quote(existing.session()) + " != " + GoQuote.quote(requested.session()));
         }
     }
 
-    private static void requireIndex(DirEntry present, DirEntry requested) {
-        long current = present.raftIndex().modifyIndex();
+    private static void requireIndex(DirEntry existing, DirEntry requested) {
+        long current = existing.raftIndex().modifyIndex();
         long expected = requested.raftIndex().modifyIndex();
         if (current != expected) {
             throw new CommandRejectedException(
-                    "failed index check for key " + quoted(requested.key()) + ", current modify index "
+                    "failed index check for key " + quote(requested.key()) + ", current modify index "
                             + Long.toUnsignedString(current) + " != " + Long.toUnsignedString(expected));
         }
     }
 
     /** Looks up the node by ID if one is given, otherwise by name. */
     Node node(Node requested) {
-        Node present = requested.id().isEmpty()
+        Node existing = requested.id().isEmpty()
                 ? CatalogReads.node(state, requested.node())
                 : CatalogReads.nodeById(state, requested.id());
-        if (present == null) {
+        if (existing == null) {
             throw new CommandRejectedException("node " + GoQuote.quote(requested.node()) + " doesn't exist");
         }
-        return present;
+        return existing;
     }
 
     ServiceInstance service(String node, String id) {
-        ServiceInstance present = CatalogReads.service(state, node, id);
-        if (present == null) {
+        ServiceInstance existing = CatalogReads.service(state, node, id);
+        if (existing == null) {
             throw new CommandRejectedException(
                     "service " + GoQuote.quote(id) + " on node " + GoQuote.quote(node) + " doesn't exist");
         }
-        return present;
+        return existing;
     }
 
     HealthCheck check(HealthCheck requested) {
         requireId(requested, "failed check lookup");
-        HealthCheck present = CatalogReads.check(state, requested.node(), requested.checkId());
-        if (present == null) {
+        HealthCheck existing = CatalogReads.check(state, requested.node(), requested.checkId());
+        if (existing == null) {
             throw new CommandRejectedException("check " + GoQuote.quote(requested.checkId()) + " on node "
                     + GoQuote.quote(requested.node()) + " doesn't exist");
         }
-        return present;
+        return existing;
     }
 
     /** Requires a node name and check ID. The message matches that of a lookup in Consul's store. */
@@ -140,7 +140,7 @@ final class ReadOperations {
         }
     }
 
-    static String quoted(Bytes key) {
+    static String quote(Bytes key) {
         return GoQuote.quote(key.array());
     }
 

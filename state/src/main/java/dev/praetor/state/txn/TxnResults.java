@@ -58,9 +58,9 @@ public final class TxnResults extends AbstractList<TxnResult> {
     }
 
     private List<TxnResult> expanded() {
-        List<TxnResult> known = expanded;
-        if (known != null) {
-            return known;
+        List<TxnResult> cached = expanded;
+        if (cached != null) {
+            return cached;
         }
         List<TxnResult> all = new ArrayList<>();
         visit(all::add, keys -> keys.forEach(entry -> all.add(ReadOperations.of(entry))));

@@ -75,7 +75,7 @@ final class WriteOperations implements Operation {
 
     private @Nullable TxnResult key(TxnKVOp operation) {
         DirEntry entry = operation.dirEnt();
-        String key = ReadOperations.quoted(entry.key());
+        String key = ReadOperations.quote(entry.key());
         switch (operation.verb()) {
             case "set" -> keys.set(entry);
             case "cas" -> require(keys.compareAndSet(entry), "failed to set key " + key + ", index is stale");
@@ -110,7 +110,7 @@ final class WriteOperations implements Operation {
         switch (operation.verb()) {
             case "set" -> nodes.put(node);
             case "cas" -> {
-                requireFresh(
+                requireIndexMatch(
                         indexes(CatalogReads.node(transaction, node.node())), node.raftIndex(), true, "set " + name);
                 nodes.put(node);
             }
@@ -119,7 +119,7 @@ final class WriteOperations implements Operation {
                 return null;
             }
             case "delete-cas" -> {
-                requireFresh(
+                requireIndexMatch(
                         indexes(CatalogReads.node(transaction, node.node())),
                         node.raftIndex(),
                         false,
@@ -139,7 +139,7 @@ final class WriteOperations implements Operation {
         switch (operation.verb()) {
             case "set" -> services.put(node, service);
             case "cas" -> {
-                requireFresh(
+                requireIndexMatch(
                         indexes(CatalogReads.service(transaction, node, service.id())),
                         service.raftIndex(),
                         true,
@@ -151,7 +151,7 @@ final class WriteOperations implements Operation {
                 return null;
             }
             case "delete-cas" -> {
-                requireFresh(
+                requireIndexMatch(
                         indexes(CatalogReads.service(transaction, node, service.id())),
                         service.raftIndex(),
                         false,
@@ -171,7 +171,7 @@ final class WriteOperations implements Operation {
             case "set" -> checks.put(check);
             case "cas" -> {
                 ReadOperations.requireId(check, "failed check lookup");
-                requireFresh(
+                requireIndexMatch(
                         indexes(CatalogReads.check(transaction, check.node(), check.checkId())),
                         check.raftIndex(),
                         true,
@@ -185,7 +185,7 @@ final class WriteOperations implements Operation {
             }
             case "delete-cas" -> {
                 ReadOperations.requireId(check, "check lookup failed: failed check lookup");
-                requireFresh(
+                requireIndexMatch(
                         indexes(CatalogReads.check(transaction, check.node(), check.checkId())),
                         check.raftIndex(),
                         false,
@@ -205,9 +205,9 @@ final class WriteOperations implements Operation {
         new SessionStore(transaction).destroy(operation.session().id());
     }
 
-    private static void require(boolean done, String problem) {
-        if (!done) {
-            throw new CommandRejectedException(problem);
+    private static void require(boolean succeeded, String message) {
+        if (!succeeded) {
+            throw new CommandRejectedException(message);
         }
     }
 
@@ -215,11 +215,12 @@ final class WriteOperations implements Operation {
      * Requires the modify index to match. Index 0 requires that the object does not exist, and is valid only if it may
      * be created.
      */
-    private static void requireFresh(@Nullable RaftIndex present, RaftIndex requested, boolean mayCreate, String what) {
+    private static void requireIndexMatch(
+            @Nullable RaftIndex existing, RaftIndex requested, boolean mayCreate, String action) {
         long expected = requested.modifyIndex();
         boolean fresh =
-                present == null ? mayCreate && expected == 0 : expected != 0 && present.modifyIndex() == expected;
-        require(fresh, "failed to " + what + ", index is stale");
+                existing == null ? mayCreate && expected == 0 : expected != 0 && existing.modifyIndex() == expected;
+        require(fresh, "failed to " + action + ", index is stale");
     }
 
     private static @Nullable RaftIndex indexes(@Nullable Node node) {

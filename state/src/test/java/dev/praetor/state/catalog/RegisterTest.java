@@ -26,7 +26,7 @@ class RegisterTest {
     private final Machine machine = new Machine();
 
     private Node node(String name) {
-        NodeServices found = machine.call(new GetNodeServices(name));
+        NodeServices found = machine.query(new GetNodeServices(name));
         if (found == null || found.node() == null) {
             throw new AssertionError("no node " + name);
         }
@@ -39,7 +39,7 @@ class RegisterTest {
     }
 
     private List<String> nodes() {
-        return machine.call(new ListNodes()).stream().map(Node::node).toList();
+        return machine.query(new ListNodes()).stream().map(Node::node).toList();
     }
 
     @Test
@@ -55,24 +55,24 @@ class RegisterTest {
     /** From the locality-registrations transcript; the service case was observed on Consul 1.21.4. */
     @Test
     void localityChangeAloneIsIgnored() {
-        Locality here = new Locality("eu", "a");
-        Locality present = new Locality("us", "a");
+        Locality eu = new Locality("eu", "a");
+        Locality us = new Locality("us", "a");
         machine.register(Machine.node("n")
-                .locality(here)
-                .service(Machine.service("w", "w").locality(here).build())
+                .locality(eu)
+                .service(Machine.service("w", "w").locality(eu).build())
                 .build());
         machine.register(Machine.node("n")
-                .locality(present)
+                .locality(us)
                 .service(Machine.service("w", "w").build())
                 .build());
         assertThat(machine.changes().isEmpty()).isTrue();
-        assertThat(node("n").locality()).isEqualTo(here);
+        assertThat(node("n").locality()).isEqualTo(eu);
         machine.register(Machine.node("n").address("10.9.9.9").build());
         assertThat(node("n").locality()).isNull();
     }
 
     @Test
-    void recordsAreReplacedWhole() {
+    void registrationReplacesTheWholeNode() {
         machine.register(Machine.node("n").nodeMeta(Map.of("a", "b")).id(A).build());
         machine.register(Machine.node("n").build());
         assertThat(node("n").meta()).isNull();
@@ -92,8 +92,8 @@ class RegisterTest {
         assertThat(register("f3", A)).isEmpty();
         assertThat(nodes()).containsExactly("f3");
         assertThat(node("f3").raftIndex()).isEqualTo(new RaftIndex(1, 3));
-        assertThat(machine.call(new ListNodeChecks("f2"))).isEmpty();
-        assertThat(machine.call(new ListServices())).isEmpty();
+        assertThat(machine.query(new ListNodeChecks("f2"))).isEmpty();
+        assertThat(machine.query(new ListServices())).isEmpty();
     }
 
     @Test
@@ -110,7 +110,7 @@ class RegisterTest {
         register("f3", C, Machine.check("serfHealth", "critical").build());
         assertThat(register("f3", A)).isEmpty();
         assertThat(nodes()).containsExactly("f3");
-        assertThat(machine.call(new ListNodeChecks("f3"))).hasSize(1);
+        assertThat(machine.query(new ListNodeChecks("f3"))).hasSize(1);
     }
 
     @Test
@@ -124,7 +124,7 @@ class RegisterTest {
     }
 
     @Test
-    void skippedNodeUpdateLeavesANodeAndCreatesAnUnknownOne() {
+    void skipNodeUpdateKeepsExistingNodeButCreatesMissingOne() {
         machine.register("n");
         machine.register(
                 Machine.node("n").address("9.9.9.9").skipNodeUpdate(true).build());
@@ -161,18 +161,18 @@ class RegisterTest {
                 "n",
                 Machine.service("s1", "old").tags(List.of("t")).build(),
                 Machine.check("c", "").serviceId("s1").serviceName("lie").build());
-        HealthCheck check = machine.call(new ListServiceChecks("OLD")).getFirst();
+        HealthCheck check = machine.query(new ListServiceChecks("OLD")).getFirst();
         assertThat(check.serviceName()).isEqualTo("old");
         assertThat(check.serviceTags()).containsExactly("t");
         assertThat(check.status()).isEqualTo("critical");
         machine.register("n", Machine.service("s1", "new").build());
-        assertThat(machine.call(new ListServiceChecks("old"))).containsExactly(check);
-        assertThat(machine.call(new ListServiceChecks("new"))).isEmpty();
-        assertThat(machine.call(new ListCheckServiceNodes("new", false))
+        assertThat(machine.query(new ListServiceChecks("old"))).containsExactly(check);
+        assertThat(machine.query(new ListServiceChecks("new"))).isEmpty();
+        assertThat(machine.query(new ListCheckServiceNodes("new", false))
                         .getFirst()
                         .checks())
                 .containsExactly(check);
-        assertThat(machine.call(new ListServices())).isEqualTo(Map.of("new", List.of()));
+        assertThat(machine.query(new ListServices())).isEqualTo(Map.of("new", List.of()));
     }
 
     @Test
@@ -183,7 +183,7 @@ class RegisterTest {
         machine.register(
                 "n", Machine.service("c", "c").weights(new Weights(2, 0)).build());
         Map<String, NodeService> services =
-                machine.call(new GetNodeServices("n")).services();
+                machine.query(new GetNodeServices("n")).services();
         assertThat(services.get("a").weights()).isEqualTo(new Weights(1, 1));
         assertThat(services.get("b").weights()).isEqualTo(new Weights(1, 1));
         assertThat(services.get("c").weights()).isEqualTo(new Weights(2, 0));
@@ -203,7 +203,7 @@ class RegisterTest {
             }
         }
         assertThat(nodes()).containsExactly("NA", "na2", "nb");
-        List<CheckServiceNode> instances = machine.call(new ListCheckServiceNodes("ORD", false));
+        List<CheckServiceNode> instances = machine.query(new ListCheckServiceNodes("ORD", false));
         assertThat(instances)
                 .extracting(instance ->
                         instance.node().node() + "/" + instance.service().id())
@@ -211,22 +211,22 @@ class RegisterTest {
         assertThat(instances.get(1).checks())
                 .extracting(HealthCheck::checkId)
                 .containsExactly("Na", "nb", "aaB", "zzB");
-        assertThat(machine.call(new ListServiceInstances("ord", false)))
+        assertThat(machine.query(new ListServiceInstances("ord", false)))
                 .extracting(ServiceNode::serviceId)
                 .containsExactly("a", "B", "z", "a", "B", "z", "a", "B", "z");
-        assertThat(machine.call(new ListNodeChecks("NB")))
+        assertThat(machine.query(new ListNodeChecks("NB")))
                 .extracting(HealthCheck::checkId)
                 .containsExactly("aaa", "aaB", "aaz", "Na", "nb", "zza", "zzB", "zzz");
         machine.deregister("NB", "Z", "");
-        assertThat(machine.call(new GetNodeServices("nb")).services()).containsOnlyKeys("a", "B");
+        assertThat(machine.query(new GetNodeServices("nb")).services()).containsOnlyKeys("a", "B");
     }
 
     @Test
     void statusQueryIgnoresCase() {
         machine.register("n", Machine.check("w", "Weird").build());
-        assertThat(machine.call(new ListChecksInState("wEIRD"))).hasSize(1);
-        assertThat(machine.call(new ListChecksInState("any"))).hasSize(1);
-        assertThat(machine.call(new ListChecksInState("passing"))).isEmpty();
+        assertThat(machine.query(new ListChecksInState("wEIRD"))).hasSize(1);
+        assertThat(machine.query(new ListChecksInState("any"))).hasSize(1);
+        assertThat(machine.query(new ListChecksInState("passing"))).isEmpty();
     }
 
     @Test
@@ -234,17 +234,17 @@ class RegisterTest {
         String id = "dddddddd-0000-0000-0000-000000000001";
         register("f7", id);
         for (String requested : List.of(id, "dddddddd", "DDDDDDDD", "dd", "dddddddd-", "ddddddddd", "dddddddd0000")) {
-            assertThat(machine.call(new GetNodeServices(requested)))
+            assertThat(machine.query(new GetNodeServices(requested)))
                     .as(requested)
                     .isNotNull();
         }
         for (String requested : List.of("d", "dddddddd-0", "de")) {
-            assertThat(machine.call(new GetNodeServices(requested)))
+            assertThat(machine.query(new GetNodeServices(requested)))
                     .as(requested)
                     .isNull();
         }
         register("f8", "dd000000-0000-0000-0000-000000000001");
-        assertThat(machine.call(new GetNodeServices("dd"))).isNull();
+        assertThat(machine.query(new GetNodeServices("dd"))).isNull();
     }
 
     @Test
@@ -258,10 +258,10 @@ class RegisterTest {
                                 .destinationServiceName("Web")
                                 .build())
                         .build());
-        assertThat(machine.call(new ListServiceInstances("web", true)))
+        assertThat(machine.query(new ListServiceInstances("web", true)))
                 .extracting(ServiceNode::serviceId)
                 .containsExactly("proxy");
-        assertThat(machine.call(new ListServiceInstances("web", false)))
+        assertThat(machine.query(new ListServiceInstances("web", false)))
                 .extracting(ServiceNode::serviceId)
                 .containsExactly("web");
     }
@@ -309,8 +309,9 @@ class RegisterTest {
         machine.register(
                 "m", Machine.service("1", "web").tags(List.of("c", "a")).build());
         machine.register("m", Machine.service("2", "Web").build());
-        assertThat(machine.call(new ListServices())).isEqualTo(Map.of("web", List.of("a", "b", "c"), "Web", List.of()));
+        assertThat(machine.query(new ListServices()))
+                .isEqualTo(Map.of("web", List.of("a", "b", "c"), "Web", List.of()));
         machine.deregister("n", "1", "");
-        assertThat(machine.call(new ListServices()).get("web")).containsExactly("a", "c");
+        assertThat(machine.query(new ListServices()).get("web")).containsExactly("a", "c");
     }
 }

@@ -13,7 +13,7 @@ class SummarizeCatalogTest {
     private final Machine machine = new Machine();
 
     private CatalogSummary summary() {
-        return machine.call(new SummarizeCatalog());
+        return machine.query(new SummarizeCatalog());
     }
 
     @Test

@@ -37,7 +37,7 @@ class ConfigEntryCommandTest {
 
     private static ConfigEntry web(long index) {
         return EntryReader.read(Map.of("Kind", "service-defaults", "Name", "web"))
-                .stored(7, new RaftIndex(0, index));
+                .withHashAndIndex(7, new RaftIndex(0, index));
     }
 
     @Test
@@ -45,11 +45,11 @@ class ConfigEntryCommandTest {
         assertThat(apply(ConfigEntryRequest.UPSERT, web(0))).isEqualTo(true);
         long created = machine.index();
         assertThat(apply(ConfigEntryRequest.UPSERT, web(0))).isEqualTo(true);
-        ConfigEntry entry = machine.call(new GetConfigEntry("service-defaults", "WEB"));
+        ConfigEntry entry = machine.query(new GetConfigEntry("service-defaults", "WEB"));
         assertThat(entry.raftIndex()).isEqualTo(new RaftIndex(created, machine.index()));
         assertThat(entry.hash()).isEqualTo(7);
-        assertThat(machine.call(new ListConfigEntries("service-defaults"))).containsExactly(entry);
-        assertThat(machine.call(new ListConfigEntries("mesh"))).isEmpty();
+        assertThat(machine.query(new ListConfigEntries("service-defaults"))).containsExactly(entry);
+        assertThat(machine.query(new ListConfigEntries("mesh"))).isEmpty();
     }
 
     @Test
@@ -65,7 +65,7 @@ class ConfigEntryCommandTest {
     }
 
     @Test
-    void permissiveModeHasToBeAllowedOnlyWhenItIsSwitchedOn() {
+    void permissiveModeIsCheckedOnlyWhenEnabled() {
         Map<String, Object> permissive =
                 Map.of("Kind", "service-defaults", "Name", "web", "MutualTLSMode", "permissive");
         assertThat(set(permissive))
@@ -113,13 +113,13 @@ class ConfigEntryCommandTest {
         assertThat(status()).isEqualTo(new Status(null));
         apply(
                 ConfigEntryRequest.UPSERT_WITH_STATUS_CAS,
-                gateway.withStatus(new Status(List.of())).stored(0, new RaftIndex(0, machine.index())));
+                gateway.withStatus(new Status(List.of())).withHashAndIndex(0, new RaftIndex(0, machine.index())));
         assertThat(status()).isEqualTo(new Status(List.of()));
         apply(ConfigEntryRequest.UPSERT, gateway);
         assertThat(status()).isEqualTo(new Status(List.of()));
     }
 
     private Status status() {
-        return ((APIGatewayConfigEntry) machine.call(new GetConfigEntry("api-gateway", "g"))).status();
+        return ((APIGatewayConfigEntry) machine.query(new GetConfigEntry("api-gateway", "g"))).status();
     }
 }

@@ -131,7 +131,7 @@ class ServiceGraphTest {
     }
 
     @Test
-    void aChainMayBeLong() {
+    void validatesVeryLongChains() {
         assertThat(set("proxy-defaults", "global", "Config { protocol = \"http\" }"))
                 .isEmpty();
         for (int number = 4000; number > 0; number--) {

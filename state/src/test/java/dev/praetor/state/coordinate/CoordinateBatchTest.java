@@ -35,8 +35,8 @@ class CoordinateBatchTest {
         apply(MessageType.COORDINATES, new CoordinateBatch(List.of(coordinates)));
     }
 
-    private static Coordinate at(String node, String segment, double place) {
-        return new Coordinate(node, segment, "", new Coord(Collections.nCopies(8, place), 1.5, 0, 1e-5));
+    private static Coordinate at(String node, String segment, double position) {
+        return new Coordinate(node, segment, "", new Coord(Collections.nCopies(8, position), 1.5, 0, 1e-5));
     }
 
     private List<Coordinate> all() {

@@ -31,10 +31,10 @@ class FederationStateCommandTest {
     void primaryWriteSetsTheIndexAndReplicaKeepsIt() {
         assertThat(apply("upsert", "dc1", 0)).isEqualTo(true);
         long created = machine.index();
-        assertThat(machine.call(new GetFederationState("dc1")).primaryModifyIndex())
+        assertThat(machine.query(new GetFederationState("dc1")).primaryModifyIndex())
                 .isEqualTo(created);
         apply("upsert", "dc1", 77);
-        FederationState copy = machine.call(new GetFederationState("dc1"));
+        FederationState copy = machine.query(new GetFederationState("dc1"));
         assertThat(copy.primaryModifyIndex()).isEqualTo(77);
         assertThat(copy.raftIndex()).isEqualTo(new RaftIndex(created, machine.index()));
     }
@@ -44,7 +44,7 @@ class FederationStateCommandTest {
         apply("upsert", "dc1", 0);
         apply("upsert", "dc2", 0);
         apply("delete", "dc1", 0);
-        assertThat(machine.call(new ListFederationStates()))
+        assertThat(machine.query(new ListFederationStates()))
                 .extracting(FederationState::datacenter)
                 .containsExactly("dc2");
         assertThat(apply("upsert", "", 0)).isEqualTo(new ApplyError("missing datacenter on federation state"));

@@ -17,7 +17,7 @@ class InterestIndexTest {
     private final InterestIndex<String> index = new InterestIndex<>();
 
     @Test
-    void keyTouchesItselfAndEveryPrefixItBeginsWith() {
+    void keyTouchesItselfAndAllItsPrefixes() {
         index.add(new Interest.Key(Scope.LOCAL, Bytes.of("a/b")), "key");
         index.add(new Interest.Key(Scope.LOCAL, Bytes.of("a")), "other key");
         index.add(new Interest.Prefix(Scope.LOCAL, Bytes.of("")), "all");

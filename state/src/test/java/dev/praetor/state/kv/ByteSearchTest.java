@@ -14,12 +14,12 @@ class ByteSearchTest {
     void matchesStringSearch() {
         Random random = new Random(Long.getLong("praetor.seed", 1));
         for (int round = 0; round < ROUNDS; round++) {
-            String part = text(random, random.nextInt(6));
-            String whole = text(random, random.nextInt(30));
-            int from = random.nextInt(whole.length() + 1);
-            assertThat(new ByteSearch(Bytes.of(part)).find(Bytes.of(whole), from))
-                    .as("%s in %s from %d", part, whole, from)
-                    .isEqualTo(whole.indexOf(part, from));
+            String needle = text(random, random.nextInt(6));
+            String haystack = text(random, random.nextInt(30));
+            int from = random.nextInt(haystack.length() + 1);
+            assertThat(new ByteSearch(Bytes.of(needle)).find(Bytes.of(haystack), from))
+                    .as("%s in %s from %d", needle, haystack, from)
+                    .isEqualTo(haystack.indexOf(needle, from));
         }
     }
 

@@ -46,7 +46,7 @@ class KeyCommandTest {
         machine.key("set", "k", "v");
         assertThat(machine.key("delete-cas", "k", "", "", 0)).isEqualTo(false);
         assertThat(machine.key("delete-cas", "k", "", "", 2)).isEqualTo(true);
-        assertThat(machine.call(new GetKey(Bytes.of("k")))).isNull();
+        assertThat(machine.query(new GetKey(Bytes.of("k")))).isNull();
     }
 
     @Test
@@ -99,13 +99,13 @@ class KeyCommandTest {
         machine.key("set", "a", "v");
         machine.key("set", "b/c", "v");
         machine.key("delete-tree", "", "");
-        assertThat(machine.call(new ListEntries(Bytes.EMPTY, Bytes.EMPTY))).isEmpty();
+        assertThat(machine.query(new ListEntries(Bytes.EMPTY, Bytes.EMPTY))).isEmpty();
         assertThat(machine.indexOf(new ListEntries(Bytes.EMPTY, Bytes.EMPTY))).isEqualTo(3);
     }
 
     /** Row 1.9: a non-empty prefix wakes only for writes under it, and a missing one watches its parent folder. */
     @Test
-    void listOfAMissingPrefixFollowsItsFolderUntilItHasKeys() {
+    void missingPrefixWatchesItsParentUntilItHasKeys() {
         machine.key("set", "config/orders/a", "v");
         machine.key("set", "other", "v");
         ListEntries missing = ListEntries.in(machine.snapshot(), Bytes.of("config/orders,default/"));
@@ -127,7 +127,7 @@ class KeyCommandTest {
 
     /** Looking up each folder from the root would take hours here. */
     @Test
-    void aMissingPrefixOfMillionsOfFoldersFollowsTheNearestOneWithKeys() {
+    void deepMissingPrefixWatchesTheNearestNonEmptyParent() {
         machine.key("set", "a/a/b", "v");
         assertThat(ListEntries.in(machine.snapshot(), Bytes.of("a/".repeat(4_000_000)))
                         .watched())
@@ -156,13 +156,13 @@ class KeyCommandTest {
     }
 
     private List<String> names(String prefix, String separator) {
-        return machine.call(new ListKeyNames(Bytes.of(prefix), Bytes.of(separator), Bytes.of(prefix))).stream()
+        return machine.query(new ListKeyNames(Bytes.of(prefix), Bytes.of(separator), Bytes.of(prefix))).stream()
                 .map(Bytes::utf8)
                 .toList();
     }
 
     @Test
-    void keysAreBytesAndSortAsSuch() {
+    void keysSortAsUnsignedBytes() {
         Bytes high = Bytes.wrap(new byte[] {(byte) 0xff, (byte) 0xff});
         for (Bytes key : List.of(high, Bytes.of("a"), Bytes.wrap(new byte[] {0}), Bytes.wrap(new byte[] {0, 1}))) {
             machine.apply(
@@ -173,11 +173,11 @@ class KeyCommandTest {
                             new DirEntry(0, key, 0, null, "", new RaftIndex(0, 0)),
                             new WriteRequest("")));
         }
-        assertThat(machine.call(new ListKeyNames(Bytes.EMPTY, Bytes.EMPTY, Bytes.EMPTY)))
+        assertThat(machine.query(new ListKeyNames(Bytes.EMPTY, Bytes.EMPTY, Bytes.EMPTY)))
                 .containsExactly(Bytes.wrap(new byte[] {0}), Bytes.wrap(new byte[] {0, 1}), Bytes.of("a"), high);
-        assertThat(machine.call(new ListKeyNames(high, Bytes.wrap(new byte[] {(byte) 0xff}), high)))
+        assertThat(machine.query(new ListKeyNames(high, Bytes.wrap(new byte[] {(byte) 0xff}), high)))
                 .containsExactly(high);
-        assertThat(machine.call(new ListKeyNames(Bytes.EMPTY, Bytes.wrap(new byte[] {(byte) 0xff}), Bytes.EMPTY)))
+        assertThat(machine.query(new ListKeyNames(Bytes.EMPTY, Bytes.wrap(new byte[] {(byte) 0xff}), Bytes.EMPTY)))
                 .containsExactly(
                         Bytes.wrap(new byte[] {0}),
                         Bytes.wrap(new byte[] {0, 1}),

@@ -34,16 +34,16 @@ class IntentionUpstreamsTest {
         for (int round = 0; round < 30; round++) {
             Machine machine = randomMesh(random);
             BiPredicate<String, String> allowed = (source, destination) -> !source.equals(destination)
-                    && Intentions.allow(
+                    && Intentions.isAllowed(
                             FindIntentions.toDestination(machine.snapshot(), destination), source, defaultAllow);
             for (String service : SERVICES) {
                 List<String> upstreams = SERVICES.stream()
                         .filter(other -> allowed.test(service, other))
                         .toList();
-                assertThat(machine.call(new ListIntentionUpstreams(service, false, defaultAllow))
+                assertThat(machine.query(new ListIntentionUpstreams(service, false, defaultAllow))
                                 .names())
                         .isEqualTo(upstreams);
-                ServiceTopology topology = machine.call(new GetServiceTopology(service, false, defaultAllow));
+                ServiceTopology topology = machine.query(new GetServiceTopology(service, false, defaultAllow));
                 assertThat(topology.upstreamSources()).containsOnlyKeys(upstreams);
                 assertThat(topology.downstreamSources())
                         .containsOnlyKeys(SERVICES.stream()

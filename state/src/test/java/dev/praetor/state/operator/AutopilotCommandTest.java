@@ -30,7 +30,7 @@ class AutopilotCommandTest {
     }
 
     private static AutopilotConfig at(long modifyIndex) {
-        return AutopilotConfig.DEFAULT.at(new RaftIndex(0, modifyIndex));
+        return AutopilotConfig.DEFAULT.withRaftIndex(new RaftIndex(0, modifyIndex));
     }
 
     private @Nullable AutopilotConfig stored() {
@@ -42,7 +42,7 @@ class AutopilotCommandTest {
         assertThat(stored()).isNull();
         assertThat(set(at(7), false)).isNull();
         assertThat(set(at(7), false)).isNull();
-        assertThat(stored()).isEqualTo(AutopilotConfig.DEFAULT.at(new RaftIndex(1, 2)));
+        assertThat(stored()).isEqualTo(AutopilotConfig.DEFAULT.withRaftIndex(new RaftIndex(1, 2)));
     }
 
     @Test

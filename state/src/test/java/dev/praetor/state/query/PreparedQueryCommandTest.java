@@ -40,7 +40,7 @@ class PreparedQueryCommandTest {
         return apply(PreparedQueryRequest.UPDATE, query);
     }
 
-    private String found(String name) {
+    private String resolveId(String name) {
         PreparedQuery query = FindPreparedQuery.byName(machine.snapshot(), name);
         return query == null ? "" : query.id();
     }
@@ -50,12 +50,12 @@ class PreparedQueryCommandTest {
         assertThat(apply(PreparedQueryRequest.CREATE, query("a", "n"))).isEmpty();
         long created = machine.index();
         assertThat(set(query("A", "m"))).isEmpty();
-        assertThat(machine.call(new ListPreparedQueries())).hasSize(1);
-        PreparedQuery query = machine.call(new GetPreparedQuery("a"));
+        assertThat(machine.query(new ListPreparedQueries())).hasSize(1);
+        PreparedQuery query = machine.query(new GetPreparedQuery("a"));
         assertThat(query.name()).isEqualTo("m");
         assertThat(query.raftIndex()).isEqualTo(new RaftIndex(created, machine.index()));
         assertThat(apply(PreparedQueryRequest.DELETE, query("a", ""))).isEmpty();
-        assertThat(machine.call(new ListPreparedQueries())).isEmpty();
+        assertThat(machine.query(new ListPreparedQueries())).isEmpty();
     }
 
     @Test
@@ -74,7 +74,7 @@ class PreparedQueryCommandTest {
     void rejectsMalformedTemplates() {
         assertThat(set(query("a", "n").template(new QueryTemplateOptions("nope", "", false))))
                 .isEqualTo("failed compiling template: Bad Template.Type 'nope'");
-        assertThat(machine.call(new ListPreparedQueries())).isEmpty();
+        assertThat(machine.query(new ListPreparedQueries())).isEmpty();
     }
 
     @Test
@@ -83,12 +83,12 @@ class PreparedQueryCommandTest {
         set(query("short", "geo").template(TEMPLATE));
         set(query("long", "geo-EU-").template(TEMPLATE));
         set(query("plain", "geo-eu-web"));
-        assertThat(found("x")).isEqualTo("any");
-        assertThat(found("GEO")).isEqualTo("short");
-        assertThat(found("geo-eu")).isEqualTo("short");
-        assertThat(found("geo-eu-db")).isEqualTo("long");
-        assertThat(found("geo-eu-WEB")).isEqualTo("plain");
-        assertThat(found("geo-eu-web2")).isEqualTo("long");
+        assertThat(resolveId("x")).isEqualTo("any");
+        assertThat(resolveId("GEO")).isEqualTo("short");
+        assertThat(resolveId("geo-eu")).isEqualTo("short");
+        assertThat(resolveId("geo-eu-db")).isEqualTo("long");
+        assertThat(resolveId("geo-eu-WEB")).isEqualTo("plain");
+        assertThat(resolveId("geo-eu-web2")).isEqualTo("long");
     }
 
     @Test
@@ -99,7 +99,7 @@ class PreparedQueryCommandTest {
         assertThat(set(query("a", "n").session("s"))).isEmpty();
         assertThat(set(query("b", "m"))).isEmpty();
         machine.destroy("s");
-        assertThat(machine.call(new ListPreparedQueries()))
+        assertThat(machine.query(new ListPreparedQueries()))
                 .extracting(PreparedQuery::id)
                 .containsExactly("b");
         assertThat(set(query("c", "n"))).isEmpty();

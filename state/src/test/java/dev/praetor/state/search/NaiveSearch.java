@@ -26,18 +26,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A brute-force reference model for {@link Search}. A match is identified by its kind, name and ID, if any. */
-record NaiveSearch(StateSnapshot state, String text, Authorizer permissions) {
+record NaiveSearch(StateSnapshot state, String text, Authorizer authorizer) {
 
     /** Returns the matches by quality, then by kind and position. */
     List<String> matches() {
         return Stream.of(services(), nodes(), instances(), sessions(), keys(), values())
                 .flatMap(List::stream)
-                .sorted(Comparator.comparing(Match::fit))
+                .sorted(Comparator.comparing(Match::quality))
                 .map(Match::name)
                 .toList();
     }
 
-    private record Match(MatchQuality fit, String name) {}
+    private record Match(MatchQuality quality, String name) {}
 
     private List<Match> matches(String name, String... strings) {
         return matches(name, List.of(strings), true, List.of());
@@ -64,7 +64,7 @@ record NaiveSearch(StateSnapshot state, String text, Authorizer permissions) {
                 && word.matches("[A-Za-z_./-]{5,}")
                 && strings.stream().anyMatch(each -> occursWithTypo(word, each));
         return strings.stream()
-                .map(each -> fit(word, each))
+                .map(each -> matchQuality(word, each))
                 .filter(Objects::nonNull)
                 .min(Comparator.naturalOrder())
                 .orElse(approximate ? MatchQuality.APPROXIMATE : null);
@@ -95,12 +95,13 @@ record NaiveSearch(StateSnapshot state, String text, Authorizer permissions) {
     private List<Match> services() {
         Map<String, TreeSet<String>> strings = new TreeMap<>();
         for (ServiceNode each : visibleInstances()) {
-            TreeSet<String> its = strings.computeIfAbsent(each.serviceName(), _ -> new TreeSet<>());
-            its.add(each.serviceName());
-            its.addAll(each.serviceTags() == null ? List.of() : each.serviceTags());
+            TreeSet<String> serviceStrings = strings.computeIfAbsent(each.serviceName(), _ -> new TreeSet<>());
+            serviceStrings.add(each.serviceName());
+            serviceStrings.addAll(each.serviceTags() == null ? List.of() : each.serviceTags());
         }
         List<Match> found = new ArrayList<>();
-        strings.forEach((name, its) -> found.addAll(matches("service " + name, its.toArray(String[]::new))));
+        strings.forEach((name, serviceStrings) ->
+                found.addAll(matches("service " + name, serviceStrings.toArray(String[]::new))));
         return found;
     }
 
@@ -108,18 +109,18 @@ record NaiveSearch(StateSnapshot state, String text, Authorizer permissions) {
         return new ListInstances(Map.of())
                 .run(state).value().stream()
                         .filter(each ->
-                                reads(Resource.SERVICE, each.serviceName()) && reads(Resource.NODE, each.node()))
+                                canRead(Resource.SERVICE, each.serviceName()) && canRead(Resource.NODE, each.node()))
                         .toList();
     }
 
-    private boolean reads(Resource resource, String name) {
-        return permissions.allows(resource, Access.READ, name);
+    private boolean canRead(Resource resource, String name) {
+        return authorizer.allows(resource, Access.READ, name);
     }
 
     private List<Match> nodes() {
         List<Match> found = new ArrayList<>();
         for (Node node : new ListNodes().run(state).value()) {
-            if (reads(Resource.NODE, node.node())) {
+            if (canRead(Resource.NODE, node.node())) {
                 found.addAll(matches("node " + node.node(), node.node(), node.address(), node.id()));
             }
         }
@@ -145,7 +146,7 @@ record NaiveSearch(StateSnapshot state, String text, Authorizer permissions) {
     private List<Match> sessions() {
         List<Match> found = new ArrayList<>();
         for (Session session : new ListSessions().run(state).value()) {
-            if (reads(Resource.SESSION, session.node())) {
+            if (canRead(Resource.SESSION, session.node())) {
                 found.addAll(matches("session " + session.id(), session.id(), session.name()));
             }
         }
@@ -155,7 +156,7 @@ record NaiveSearch(StateSnapshot state, String text, Authorizer permissions) {
     private List<DirEntry> visibleEntries() {
         return new ListEntries(Bytes.EMPTY)
                 .run(state).value().stream()
-                        .filter(entry -> reads(Resource.KEY, entry.key().utf8()))
+                        .filter(entry -> canRead(Resource.KEY, entry.key().utf8()))
                         .toList();
     }
 
@@ -178,20 +179,20 @@ record NaiveSearch(StateSnapshot state, String text, Authorizer permissions) {
     }
 
     /** Returns the quality of the match, or {@code null} if there is none. */
-    static @Nullable MatchQuality fit(String text, String whole) {
+    static @Nullable MatchQuality matchQuality(String text, String haystack) {
         String lower = lower(text);
-        String in = lower(whole);
+        String in = lower(haystack);
         if (in.startsWith(lower)) {
             return in.equals(lower) ? MatchQuality.EQUAL : MatchQuality.BEGINNING;
         }
-        MatchQuality fit = null;
-        for (int place = in.indexOf(lower); place >= 0; place = in.indexOf(lower, place + 1)) {
-            if (!Character.isLetterOrDigit(in.charAt(place - 1))) {
+        MatchQuality quality = null;
+        for (int offset = in.indexOf(lower); offset >= 0; offset = in.indexOf(lower, offset + 1)) {
+            if (!Character.isLetterOrDigit(in.charAt(offset - 1))) {
                 return MatchQuality.WORD;
             }
-            fit = MatchQuality.INSIDE;
+            quality = MatchQuality.INSIDE;
         }
-        return fit;
+        return quality;
     }
 
     /** Assumes that non-ASCII letters are already lowercase. */

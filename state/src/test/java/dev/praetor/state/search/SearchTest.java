@@ -60,7 +60,7 @@ class SearchTest {
         return machine.snapshot();
     }
 
-    private Authorizer randomRights() throws RulesException {
+    private Authorizer randomAuthorizer() throws RulesException {
         if (random.nextInt(4) == 0) {
             return Authorizer.everything();
         }
@@ -91,7 +91,7 @@ class SearchTest {
         return SearchQuery.of(text, List.of(), limit, after);
     }
 
-    private static String notified(SearchMatch match) {
+    private static String describe(SearchMatch match) {
         return switch (match.kind()) {
             case "instance" -> "instance " + match.name() + " " + match.node() + " " + match.id();
             case "session" -> "session " + match.id();
@@ -99,9 +99,9 @@ class SearchTest {
         };
     }
 
-    private static List<String> notified(Search.Result result) {
+    private static List<String> describe(Search.Result result) {
         return Objects.requireNonNull(result.response().matches()).stream()
-                .map(SearchTest::notified)
+                .map(SearchTest::describe)
                 .toList();
     }
 
@@ -109,11 +109,11 @@ class SearchTest {
     void returnsBestMatchesFirst() throws RulesException {
         for (int round = 0; round < ROUNDS; round++) {
             StateSnapshot state = randomState(round);
-            Authorizer permissions = randomRights();
+            Authorizer authorizer = randomAuthorizer();
             for (String text : TEXTS) {
-                List<String> expected = new NaiveSearch(state, text, permissions).matches();
-                Search.Result all = Search.run(state, request(text, 1_000, ""), permissions, Access.READ, WIDE);
-                assertThat(notified(all))
+                List<String> expected = new NaiveSearch(state, text, authorizer).matches();
+                Search.Result all = Search.run(state, request(text, 1_000, ""), authorizer, Access.READ, WIDE);
+                assertThat(describe(all))
                         .as("seed %d round %d: %s", seed, round, text)
                         .isEqualTo(expected);
                 assertThat(all.response().next()).isEmpty();
@@ -125,7 +125,7 @@ class SearchTest {
     void paginationFindsTheSameMatches() throws RulesException {
         for (int round = 0; round < ROUNDS; round++) {
             StateSnapshot state = randomState(round);
-            Authorizer permissions = randomRights();
+            Authorizer authorizer = randomAuthorizer();
             Search.Bounds bounds = new Search.Bounds(1 + random.nextInt(20), 1 + random.nextInt(20));
             int limit = 1 + random.nextInt(5);
             for (String text : TEXTS) {
@@ -133,19 +133,18 @@ class SearchTest {
                 long searched = 0;
                 String next = "";
                 do {
-                    Search.Result part =
-                            Search.run(state, request(text, limit, next), permissions, Access.READ, bounds);
-                    assertThat(notified(part)).hasSizeLessThanOrEqualTo(limit);
-                    found.addAll(notified(part));
-                    searched += part.response().searched();
-                    next = part.response().next();
-                    checkVisible(ScanRange.parse(next), permissions);
+                    Search.Result page = Search.run(state, request(text, limit, next), authorizer, Access.READ, bounds);
+                    assertThat(describe(page)).hasSizeLessThanOrEqualTo(limit);
+                    found.addAll(describe(page));
+                    searched += page.response().searched();
+                    next = page.response().next();
+                    checkVisible(ScanRange.parse(next), authorizer);
                 } while (!next.isEmpty());
                 assertThat(found)
                         .as("seed %d round %d: %s, %d at a time", seed, round, text, limit)
-                        .containsExactlyInAnyOrderElementsOf(new NaiveSearch(state, text, permissions).matches());
+                        .containsExactlyInAnyOrderElementsOf(new NaiveSearch(state, text, authorizer).matches());
                 assertThat(searched)
-                        .isEqualTo(Search.run(state, request(text, 1, ""), permissions, Access.READ, WIDE)
+                        .isEqualTo(Search.run(state, request(text, 1, ""), authorizer, Access.READ, WIDE)
                                 .response()
                                 .searched());
             }
@@ -153,11 +152,11 @@ class SearchTest {
     }
 
     /** Clients can decode the cursor, so it must not reveal hidden names. */
-    private static void checkVisible(ScanRange stretch, Authorizer permissions) {
-        ScanPosition place = stretch.from();
-        if (place.kind() == SearchCategory.KEY || place.kind() == SearchCategory.VALUE) {
-            String key = new String(place.row().array(), 1, place.row().length() - 1, StandardCharsets.UTF_8);
-            assertThat(permissions.allows(Resource.KEY, Access.READ, key))
+    private static void checkVisible(ScanRange range, Authorizer authorizer) {
+        ScanPosition position = range.from();
+        if (position.kind() == SearchCategory.KEY || position.kind() == SearchCategory.VALUE) {
+            String key = new String(position.row().array(), 1, position.row().length() - 1, StandardCharsets.UTF_8);
+            assertThat(authorizer.allows(Resource.KEY, Access.READ, key))
                     .as(key)
                     .isTrue();
         }
@@ -180,7 +179,7 @@ class SearchTest {
         Search.Result result =
                 Search.run(machine.snapshot(), request(text, 10, ""), Authorizer.everything(), Access.READ, WIDE);
         return Objects.requireNonNull(result.response().matches()).stream()
-                .map(match -> (notified(match) + " " + match.text()).strip())
+                .map(match -> (describe(match) + " " + match.text()).strip())
                 .toList();
     }
 
@@ -212,7 +211,7 @@ class SearchTest {
 
     @Test
     void parsesOrRejectsCorruptCursors() {
-        byte[] whole = Base64.getUrlDecoder()
+        byte[] encoded = Base64.getUrlDecoder()
                 .decode(new ScanRange(
                                 new ScanPosition(SearchCategory.KEY, Bytes.of("abc")),
                                 new ScanPosition(SearchCategory.VALUE, Bytes.of("abc")),
@@ -220,11 +219,11 @@ class SearchTest {
                                         MatchQuality.WORD, new ScanPosition(SearchCategory.KEY, Bytes.of("abc"))))
                         .text());
         for (int round = 0; round < 20_000; round++) {
-            byte[] damaged = whole.clone();
+            byte[] corrupt = encoded.clone();
             for (int count = random.nextInt(4); count >= 0; count--) {
-                damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
+                corrupt[random.nextInt(corrupt.length)] = (byte) random.nextInt();
             }
-            String text = Base64.getUrlEncoder().encodeToString(damaged);
+            String text = Base64.getUrlEncoder().encodeToString(corrupt);
             try {
                 assertThat(ScanRange.parse(text)).isNotNull();
             } catch (IllegalArgumentException rejected) {

@@ -16,10 +16,10 @@ class SearchTextTest {
         Random random = new Random(Long.getLong("praetor.seed", 1));
         for (int round = 0; round < ROUNDS; round++) {
             String text = text(random, 1 + random.nextInt(4));
-            String whole = text(random, random.nextInt(12));
-            assertThat(new SearchText(text).fit(whole))
-                    .as("%s in %s", text, whole)
-                    .isEqualTo(NaiveSearch.fit(text, whole));
+            String haystack = text(random, random.nextInt(12));
+            assertThat(new SearchText(text).quality(haystack))
+                    .as("%s in %s", text, haystack)
+                    .isEqualTo(NaiveSearch.matchQuality(text, haystack));
         }
     }
 
@@ -33,8 +33,8 @@ class SearchTextTest {
 
     @Test
     void ignoresCaseOnlyForAscii() {
-        assertThat(new SearchText("É").fit("é")).isNull();
-        assertThat(new SearchText("É").fit("CAFÉ")).isEqualTo(MatchQuality.INSIDE);
+        assertThat(new SearchText("É").quality("é")).isNull();
+        assertThat(new SearchText("É").quality("CAFÉ")).isEqualTo(MatchQuality.INSIDE);
     }
 
     private static String text(Random random, int length) {

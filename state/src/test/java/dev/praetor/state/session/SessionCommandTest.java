@@ -54,15 +54,15 @@ class SessionCommandTest {
                         .nodeChecks(List.of("dead"))
                         .build()))
                 .isEqualTo("Missing check 'legacy' registration");
-        assertThat(machine.call(new ListSessions())).isEmpty();
+        assertThat(machine.query(new ListSessions())).isEmpty();
         assertThat(machine.create(Machine.session("s", "DB1")
                         .nodeChecks(List.of("mem", "disk"))
                         .build()))
                 .isEmpty();
-        Session session = machine.call(new GetSession("s"));
+        Session session = machine.query(new GetSession("s"));
         assertThat(session.node()).isEqualTo("DB1");
         assertThat(session.behavior()).isEqualTo("release");
-        assertThat(machine.call(new ListNodeSessions("db1"))).containsExactly(session);
+        assertThat(machine.query(new ListNodeSessions("db1"))).containsExactly(session);
     }
 
     @Test
@@ -70,9 +70,9 @@ class SessionCommandTest {
         machine.create(Machine.session("s", "db1").nodeChecks(List.of("disk")).build());
         machine.key("lock", "held", "v", "s", 0);
         machine.register("db1", Machine.check("disk", "passing").build());
-        assertThat(machine.call(new GetSession("s"))).isNotNull();
+        assertThat(machine.query(new GetSession("s"))).isNotNull();
         machine.register("db1", Machine.check("disk", "critical").build());
-        assertThat(machine.call(new GetSession("s"))).isNull();
+        assertThat(machine.query(new GetSession("s"))).isNull();
         assertThat(machine.row("held").session()).isEmpty();
         assertThat(machine.row("held").lockIndex()).isEqualTo(1);
         assertThat(machine.row("held").raftIndex().modifyIndex()).isEqualTo(machine.index());
@@ -87,11 +87,11 @@ class SessionCommandTest {
                 .build());
         machine.create(Machine.session("u", "db1").build());
         machine.deregister("db1", "", "mem");
-        assertThat(machine.call(new ListSessions())).extracting(Session::id).containsExactly("t", "u");
+        assertThat(machine.query(new ListSessions())).extracting(Session::id).containsExactly("t", "u");
         machine.deregister("db1", "pg", "");
-        assertThat(machine.call(new ListSessions())).extracting(Session::id).containsExactly("u");
+        assertThat(machine.query(new ListSessions())).extracting(Session::id).containsExactly("u");
         machine.deregister("db1", "", "");
-        assertThat(machine.call(new ListSessions())).isEmpty();
+        assertThat(machine.query(new ListSessions())).isEmpty();
     }
 
     @Test
@@ -99,12 +99,12 @@ class SessionCommandTest {
         machine.create(Machine.session("s", "db1").behavior("delete").build());
         machine.key("lock", "held", "v", "s", 0);
         machine.destroy("s");
-        assertThat(machine.call(new GetKey(Bytes.of("held")))).isNull();
+        assertThat(machine.query(new GetKey(Bytes.of("held")))).isNull();
         assertThat(LockDelays.from(machine.changes())).containsOnlyKeys(Bytes.of("held"));
     }
 
     @Test
-    void cleanReleaseAndAbsentDelayDelayNothing() {
+    void noLockDelayAfterCleanReleaseOrWithZeroDelay() {
         machine.create(Machine.session("s", "db1").build());
         machine.key("lock", "k", "v", "s", 0);
         machine.key("unlock", "k", "v", "s", 0);
@@ -147,11 +147,11 @@ class SessionCommandTest {
         machine.destroy("s");
         assertThat(check("db1").status()).isEqualTo("critical");
         assertThat(check("db1").output()).isEqualTo("Session 's' is invalid");
-        assertThat(machine.call(new GetSession("bound"))).isNull();
+        assertThat(machine.query(new GetSession("bound"))).isNull();
     }
 
     private HealthCheck check(String node) {
-        return machine.call(new ListNodeChecks(node)).stream()
+        return machine.query(new ListNodeChecks(node)).stream()
                 .filter(check -> check.checkId().equals("sc"))
                 .findFirst()
                 .orElseThrow();

@@ -59,9 +59,9 @@ class ConsulArchiveTest {
         byte[] written = Variants.stateOf(Variants.vector(name + ".snap"));
         StateMachine machine = new StateMachine();
         restore(machine, 1, written);
-        byte[] again = stateOf(machine.snapshot());
+        byte[] rewritten = stateOf(machine.snapshot());
         Map<String, List<String>> before = records(written);
-        Map<String, List<String>> after = records(again);
+        Map<String, List<String>> after = records(rewritten);
         assertThat(after.keySet()).isEqualTo(before.keySet());
         boolean sameRelease = name.equals("full-1.21.4");
         for (String type : before.keySet()) {
@@ -163,7 +163,7 @@ class ConsulArchiveTest {
         for (RestoreRequest step : steps) {
             apply(one, index, step);
             if (index == steps.size() / 2) {
-                other.restore(InternalSnapshot.read(new ByteArrayInputStream(internal(one.snapshot()))));
+                other.restore(InternalSnapshot.read(new ByteArrayInputStream(raftSnapshot(one.snapshot()))));
                 assertThat(one.snapshot().staging()).isNotNull();
                 assertThat(new ListEntries(Bytes.EMPTY).run(one.snapshot()).value())
                         .isEmpty();
@@ -172,7 +172,7 @@ class ConsulArchiveTest {
             }
             index++;
         }
-        assertThat(internal(other.snapshot())).isEqualTo(internal(one.snapshot()));
+        assertThat(raftSnapshot(other.snapshot())).isEqualTo(raftSnapshot(one.snapshot()));
         assertThat(one.snapshot().staging()).isNull();
         assertThat(new ListEntries(Bytes.EMPTY).run(other.snapshot()).value()).hasSize(17);
     }
@@ -221,7 +221,7 @@ class ConsulArchiveTest {
 
     @Test
     void oversizedRecordIsSplitIntoParts() throws IOException {
-        byte[] value = new byte[3 * RestoreSteps.STEP + 17];
+        byte[] value = new byte[3 * RestoreSteps.STEP_BYTES + 17];
         new Random(1).nextBytes(value);
         byte[] record = Variants.join(
                 Variants.ascii("\u0002\u0082\u00a3Key\u00a1k\u00a5Value\u00db"),
@@ -250,21 +250,28 @@ class ConsulArchiveTest {
 
     @Test
     void rejectsStatesThatCrashConsul() {
-        rejected(new byte[0], "EOF");
-        rejected(with("2\u0080"), "Unrecognized msg type 50");
-        rejected(with("\u0004\u0080"), "Unrecognized msg type 4");
-        rejected(with("\"\u0080"), "Unrecognized msg type 34");
-        rejected(with("F\u0080"), "msg type <70> is a Consul Enterprise log entry. Consul CE cannot restore it");
-        rejected(with("\u00b8\u0080"), "msg type <184> is a Consul Enterprise log entry. Consul CE cannot restore it");
-        rejected(with("\u0082\u0080"), "msg type <130> is a Consul Enterprise log entry. Consul CE cannot restore it");
-        rejected(with("\u0002"), "unexpected EOF");
-        rejected(with("\u0002\u0081\u00a3Key\u00da\u0001"), "unexpected EOF");
-        rejected(with("\u0002\u0081\u00a3Key\u00db\u007f\u00ff\u00ff\u00ff"), "a record is longer than 33554432 bytes");
-        rejected(
-                with("\u0002\u0081\u00abModifyIndex\u00cf\u00ff\u00ff\u00ff\u00ff\u00ff\u00ff\u00ff\u00ff"),
+        assertRejected(new byte[0], "EOF");
+        assertRejected(withHeader("2\u0080"), "Unrecognized msg type 50");
+        assertRejected(withHeader("\u0004\u0080"), "Unrecognized msg type 4");
+        assertRejected(withHeader("\"\u0080"), "Unrecognized msg type 34");
+        assertRejected(
+                withHeader("F\u0080"), "msg type <70> is a Consul Enterprise log entry. Consul CE cannot restore it");
+        assertRejected(
+                withHeader("\u00b8\u0080"),
+                "msg type <184> is a Consul Enterprise log entry. Consul CE cannot restore it");
+        assertRejected(
+                withHeader("\u0082\u0080"),
+                "msg type <130> is a Consul Enterprise log entry. Consul CE cannot restore it");
+        assertRejected(withHeader("\u0002"), "unexpected EOF");
+        assertRejected(withHeader("\u0002\u0081\u00a3Key\u00da\u0001"), "unexpected EOF");
+        assertRejected(
+                withHeader("\u0002\u0081\u00a3Key\u00db\u007f\u00ff\u00ff\u00ff"),
+                "a record is longer than 33554432 bytes");
+        assertRejected(
+                withHeader("\u0002\u0081\u00abModifyIndex\u00cf\u00ff\u00ff\u00ff\u00ff\u00ff\u00ff\u00ff\u00ff"),
                 "index 18446744073709551615 is out of range");
-        assertThatThrownBy(() -> check(with("\u0002\u00a3abc"))).isInstanceOf(StateException.class);
-        assertThatThrownBy(() -> check(with("\u0011\u00a3abc"))).isInstanceOf(StateException.class);
+        assertThatThrownBy(() -> check(withHeader("\u0002\u00a3abc"))).isInstanceOf(StateException.class);
+        assertThatThrownBy(() -> check(withHeader("\u0011\u00a3abc"))).isInstanceOf(StateException.class);
     }
 
     @Test
@@ -279,16 +286,16 @@ class ConsulArchiveTest {
                 bad[random.nextInt(bad.length)] = (byte) random.nextInt();
             }
             byte[] state = random.nextInt(4) == 0 ? Arrays.copyOf(bad, random.nextInt(bad.length)) : bad;
-            boolean refused;
+            boolean invalid;
             try {
                 check(state);
-                refused = false;
-            } catch (StateException damaged) {
-                refused = true;
+                invalid = false;
+            } catch (StateException corrupt) {
+                invalid = true;
             }
             StateMachine machine = new StateMachine();
             apply(machine, 1, new RestoreRequest("r", RestoreRequest.BEGIN, 0, Bytes.wrap(HEADER)));
-            if (!refused) {
+            if (!invalid) {
                 restore(machine, 2, state);
                 assertThat(machine.snapshot().staging()).as("round %d", round).isNull();
                 records(stateOf(machine.snapshot()));
@@ -299,11 +306,11 @@ class ConsulArchiveTest {
         }
     }
 
-    private static byte[] with(String records) {
+    private static byte[] withHeader(String records) {
         return Variants.join(HEADER, Variants.ascii(records));
     }
 
-    private static void rejected(byte[] state, String text) {
+    private static void assertRejected(byte[] state, String text) {
         assertThatThrownBy(() -> check(state))
                 .isInstanceOf(StateException.class)
                 .hasMessage(text);
@@ -344,7 +351,7 @@ class ConsulArchiveTest {
         return machine.apply(index, new Command(MessageType.RESTORE, request));
     }
 
-    private static byte[] internal(StateSnapshot snapshot) throws IOException {
+    private static byte[] raftSnapshot(StateSnapshot snapshot) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         InternalSnapshot.write(snapshot, out);
         return out.toByteArray();
@@ -362,7 +369,7 @@ class ConsulArchiveTest {
         stream.header();
         Map<String, List<String>> records = new TreeMap<>();
         for (byte[] record = stream.next(); record != null; record = stream.next()) {
-            String type = RecordType.of(record[0] & 0xff).shownName();
+            String type = RecordType.of(record[0] & 0xff).displayName();
             Object value = new MsgpackReader(record, 1, record.length).any();
             String text = type.equals("ConfigEntry")
                     ? ConfigEntrySnapshotFormat.read(new MsgpackReader(record, 1, record.length))

@@ -46,10 +46,10 @@ class InternalSnapshotTest {
         Random random = new Random(seed);
         for (int round = 0; round < 2_000; round++) {
             byte[] bad = good.clone();
-            int place = random.nextInt(bad.length);
-            bad[place] ^= (byte) (1 << random.nextInt(8));
+            int offset = random.nextInt(bad.length);
+            bad[offset] ^= (byte) (1 << random.nextInt(8));
             assertThatThrownBy(() -> read(bad))
-                    .as("seed %d place %d", seed, place)
+                    .as("seed %d place %d", seed, offset)
                     .isInstanceOf(IOException.class);
         }
     }
@@ -97,8 +97,8 @@ class InternalSnapshotTest {
             }
             try {
                 read(out.toByteArray());
-            } catch (IOException refused) {
-                assertThat(refused).hasMessageContaining("snapshot");
+            } catch (IOException rejected) {
+                assertThat(rejected).hasMessageContaining("snapshot");
             }
         }
     }

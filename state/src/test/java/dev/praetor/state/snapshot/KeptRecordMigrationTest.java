@@ -68,7 +68,7 @@ class KeptRecordMigrationTest {
         keep(old, RecordType.INDEX, index("acl-tokens", 8));
         keep(old, RecordType.INDEX, index("acl-token-bootstrap", 7));
         keep(old, RecordType.INDEX, index("intentions", 3));
-        StateSnapshot read = written(StateSnapshot.of(100, 0, RESTORED, old.freeze()));
+        StateSnapshot read = roundTrip(StateSnapshot.of(100, 0, RESTORED, old.freeze()));
         assertThat(read.table(AclTables.TOKENS).rows().first()).isEqualTo(token);
         assertThat(read.table(AclTables.POLICIES).rows().first()).isEqualTo(policy);
         assertThat(read.table(AclTables.TOKENS).lastChange()).isEqualTo(8);
@@ -90,7 +90,7 @@ class KeptRecordMigrationTest {
         old.begin(RESTORED);
         keep(old, RecordType.PREPARED_QUERY, MsgpackWriter.encode(query, PreparedQueryCodec.INSTANCE));
         keep(old, RecordType.INDEX, index("prepared-queries", 6));
-        StateSnapshot read = written(StateSnapshot.of(100, 0, RESTORED, old.freeze()));
+        StateSnapshot read = roundTrip(StateSnapshot.of(100, 0, RESTORED, old.freeze()));
         assertThat(FindPreparedQuery.byName(read, "geo")).isEqualTo(query);
         assertThat(read.table(QueryTables.QUERIES).lastChange()).isEqualTo(6);
         assertThat(read.table(KeptTables.KEPT).rows().size()).isZero();
@@ -108,7 +108,7 @@ class KeptRecordMigrationTest {
                         new FederationStateRequest("", FederationStateRequest.UPSERT, state, new WriteRequest("")),
                         FederationStateRequestCodec.INSTANCE));
         keep(old, RecordType.INDEX, index("federation-states", 6));
-        StateSnapshot read = written(StateSnapshot.of(100, 0, RESTORED, old.freeze()));
+        StateSnapshot read = roundTrip(StateSnapshot.of(100, 0, RESTORED, old.freeze()));
         assertThat(new GetFederationState("dc2").run(read).value()).isEqualTo(state);
         assertThat(read.table(FederationTables.STATES).lastChange()).isEqualTo(6);
         assertThat(read.table(KeptTables.KEPT).rows().size()).isZero();
@@ -127,14 +127,14 @@ class KeptRecordMigrationTest {
         old.begin(RESTORED);
         keep(old, RecordType.CONFIG_ENTRY, out.toByteArray());
         keep(old, RecordType.INDEX, index("config-entries", 6));
-        StateSnapshot read = written(StateSnapshot.of(100, 0, RESTORED, old.freeze()));
+        StateSnapshot read = roundTrip(StateSnapshot.of(100, 0, RESTORED, old.freeze()));
         assertThat(new GetConfigEntry("service-defaults", "web").run(read).value())
-                .isEqualTo(EntryHash.hashed(entry));
+                .isEqualTo(EntryHash.withHash(entry));
         assertThat(read.table(ConfigTables.ENTRIES).lastChange()).isEqualTo(6);
         assertThat(read.table(KeptTables.KEPT).rows().size()).isZero();
     }
 
-    private static StateSnapshot written(StateSnapshot state) throws IOException {
+    private static StateSnapshot roundTrip(StateSnapshot state) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         InternalSnapshot.write(state, out);
         return InternalSnapshot.read(new ByteArrayInputStream(out.toByteArray()));

@@ -40,7 +40,7 @@ class SystemMetadataTest {
     }
 
     private static List<String> keys(StateSnapshot state, String prefix) {
-        return SystemMetadata.beginningWith(state, prefix).stream()
+        return SystemMetadata.withPrefix(state, prefix).stream()
                 .map(SystemMetadataEntry::key)
                 .toList();
     }
@@ -81,7 +81,7 @@ class SystemMetadataTest {
         KeptRecord good = tables.table(KeptTables.KEPT).rows().first();
         tables.put(KeptTables.KEPT, new KeptRecord(good.type(), good.key(), Bytes.of("no msgpack")));
         assertThat(SystemMetadata.get(tables, "a/1")).isNull();
-        assertThat(SystemMetadata.beginningWith(tables, "a/")).isEmpty();
+        assertThat(SystemMetadata.withPrefix(tables, "a/")).isEmpty();
     }
 
     @Test

@@ -91,7 +91,7 @@ class ArtTreeTest {
                     .as("seed %d prefix %s", seed, Arrays.toString(key))
                     .isEqualTo(lines(below));
             assertThat(tree.hasPrefix(key)).isEqualTo(!below.isEmpty());
-            assertThat(tree.shared(key))
+            assertThat(tree.commonPrefixLength(key))
                     .as("seed %d shared with %s", seed, Arrays.toString(key))
                     .isEqualTo(expected.keySet().stream()
                             .mapToInt(other -> sharedLength(other, key))
@@ -100,17 +100,17 @@ class ArtTreeTest {
             int cut = random.nextInt(key.length + 1);
             assertThat(tree.get(Arrays.copyOf(key, cut), Arrays.copyOfRange(key, cut, key.length)))
                     .isEqualTo(expected.get(key));
-            List<Long> onTheWay = new ArrayList<>();
-            tree.forEachPrefixOf(key, onTheWay::add);
-            List<Long> expectedOnTheWay = new ArrayList<>();
+            List<Long> prefixValues = new ArrayList<>();
+            tree.forEachPrefixOf(key, prefixValues::add);
+            List<Long> expectedPrefixValues = new ArrayList<>();
             expected.forEach((other, value) -> {
                 if (startsWith(key, other)) {
-                    expectedOnTheWay.add(value);
+                    expectedPrefixValues.add(value);
                 }
             });
-            assertThat(onTheWay)
+            assertThat(prefixValues)
                     .as("seed %d on the way to %s", seed, Arrays.toString(key))
-                    .isEqualTo(expectedOnTheWay);
+                    .isEqualTo(expectedPrefixValues);
         }
     }
 
@@ -216,8 +216,8 @@ class ArtTreeTest {
 
     private static byte[] key(Random random, int alphabet, int length) {
         byte[] key = new byte[random.nextInt(length + 1)];
-        for (int place = 0; place < key.length; place++) {
-            key[place] = (byte) (random.nextInt(alphabet) * (alphabet < 10 ? 90 : 1));
+        for (int i = 0; i < key.length; i++) {
+            key[i] = (byte) (random.nextInt(alphabet) * (alphabet < 10 ? 90 : 1));
         }
         return key;
     }

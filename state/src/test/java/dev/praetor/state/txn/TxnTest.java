@@ -75,7 +75,7 @@ class TxnTest {
                 null);
     }
 
-    private List<String> problems(TxnOp... operations) {
+    private List<String> errors(TxnOp... operations) {
         TxnResponse response = machine.txn(operations);
         assertThat(response.results()).isNull();
         return response.errors().stream()
@@ -90,7 +90,7 @@ class TxnTest {
     }
 
     @Test
-    void operationsSeeTheOnesBeforeThem() {
+    void operationsSeeEarlierOperations() {
         List<TxnResult> results = results(
                 key("set", "k", "1", "", 0),
                 key("get", "k"),
@@ -106,11 +106,10 @@ class TxnTest {
     @Test
     void reportsAllFailuresAndWritesNothing() {
         machine.key("set", "a", "v");
-        assertThat(problems(
-                        key("get", "none"), key("set", "new"), key("check-not-exists", "a"), key("delete-tree", "")))
+        assertThat(errors(key("get", "none"), key("set", "new"), key("check-not-exists", "a"), key("delete-tree", "")))
                 .containsExactly("0 key \"none\" doesn't exist", "2 key \"a\" exists");
         assertThat(machine.row("a").raftIndex().modifyIndex()).isEqualTo(1);
-        assertThat(machine.call(new GetKey(Bytes.of("new")))).isNull();
+        assertThat(machine.query(new GetKey(Bytes.of("new")))).isNull();
         assertThat(machine.changes().isEmpty()).isTrue();
     }
 
@@ -120,7 +119,7 @@ class TxnTest {
         machine.create(Machine.session("s", "n").build());
         machine.create(Machine.session("t", "n").build());
         machine.key("lock", "a", "v", "s", 0);
-        assertThat(problems(
+        assertThat(errors(
                         key("cas", "a", "v", "", 1),
                         key("cas", "none", "v", "", 4),
                         key("delete-cas", "a", "", "", 1),
@@ -174,7 +173,7 @@ class TxnTest {
                 "n",
                 Machine.service("s", "s").build(),
                 Machine.check("c", "passing").build());
-        assertThat(problems(
+        assertThat(errors(
                         node("get", "none", 0),
                         node("cas", "n", 7),
                         node("cas", "none", 7),
@@ -241,7 +240,7 @@ class TxnTest {
                 null,
                 null,
                 new TxnSessionOp("delete", new SessionBuilder().id("s").build())));
-        assertThat(machine.call(new GetSession("s"))).isNull();
+        assertThat(machine.query(new GetSession("s"))).isNull();
     }
 
     @Test

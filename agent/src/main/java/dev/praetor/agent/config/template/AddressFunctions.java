@@ -19,14 +19,14 @@ final class AddressFunctions {
 
     private final Addresses all;
     private final LocalHost host;
-    private final SpecialNetworks special = SpecialNetworks.load();
-    private final Filters filters = new Filters(special);
+    private final SpecialNetworks specialNetworks = SpecialNetworks.load();
+    private final Filters filters = new Filters(specialNetworks);
     private final Order order;
 
     AddressFunctions(LocalHost host) {
         this.host = host;
         this.all = new Addresses(host.addresses());
-        this.order = new Order(special, host.defaultInterface());
+        this.order = new Order(specialNetworks, host.defaultInterface());
     }
 
     Addresses all() {
@@ -36,41 +36,47 @@ final class AddressFunctions {
     /** All functions by name. */
     Map<String, Function> byName() {
         Map<String, Function> functions = new HashMap<>();
-        functions.put("GetAllInterfaces", Function.of(in -> all));
-        functions.put("GetDefaultInterfaces", Function.of(in -> ofDefaultRoute()));
-        functions.put("GetPrivateInterfaces", Function.of(in -> reachable(true)));
-        functions.put("GetPublicInterfaces", Function.of(in -> reachable(false)));
-        functions.put("GetPrivateIP", Function.of(in -> reachable(true).first()));
-        functions.put("GetPublicIP", Function.of(in -> reachable(false).first()));
-        functions.put("GetPrivateIPs", Function.of(in -> everywhere(true).strings()));
-        functions.put("GetPublicIPs", Function.of(in -> everywhere(false).strings()));
+        functions.put("GetAllInterfaces", Function.of(args -> all));
+        functions.put("GetDefaultInterfaces", Function.of(args -> ofDefaultRoute()));
+        functions.put("GetPrivateInterfaces", Function.of(args -> routable(true)));
+        functions.put("GetPublicInterfaces", Function.of(args -> routable(false)));
+        functions.put("GetPrivateIP", Function.of(args -> routable(true).first()));
+        functions.put("GetPublicIP", Function.of(args -> routable(false).first()));
+        functions.put("GetPrivateIPs", Function.of(args -> onAllInterfaces(true).strings()));
+        functions.put("GetPublicIPs", Function.of(args -> onAllInterfaces(false).strings()));
         functions.put(
                 "GetInterfaceIP",
-                Function.of(in -> ofInterface(text(in, 0), true).first(), TEXT));
+                Function.of(args -> ofInterface(text(args, 0), true).first(), TEXT));
         functions.put(
                 "GetInterfaceIPs",
-                Function.of(in -> ofInterface(text(in, 0), false).strings(), TEXT));
+                Function.of(args -> ofInterface(text(args, 0), false).strings(), TEXT));
         functions.put("include", filter(true));
         functions.put("exclude", filter(false));
-        functions.put("sort", Function.of(in -> order.sort(text(in, 0), addresses(in, 1)), TEXT, ADDRESSES));
-        functions.put("unique", Function.of(in -> unique(text(in, 0), addresses(in, 1)), TEXT, ADDRESSES));
+        functions.put("sort", Function.of(args -> order.sort(text(args, 0), addresses(args, 1)), TEXT, ADDRESSES));
+        functions.put("unique", Function.of(args -> unique(text(args, 0), addresses(args, 1)), TEXT, ADDRESSES));
         functions.put(
-                "limit", Function.of(in -> limit(number(in, 0), addresses(in, 1).all()), COUNT, ADDRESSES));
+                "limit",
+                Function.of(args -> limit(number(args, 0), addresses(args, 1).all()), COUNT, ADDRESSES));
         functions.put(
                 "offset",
-                Function.of(in -> offset(number(in, 0), addresses(in, 1).all()), NUMBER, ADDRESSES));
+                Function.of(args -> offset(number(args, 0), addresses(args, 1).all()), NUMBER, ADDRESSES));
         functions.put(
-                "math", Function.of(in -> math(text(in, 0), text(in, 1), addresses(in, 2)), TEXT, TEXT, ADDRESSES));
+                "math",
+                Function.of(args -> math(text(args, 0), text(args, 1), addresses(args, 2)), TEXT, TEXT, ADDRESSES));
         functions.put(
-                "join", Function.of(in -> join(text(in, 0), text(in, 1), addresses(in, 2)), TEXT, TEXT, ADDRESSES));
-        functions.put("attr", Function.of(in -> attribute(text(in, 0), in.get(1)), TEXT, ANYTHING));
+                "join",
+                Function.of(args -> join(text(args, 0), text(args, 1), addresses(args, 2)), TEXT, TEXT, ADDRESSES));
+        functions.put("attr", Function.of(args -> attribute(text(args, 0), args.get(1)), TEXT, ANYTHING));
         functions.put("Attr", functions.get("attr"));
         return functions;
     }
 
     private Function filter(boolean include) {
         return Function.of(
-                in -> filters.filter(include, text(in, 0), text(in, 1), addresses(in, 2)), TEXT, TEXT, ADDRESSES);
+                args -> filters.filter(include, text(args, 0), text(args, 1), addresses(args, 2)),
+                TEXT,
+                TEXT,
+                ADDRESSES);
     }
 
     private Addresses ofDefaultRoute() throws TemplateException {
@@ -81,17 +87,17 @@ final class AddressFunctions {
     }
 
     /** Returns the routable addresses, with the default route's interface first and IPv4 before IPv6. */
-    private Addresses reachable(boolean isPrivate) throws TemplateException {
-        Addresses up =
-                all.where(each -> each.flags().contains(InterfaceFlag.UP) && special.isForwardable(each.subnet()));
-        return order.sort("default,type,size", up).where(each -> special.isPrivate(each.subnet()) == isPrivate);
+    private Addresses routable(boolean isPrivate) throws TemplateException {
+        Addresses up = all.where(
+                each -> each.flags().contains(InterfaceFlag.UP) && specialNetworks.isForwardable(each.subnet()));
+        return order.sort("default,type,size", up).where(each -> specialNetworks.isPrivate(each.subnet()) == isPrivate);
     }
 
     /** Returns the private or public addresses of all interfaces, including those that are down. */
-    private Addresses everywhere(boolean isPrivate) throws TemplateException {
+    private Addresses onAllInterfaces(boolean isPrivate) throws TemplateException {
         return order.sort("type,size", all)
-                .where(each -> special.isPrivate(each.subnet()) == isPrivate
-                        && (!isPrivate || special.isForwardable(each.subnet())));
+                .where(each -> specialNetworks.isPrivate(each.subnet()) == isPrivate
+                        && (!isPrivate || specialNetworks.isForwardable(each.subnet())));
     }
 
     /**
@@ -101,7 +107,8 @@ final class AddressFunctions {
      */
     private Addresses ofInterface(String name, boolean forwardable) throws TemplateException {
         Addresses found = filters.filter(true, "name", name, all);
-        return order.sort("type,size", forwardable ? found.where(each -> special.isForwardable(each.subnet())) : found);
+        return order.sort(
+                "type,size", forwardable ? found.where(each -> specialNetworks.isForwardable(each.subnet())) : found);
     }
 
     private static Addresses unique(String by, Addresses from) throws TemplateException {
@@ -109,16 +116,16 @@ final class AddressFunctions {
         if (!byName && !by.equalsIgnoreCase("address")) {
             throw new TemplateException("unsupported unique constraint " + GoQuote.quote(by));
         }
-        List<InterfaceAddress> kept = new ArrayList<>();
+        List<InterfaceAddress> distinct = new ArrayList<>();
         String last = "";
         for (InterfaceAddress each : from.all()) {
             String key = byName ? each.interfaceName() : each.subnet().toString();
             if (!key.equals(last)) {
-                kept.add(each);
+                distinct.add(each);
             }
             last = key;
         }
-        return new Addresses(List.copyOf(kept));
+        return new Addresses(List.copyOf(distinct));
     }
 
     private static Addresses limit(long max, List<InterfaceAddress> from) {
@@ -180,26 +187,26 @@ final class AddressFunctions {
     }
 
     /** Returns an attribute of an address, or of the first address in a list. */
-    private static String attribute(String name, @Nullable Object of) throws TemplateException {
-        return switch (of) {
+    private static String attribute(String name, @Nullable Object target) throws TemplateException {
+        return switch (target) {
             case InterfaceAddress address -> Attributes.of(address, name);
             case Addresses addresses ->
                 addresses.all().isEmpty() ? "" : Attributes.of(addresses.all().getFirst(), name);
             case null, default ->
-                throw new TemplateException("unable to obtain attribute " + name + " from type " + Values.type(of)
-                        + " (" + Values.shown(of) + ")");
+                throw new TemplateException("unable to obtain attribute " + name + " from type " + Values.type(target)
+                        + " (" + Values.format(target) + ")");
         };
     }
 
-    private static String text(List<@Nullable Object> in, int at) {
-        return String.valueOf(in.get(at));
+    private static String text(List<@Nullable Object> args, int index) {
+        return String.valueOf(args.get(index));
     }
 
-    private static long number(List<@Nullable Object> in, int at) {
-        return Long.parseLong(text(in, at));
+    private static long number(List<@Nullable Object> args, int index) {
+        return Long.parseLong(text(args, index));
     }
 
-    private static Addresses addresses(List<@Nullable Object> in, int at) {
-        return in.get(at) instanceof Addresses addresses ? addresses : new Addresses(List.of());
+    private static Addresses addresses(List<@Nullable Object> args, int index) {
+        return args.get(index) instanceof Addresses addresses ? addresses : new Addresses(List.of());
     }
 }

@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 /** A list of interface addresses, passed between template functions. Immutable. */
 record Addresses(List<InterfaceAddress> all) {
 
-    Addresses where(Predicate<InterfaceAddress> expected) {
-        return new Addresses(all.stream().filter(expected).toList());
+    Addresses where(Predicate<InterfaceAddress> filter) {
+        return new Addresses(all.stream().filter(filter).toList());
     }
 
     /** Returns the addresses without prefix lengths, separated by spaces. */

@@ -33,15 +33,15 @@ final class Attributes {
     }
 
     static String type(Subnet subnet) {
-        return subnet.version4() ? "IPv4" : "IPv6";
+        return subnet.isIpv4() ? "IPv4" : "IPv6";
     }
 
     private static String ofVersion(Subnet subnet, String name) throws TemplateException {
         String lower = name.toLowerCase(Locale.ROOT);
-        if (subnet.version4() && lower.equals("broadcast")) {
+        if (subnet.isIpv4() && lower.equals("broadcast")) {
             return subnet.last().address();
         }
-        if (lower.equals(subnet.version4() ? "uint32" : "uint128")) {
+        if (lower.equals(subnet.isIpv4() ? "uint32" : "uint128")) {
             return subnet.value().toString();
         }
         throw new TemplateException("unsupported attribute name " + GoQuote.quote(lower));
@@ -54,7 +54,7 @@ final class Attributes {
 
     private static String octets(byte[] bytes) {
         return IntStream.range(0, bytes.length)
-                .mapToObj(at -> Integer.toString(bytes[at] & 0xff))
+                .mapToObj(i -> Integer.toString(bytes[i] & 0xff))
                 .collect(Collectors.joining(" "));
     }
 }

@@ -44,7 +44,7 @@ final class Evaluator {
                 case Part.Output output -> {
                     Object value = evaluate(output.pipeline(), dot);
                     if (output.pipeline().variables().isEmpty()) {
-                        out.append(Values.shown(value));
+                        out.append(Values.format(value));
                     }
                 }
                 case Part.Block block -> block(block, dot);
@@ -56,7 +56,7 @@ final class Evaluator {
         int scope = variables.size();
         Object value = evaluate(block.pipeline(), dot);
         if (!Values.isTrue(value)) {
-            write(block.otherwise(), dot);
+            write(block.elseBody(), dot);
         } else if (block.kind() == Part.Block.Kind.RANGE) {
             range(block, value, scope);
         } else {
@@ -65,17 +65,18 @@ final class Evaluator {
         variables.subList(scope, variables.size()).clear();
     }
 
-    private void range(Part.Block block, @Nullable Object over, int scope) throws TemplateException {
-        if (!(over instanceof Addresses addresses)) {
+    private void range(Part.Block block, @Nullable Object iterable, int scope) throws TemplateException {
+        if (!(iterable instanceof Addresses addresses)) {
             Pipeline pipeline = block.pipeline();
-            throw error(pipeline.position(), pipeline.toString(), "range can't iterate over " + Values.shown(over));
+            throw error(
+                    pipeline.position(), pipeline.toString(), "range can't iterate over " + Values.format(iterable));
         }
         List<String> names = block.pipeline().variables();
-        for (int at = 0; at < addresses.all().size(); at++) {
+        for (int index = 0; index < addresses.all().size(); index++) {
             variables.subList(scope, variables.size()).clear();
-            InterfaceAddress element = addresses.all().get(at);
+            InterfaceAddress element = addresses.all().get(index);
             if (names.size() == 2) {
-                variables.add(new Binding(names.getFirst(), (long) at));
+                variables.add(new Binding(names.getFirst(), (long) index));
             }
             if (!names.isEmpty()) {
                 variables.add(new Binding(names.getLast(), element));
@@ -96,19 +97,19 @@ final class Evaluator {
             if (pipeline.declares()) {
                 variables.add(new Binding(name, value));
             } else {
-                variables.set(place(name), new Binding(name, value));
+                variables.set(indexOfVariable(name), new Binding(name, value));
             }
         }
         return value;
     }
 
     /** Returns the index of the innermost variable with this name. */
-    private int place(String name) {
-        int at = variables.size() - 1;
-        while (at > 0 && !variables.get(at).name().equals(name)) {
-            at--;
+    private int indexOfVariable(String name) {
+        int index = variables.size() - 1;
+        while (index > 0 && !variables.get(index).name().equals(name)) {
+            index--;
         }
-        return at;
+        return index;
     }
 
     /**
@@ -118,11 +119,11 @@ final class Evaluator {
      */
     private @Nullable Object evaluate(Command command, @Nullable Object dot, List<@Nullable Object> previous)
             throws TemplateException {
-        Operand first = command.words().getFirst();
+        Operand first = command.operands().getFirst();
         if (first instanceof Operand.FunctionName function) {
             return call(function, command, dot, previous);
         }
-        if (command.words().size() > 1 || !previous.isEmpty()) {
+        if (command.operands().size() > 1 || !previous.isEmpty()) {
             throw error(first.position(), first.toString(), "can't give argument to non-function " + first);
         }
         return value(first, dot);
@@ -135,8 +136,9 @@ final class Evaluator {
         if (function == null) {
             throw error(name.position(), name.name(), "function not defined");
         }
-        List<Operand> given = command.words().subList(1, command.words().size());
-        int count = given.size() + previous.size();
+        List<Operand> supplied =
+                command.operands().subList(1, command.operands().size());
+        int count = supplied.size() + previous.size();
         if (!function.variadic() && count != function.parameters().size()) {
             throw error(
                     name.position(),
@@ -145,13 +147,13 @@ final class Evaluator {
                             + function.parameters().size() + " got " + count);
         }
         List<@Nullable Object> arguments = new ArrayList<>();
-        for (Operand each : given) {
+        for (Operand each : supplied) {
             Object value = value(each, dot);
             check(function, arguments.size(), value, each);
             arguments.add(value);
         }
         for (Object value : previous) {
-            check(function, arguments.size(), value, command.words().getLast());
+            check(function, arguments.size(), value, command.operands().getLast());
             arguments.add(value);
         }
         try {
@@ -161,18 +163,19 @@ final class Evaluator {
         }
     }
 
-    private void check(Function function, int at, @Nullable Object value, Operand given) throws TemplateException {
-        if (function.variadic() || function.parameters().get(at).takes(value)) {
+    private void check(Function function, int index, @Nullable Object value, Operand supplied)
+            throws TemplateException {
+        if (function.variadic() || function.parameters().get(index).accepts(value)) {
             return;
         }
-        Function.Type expected = function.parameters().get(at);
-        boolean constant = given instanceof Operand.Constant written && Objects.equals(written.value(), value);
+        Function.Type expected = function.parameters().get(index);
+        boolean constant = supplied instanceof Operand.Constant literal && Objects.equals(literal.value(), value);
         String message = !constant
-                ? "wrong type for value; expected " + expected.word() + "; got " + Values.type(value)
+                ? "wrong type for value; expected " + expected.goName() + "; got " + Values.type(value)
                 : expected.constant().isEmpty()
-                        ? "can't handle " + given + " for arg of type " + expected.word()
-                        : "expected " + expected.constant() + "; found " + given;
-        throw error(given.position(), given.toString(), message);
+                        ? "can't handle " + supplied + " for arg of type " + expected.goName()
+                        : "expected " + expected.constant() + "; found " + supplied;
+        throw error(supplied.position(), supplied.toString(), message);
     }
 
     private @Nullable Object value(Operand operand, @Nullable Object dot) throws TemplateException {
@@ -180,7 +183,7 @@ final class Evaluator {
             case Operand.Constant constant -> constant.value();
             case Operand.Dot _ -> dot;
             case Operand.Variable variable ->
-                variables.get(place(variable.name())).value();
+                variables.get(indexOfVariable(variable.name())).value();
             case Operand.Nested nested -> evaluate(nested.pipeline(), dot);
             case Operand.FunctionName function -> call(function, new Command(List.of(function)), dot, List.of());
             case Operand.Field field -> field(field, value(field.owner(), dot));

@@ -42,30 +42,33 @@ final class Filters {
         };
         // Type filters iterate over addresses first; all other filters iterate over values first.
         boolean byAddress = selector.equalsIgnoreCase("type");
-        List<InterfaceAddress> kept = new ArrayList<>();
+        List<InterfaceAddress> matching = new ArrayList<>();
         if (byAddress) {
-            from.all().forEach(each -> expected.forEach(one -> keep(include, one, each, kept)));
+            from.all().forEach(each -> expected.forEach(predicate -> addIfMatches(include, predicate, each, matching)));
         } else {
-            expected.forEach(one -> from.all().forEach(each -> keep(include, one, each, kept)));
+            expected.forEach(predicate -> from.all().forEach(each -> addIfMatches(include, predicate, each, matching)));
         }
-        return new Addresses(List.copyOf(kept));
+        return new Addresses(List.copyOf(matching));
     }
 
-    private static void keep(
-            boolean include, Predicate<InterfaceAddress> expected, InterfaceAddress each, List<InterfaceAddress> kept) {
+    private static void addIfMatches(
+            boolean include,
+            Predicate<InterfaceAddress> expected,
+            InterfaceAddress each,
+            List<InterfaceAddress> matching) {
         if (expected.test(each) == include) {
-            kept.add(each);
+            matching.add(each);
         }
     }
 
     private static Predicate<InterfaceAddress> matches(
-            String what, String expression, Function<InterfaceAddress, String> text) throws TemplateException {
+            String selectorName, String expression, Function<InterfaceAddress, String> text) throws TemplateException {
         GoRegexp compiled;
         try {
             compiled = GoRegexp.compile(expression);
         } catch (GoParseException e) {
-            throw new TemplateException(
-                    "Unable to compile " + what + " regexp " + GoQuote.quote(expression) + ": " + e.getMessage());
+            throw new TemplateException("Unable to compile " + selectorName + " regexp " + GoQuote.quote(expression)
+                    + ": " + e.getMessage());
         }
         return each -> compiled.isFoundIn(text.apply(each));
     }
@@ -101,7 +104,7 @@ final class Filters {
     private List<Predicate<InterfaceAddress>> rfcs(String argument) throws TemplateException {
         List<Predicate<InterfaceAddress>> all = new ArrayList<>();
         for (String rfc : argument.split("\\|", -1)) {
-            if (!special.knows(rfc)) {
+            if (!special.hasRfc(rfc)) {
                 throw new TemplateException(
                         "unable to lookup RFC number " + GoQuote.quote(rfc) + ": unsupported RFC " + rfc);
             }
@@ -116,8 +119,8 @@ final class Filters {
             all.add(
                     switch (type) {
                         case "ip" -> each -> true;
-                        case "ipv4" -> each -> each.subnet().version4();
-                        case "ipv6" -> each -> !each.subnet().version4();
+                        case "ipv4" -> each -> each.subnet().isIpv4();
+                        case "ipv6" -> each -> !each.subnet().isIpv4();
                         case "unix" -> each -> false;
                         default ->
                             throw new TemplateException(

@@ -18,7 +18,7 @@ final class FlagFilter implements Predicate<InterfaceAddress> {
 
     private final Set<InterfaceFlag> flags = EnumSet.noneOf(InterfaceFlag.class);
     private final List<Predicate<Subnet>> properties = new ArrayList<>();
-    private boolean asksInterface;
+    private boolean checksInterfaceFlags;
 
     FlagFilter(SpecialNetworks special, String names) throws TemplateException {
         for (String name : names.toLowerCase(Locale.ROOT).split("\\|", -1)) {
@@ -27,7 +27,7 @@ final class FlagFilter implements Predicate<InterfaceAddress> {
                 case "broadcast" -> flag(InterfaceFlag.BROADCAST);
                 case "point-to-point" -> flag(InterfaceFlag.POINT_TO_POINT);
                 case "down" -> {
-                    asksInterface = true;
+                    checksInterfaceFlags = true;
                     flags.remove(InterfaceFlag.UP);
                 }
                 case "loopback" -> {
@@ -50,7 +50,7 @@ final class FlagFilter implements Predicate<InterfaceAddress> {
     }
 
     private void flag(InterfaceFlag flag) {
-        asksInterface = true;
+        checksInterfaceFlags = true;
         flags.add(flag);
     }
 
@@ -68,7 +68,7 @@ final class FlagFilter implements Predicate<InterfaceAddress> {
 
     @Override
     public boolean test(InterfaceAddress address) {
-        return (asksInterface && address.flags().containsAll(flags))
+        return (checksInterfaceFlags && address.flags().containsAll(flags))
                 || properties.stream().anyMatch(property -> property.test(address.subnet()));
     }
 }

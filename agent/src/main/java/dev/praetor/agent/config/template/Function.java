@@ -25,17 +25,17 @@ record Function(List<Type> parameters, boolean variadic, Body body) {
         ADDRESSES("sockaddr.IfAddrs", ""),
         ANYTHING("interface {}", "");
 
-        private final String word;
+        private final String goName;
         private final String constant;
 
-        Type(String word, String constant) {
-            this.word = word;
+        Type(String goName, String constant) {
+            this.goName = goName;
             this.constant = constant;
         }
 
         /** Returns the Go type name. */
-        String word() {
-            return word;
+        String goName() {
+            return goName;
         }
 
         /** Returns the expected kind of literal, or an empty string if none is accepted. */
@@ -44,7 +44,7 @@ record Function(List<Type> parameters, boolean variadic, Body body) {
         }
 
         /** Returns whether a value has this type. Numbers may be strings, as in go-sockaddr's documentation. */
-        boolean takes(@Nullable Object value) {
+        boolean accepts(@Nullable Object value) {
             return switch (this) {
                 case TEXT -> value instanceof String;
                 case NUMBER ->
@@ -62,7 +62,7 @@ record Function(List<Type> parameters, boolean variadic, Body body) {
         return new Function(List.of(parameters), false, body);
     }
 
-    static Function ofMany(Body body) {
+    static Function ofVariadic(Body body) {
         return new Function(List.of(), true, body);
     }
 }

@@ -10,7 +10,7 @@ public record InterfaceAddress(String interfaceName, Set<InterfaceFlag> flags, S
     String flagsText() {
         return flags.isEmpty()
                 ? "0"
-                : flags.stream().sorted().map(InterfaceFlag::word).collect(Collectors.joining("|"));
+                : flags.stream().sorted().map(InterfaceFlag::goName).collect(Collectors.joining("|"));
     }
 
     @Override

@@ -8,13 +8,13 @@ public enum InterfaceFlag {
     POINT_TO_POINT("pointtopoint"),
     MULTICAST("multicast");
 
-    private final String word;
+    private final String goName;
 
-    InterfaceFlag(String word) {
-        this.word = word;
+    InterfaceFlag(String goName) {
+        this.goName = goName;
     }
 
-    String word() {
-        return word;
+    String goName() {
+        return goName;
     }
 }

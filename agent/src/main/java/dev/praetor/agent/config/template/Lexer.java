@@ -9,11 +9,11 @@ final class Lexer {
 
     private static final String OPEN = "{{";
     private static final String CLOSE = "}}";
-    private static final String BLANKS = " \t\r\n";
+    private static final String WHITESPACE = " \t\r\n";
 
     private final String template;
     private final List<Token> tokens = new ArrayList<>();
-    private int at;
+    private int offset;
 
     private Lexer(String template) {
         this.template = template;
@@ -29,35 +29,35 @@ final class Lexer {
     private void run() throws TemplateException {
         boolean trimmed = false;
         while (true) {
-            int open = template.indexOf(OPEN, at);
-            String text = template.substring(at, open < 0 ? template.length() : open);
+            int open = template.indexOf(OPEN, offset);
+            String text = template.substring(offset, open < 0 ? template.length() : open);
             text = trimmed ? text.stripLeading() : text;
-            boolean trims = open >= 0 && template.startsWith("-", open + 2) && isBlank(open + 3);
+            boolean trims = open >= 0 && template.startsWith("-", open + 2) && isWhitespace(open + 3);
             text = trims ? text.stripTrailing() : text;
             if (!text.isEmpty()) {
-                add(Kind.TEXT, text, at, false);
+                add(Kind.TEXT, text, offset, false);
             }
             if (open < 0) {
                 add(Kind.END, "", template.length(), false);
                 return;
             }
-            at = open + (trims ? 3 : 2);
-            trimmed = template.startsWith("/*", trims ? skipBlanks(at) : at) ? comment() : action(open);
+            offset = open + (trims ? 3 : 2);
+            trimmed = template.startsWith("/*", trims ? skipWhitespace(offset) : offset) ? comment() : action(open);
         }
     }
 
     /** Skips a comment and returns whether to trim the whitespace after it. */
     private boolean comment() throws TemplateException {
-        int end = template.indexOf("*/", at);
+        int end = template.indexOf("*/", offset);
         if (end < 0) {
-            throw TemplateErrors.syntax(template, at, "unclosed comment");
+            throw TemplateErrors.syntax(template, offset, "unclosed comment");
         }
-        at = end + 2;
+        offset = end + 2;
         boolean trims = closesTrimmed();
-        if (!trims && !template.startsWith(CLOSE, at)) {
-            throw TemplateErrors.syntax(template, at, "comment ends before closing delimiter");
+        if (!trims && !template.startsWith(CLOSE, offset)) {
+            throw TemplateErrors.syntax(template, offset, "comment ends before closing delimiter");
         }
-        at = template.indexOf(CLOSE, at) + 2;
+        offset = template.indexOf(CLOSE, offset) + 2;
         return trims;
     }
 
@@ -66,51 +66,51 @@ final class Lexer {
         add(Kind.OPEN, OPEN, open, false);
         while (true) {
             if (closesTrimmed()) {
-                at = template.indexOf(CLOSE, at) + 2;
-                add(Kind.CLOSE, CLOSE, at - 2, false);
+                offset = template.indexOf(CLOSE, offset) + 2;
+                add(Kind.CLOSE, CLOSE, offset - 2, false);
                 return true;
             }
-            int start = skipBlanks(at);
-            boolean apart = start > at;
-            at = start;
-            if (template.startsWith(CLOSE, at)) {
-                add(Kind.CLOSE, CLOSE, at, apart);
-                at += 2;
+            int start = skipWhitespace(offset);
+            boolean spaceBefore = start > offset;
+            offset = start;
+            if (template.startsWith(CLOSE, offset)) {
+                add(Kind.CLOSE, CLOSE, offset, spaceBefore);
+                offset += 2;
                 return false;
             }
-            if (at >= template.length()) {
+            if (offset >= template.length()) {
                 throw TemplateErrors.syntax(template, open, "unclosed action");
             }
-            token(apart);
+            token(spaceBefore);
         }
     }
 
-    private void token(boolean apart) throws TemplateException {
-        char first = template.charAt(at);
+    private void token(boolean spaceBefore) throws TemplateException {
+        char first = template.charAt(offset);
         if (first == '"' || first == '`') {
-            add(Kind.QUOTED, quoted(first), apart);
+            add(Kind.QUOTED, quoted(first), spaceBefore);
         } else if (first == '$') {
-            add(Kind.VARIABLE, "$" + word(at + 1), apart);
-        } else if (first == '.' && !isDigit(at + 1)) {
-            String name = word(at + 1);
-            add(name.isEmpty() ? Kind.SIGN : Kind.FIELD, "." + name, apart);
-        } else if (first == '.' || first == '+' || first == '-' || isDigit(at)) {
-            add(Kind.NUMBER, first + word(at + 1), apart);
-        } else if (template.startsWith(":=", at)) {
-            add(Kind.SIGN, ":=", apart);
+            add(Kind.VARIABLE, "$" + word(offset + 1), spaceBefore);
+        } else if (first == '.' && !isDigit(offset + 1)) {
+            String name = word(offset + 1);
+            add(name.isEmpty() ? Kind.SIGN : Kind.FIELD, "." + name, spaceBefore);
+        } else if (first == '.' || first == '+' || first == '-' || isDigit(offset)) {
+            add(Kind.NUMBER, first + word(offset + 1), spaceBefore);
+        } else if (template.startsWith(":=", offset)) {
+            add(Kind.SIGN, ":=", spaceBefore);
         } else if ("|()=,".indexOf(first) >= 0) {
-            add(Kind.SIGN, String.valueOf(first), apart);
+            add(Kind.SIGN, String.valueOf(first), spaceBefore);
         } else {
-            String word = word(at);
+            String word = word(offset);
             if (word.isEmpty()) {
-                throw TemplateErrors.syntax(template, at, "unexpected \"" + first + "\" in operand");
+                throw TemplateErrors.syntax(template, offset, "unexpected \"" + first + "\" in operand");
             }
-            add(Kind.WORD, word, apart);
+            add(Kind.WORD, word, spaceBefore);
         }
     }
 
     private String quoted(char quote) throws TemplateException {
-        int end = at + 1;
+        int end = offset + 1;
         while (end < template.length() && template.charAt(end) != quote) {
             boolean escape = quote == '"' && template.charAt(end) == '\\';
             if (quote == '"' && template.charAt(end) == '\n') {
@@ -120,9 +120,9 @@ final class Lexer {
         }
         if (end >= template.length() || template.charAt(end) != quote) {
             throw TemplateErrors.syntax(
-                    template, at, quote == '"' ? "unterminated quoted string" : "unterminated raw quoted string");
+                    template, offset, quote == '"' ? "unterminated quoted string" : "unterminated raw quoted string");
         }
-        return template.substring(at, end + 1);
+        return template.substring(offset, end + 1);
     }
 
     private String word(int from) {
@@ -134,30 +134,30 @@ final class Lexer {
         return template.substring(from, end);
     }
 
-    private void add(Kind kind, String text, boolean apart) {
-        add(kind, text, at, apart);
-        at += text.length();
+    private void add(Kind kind, String text, boolean spaceBefore) {
+        add(kind, text, offset, spaceBefore);
+        offset += text.length();
     }
 
-    private void add(Kind kind, String text, int position, boolean apart) {
-        tokens.add(new Token(kind, text, position, apart));
+    private void add(Kind kind, String text, int position, boolean spaceBefore) {
+        tokens.add(new Token(kind, text, position, spaceBefore));
     }
 
     /** Returns whether a trim marker and closing braces follow. */
     private boolean closesTrimmed() {
-        return isBlank(at) && template.startsWith("-" + CLOSE, skipBlanks(at));
+        return isWhitespace(offset) && template.startsWith("-" + CLOSE, skipWhitespace(offset));
     }
 
-    private int skipBlanks(int from) {
+    private int skipWhitespace(int from) {
         int end = from;
-        while (isBlank(end)) {
+        while (isWhitespace(end)) {
             end++;
         }
         return end;
     }
 
-    private boolean isBlank(int index) {
-        return index < template.length() && BLANKS.indexOf(template.charAt(index)) >= 0;
+    private boolean isWhitespace(int index) {
+        return index < template.length() && WHITESPACE.indexOf(template.charAt(index)) >= 0;
     }
 
     private boolean isDigit(int index) {

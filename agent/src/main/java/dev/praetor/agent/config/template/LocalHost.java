@@ -42,31 +42,31 @@ public record LocalHost(List<InterfaceAddress> addresses, String defaultInterfac
     }
 
     /** The JDK lists the newest IPv4 address first and IPv6 before IPv4; the kernel does the reverse. */
-    private static List<InterfaceAddress> addresses(NetworkInterface of) throws SocketException {
-        Set<InterfaceFlag> flags = Collections.unmodifiableSet(flags(of));
-        List<InterfaceAddress> four = new ArrayList<>();
-        List<InterfaceAddress> six = new ArrayList<>();
-        for (java.net.InterfaceAddress each : of.getInterfaceAddresses()) {
+    private static List<InterfaceAddress> addresses(NetworkInterface networkInterface) throws SocketException {
+        Set<InterfaceFlag> flags = Collections.unmodifiableSet(flags(networkInterface));
+        List<InterfaceAddress> ipv4 = new ArrayList<>();
+        List<InterfaceAddress> ipv6 = new ArrayList<>();
+        for (java.net.InterfaceAddress each : networkInterface.getInterfaceAddresses()) {
             Subnet subnet = Subnet.of(each.getAddress(), each.getNetworkPrefixLength());
-            (each.getAddress() instanceof Inet4Address ? four : six)
-                    .add(new InterfaceAddress(of.getName(), flags, subnet));
+            (each.getAddress() instanceof Inet4Address ? ipv4 : ipv6)
+                    .add(new InterfaceAddress(networkInterface.getName(), flags, subnet));
         }
-        List<InterfaceAddress> all = new ArrayList<>(four.reversed());
-        all.addAll(six);
+        List<InterfaceAddress> all = new ArrayList<>(ipv4.reversed());
+        all.addAll(ipv6);
         return all;
     }
 
-    private static Set<InterfaceFlag> flags(NetworkInterface of) throws SocketException {
+    private static Set<InterfaceFlag> flags(NetworkInterface networkInterface) throws SocketException {
         Set<InterfaceFlag> flags = EnumSet.noneOf(InterfaceFlag.class);
-        if (of.isUp()) {
+        if (networkInterface.isUp()) {
             flags.add(InterfaceFlag.UP);
         }
-        if (of.isLoopback()) {
+        if (networkInterface.isLoopback()) {
             flags.add(InterfaceFlag.LOOPBACK);
         } else {
-            flags.add(of.isPointToPoint() ? InterfaceFlag.POINT_TO_POINT : InterfaceFlag.BROADCAST);
+            flags.add(networkInterface.isPointToPoint() ? InterfaceFlag.POINT_TO_POINT : InterfaceFlag.BROADCAST);
         }
-        if (of.supportsMulticast()) {
+        if (networkInterface.supportsMulticast()) {
             flags.add(InterfaceFlag.MULTICAST);
         }
         return flags;

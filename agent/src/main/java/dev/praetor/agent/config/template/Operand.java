@@ -11,10 +11,10 @@ sealed interface Operand {
     int position();
 
     /** A constant: {@code "text"}, {@code 12}, {@code true}, {@code nil}. */
-    record Constant(int position, @Nullable Object value, String written) implements Operand {
+    record Constant(int position, @Nullable Object value, String source) implements Operand {
         @Override
         public String toString() {
-            return written;
+            return source;
         }
     }
 
@@ -59,15 +59,15 @@ sealed interface Operand {
     }
 
     /** An operand with its arguments. */
-    record Command(List<Operand> words) {
+    record Command(List<Operand> operands) {
 
         int position() {
-            return words.getFirst().position();
+            return operands.getFirst().position();
         }
 
         @Override
         public String toString() {
-            return words.stream().map(Operand::toString).collect(Collectors.joining(" "));
+            return operands.stream().map(Operand::toString).collect(Collectors.joining(" "));
         }
     }
 

@@ -30,11 +30,11 @@ final class Order {
         }
         List<InterfaceAddress> sorted = new ArrayList<>();
         for (InterfaceAddress each : from.all()) {
-            int place = sorted.size();
-            while (place > 0 && order.compare(each, sorted.get(place - 1)) < 0) {
-                place--;
+            int index = sorted.size();
+            while (index > 0 && order.compare(each, sorted.get(index - 1)) < 0) {
+                index--;
             }
-            sorted.add(place, each);
+            sorted.add(index, each);
         }
         return new Addresses(List.copyOf(sorted));
     }
@@ -52,27 +52,27 @@ final class Order {
             case "type" -> Comparator.comparingInt(each -> each.subnet().width());
             default -> throw new TemplateException("unknown sort type: " + GoQuote.quote(criterion));
         };
-        return reverse ? (one, other) -> -order.compare(one, other) : order;
+        return reverse ? (a, b) -> -order.compare(a, b) : order;
     }
 
-    private static int byAddress(InterfaceAddress one, InterfaceAddress other) {
-        return one.subnet().width() == other.subnet().width()
-                ? one.subnet().value().compareTo(other.subnet().value())
+    private static int byAddress(InterfaceAddress a, InterfaceAddress b) {
+        return a.subnet().width() == b.subnet().width()
+                ? a.subnet().value().compareTo(b.subnet().value())
                 : 0;
     }
 
     /** Larger networks first. */
-    private static int bySize(InterfaceAddress one, InterfaceAddress other) {
-        return one.subnet().width() == other.subnet().width()
-                ? Integer.compare(one.subnet().prefix(), other.subnet().prefix())
+    private static int bySize(InterfaceAddress a, InterfaceAddress b) {
+        return a.subnet().width() == b.subnet().width()
+                ? Integer.compare(a.subnet().prefix(), b.subnet().prefix())
                 : 0;
     }
 
-    private int byPrivate(InterfaceAddress one, InterfaceAddress other) {
-        boolean first = special.isPrivate(one.subnet());
-        if (one.subnet().width() != other.subnet().width()) {
+    private int byPrivate(InterfaceAddress a, InterfaceAddress b) {
+        boolean first = special.isPrivate(a.subnet());
+        if (a.subnet().width() != b.subnet().width()) {
             return first ? -1 : 0;
         }
-        return Boolean.compare(special.isPrivate(other.subnet()), first);
+        return Boolean.compare(special.isPrivate(b.subnet()), first);
     }
 }

@@ -22,7 +22,7 @@ final class Parser {
     private final List<Token> tokens;
     private final Set<String> functions;
     private final List<String> variables = new ArrayList<>(List.of("$"));
-    private int at;
+    private int cursor;
     private int depth;
 
     private Parser(String template, Set<String> functions) throws TemplateException {
@@ -41,7 +41,7 @@ final class Parser {
         List<Part> parts = parser.parts();
         if (parser.peek().kind() != Kind.END) {
             throw parser.syntaxError(
-                    "unexpected {{" + parser.tokens.get(parser.at + 1).text() + "}}");
+                    "unexpected {{" + parser.tokens.get(parser.cursor + 1).text() + "}}");
         }
         return parts;
     }
@@ -61,7 +61,7 @@ final class Parser {
     }
 
     private boolean opens(String word) {
-        return peek().kind() == Kind.OPEN && tokens.get(at + 1).is(word);
+        return peek().kind() == Kind.OPEN && tokens.get(cursor + 1).is(word);
     }
 
     private Part action() throws TemplateException {
@@ -81,24 +81,24 @@ final class Parser {
         Pipeline pipeline = pipeline(kind.name().toLowerCase(Locale.ROOT));
         expectClose();
         List<Part> body = parts();
-        List<Part> otherwise = List.of();
+        List<Part> elseBody = List.of();
         if (opens("else")) {
-            at += 2;
+            cursor += 2;
             if (peek().is("if") || peek().is("with")) {
                 // "else if" starts a nested block that shares the outer "end".
                 Token word = next();
-                otherwise = List.of(block(Part.Block.Kind.valueOf(word.text().toUpperCase(Locale.ROOT))));
-                return leave(scope, new Part.Block(kind, pipeline, body, otherwise));
+                elseBody = List.of(block(Part.Block.Kind.valueOf(word.text().toUpperCase(Locale.ROOT))));
+                return leave(scope, new Part.Block(kind, pipeline, body, elseBody));
             }
             expectClose();
-            otherwise = parts();
+            elseBody = parts();
         }
         if (!opens("end")) {
             throw syntaxError("unexpected EOF");
         }
-        at += 2;
+        cursor += 2;
         expectClose();
-        return leave(scope, new Part.Block(kind, pipeline, body, otherwise));
+        return leave(scope, new Part.Block(kind, pipeline, body, elseBody));
     }
 
     private Part.Block leave(int scope, Part.Block block) {
@@ -121,7 +121,7 @@ final class Parser {
         List<Command> commands = new ArrayList<>();
         do {
             Command command = command(context);
-            if (!commands.isEmpty() && command.words().getFirst() instanceof Operand.Constant) {
+            if (!commands.isEmpty() && command.operands().getFirst() instanceof Operand.Constant) {
                 throw syntaxError("non executable command in pipeline stage " + (commands.size() + 1));
             }
             commands.add(command);
@@ -137,11 +137,11 @@ final class Parser {
         if (peek().kind() != Kind.VARIABLE) {
             return List.of();
         }
-        Token second = tokens.get(at + 1);
+        Token second = tokens.get(cursor + 1);
         if (second.is(":=") || second.is("=")) {
             return List.of(next().text());
         }
-        if (second.is(",") && tokens.get(at + 2).kind() == Kind.VARIABLE) {
+        if (second.is(",") && tokens.get(cursor + 2).kind() == Kind.VARIABLE) {
             String first = next().text();
             next();
             return List.of(first, next().text());
@@ -150,11 +150,11 @@ final class Parser {
     }
 
     private Command command(String context) throws TemplateException {
-        List<Operand> words = new ArrayList<>();
+        List<Operand> operands = new ArrayList<>();
         for (Operand operand = operand(); operand != null; operand = operand()) {
-            words.add(operand);
+            operands.add(operand);
         }
-        if (words.isEmpty()) {
+        if (operands.isEmpty()) {
             Token token = peek();
             boolean ends = token.kind() == Kind.CLOSE || token.is("|") || token.is(")");
             throw syntaxError(ends ? "missing value for " + context : unexpected(token));
@@ -163,7 +163,7 @@ final class Parser {
         if (token.kind() != Kind.CLOSE && !token.is("|") && !token.is(")")) {
             throw syntaxError(unexpected(token));
         }
-        return new Command(List.copyOf(words));
+        return new Command(List.copyOf(operands));
     }
 
     private static String unexpected(Token token) {
@@ -172,7 +172,7 @@ final class Parser {
 
     private @Nullable Operand operand() throws TemplateException {
         Operand operand = term();
-        while (operand != null && peek().kind() == Kind.FIELD && !peek().apart()) {
+        while (operand != null && peek().kind() == Kind.FIELD && !peek().spaceBefore()) {
             operand =
                     new Operand.Field(operand.position(), operand, next().text().substring(1));
         }
@@ -258,16 +258,16 @@ final class Parser {
 
     private boolean skip(String sign) {
         boolean found = peek().is(sign);
-        at += found ? 1 : 0;
+        cursor += found ? 1 : 0;
         return found;
     }
 
     private Token peek() {
-        return tokens.get(at);
+        return tokens.get(cursor);
     }
 
     private Token next() {
-        return tokens.get(at++);
+        return tokens.get(cursor++);
     }
 
     private TemplateException syntaxError(String message) {

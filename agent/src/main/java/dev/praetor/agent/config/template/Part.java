@@ -12,7 +12,7 @@ sealed interface Part {
     record Output(Operand.Pipeline pipeline) implements Part {}
 
     /** {@code if}, {@code with} or {@code range}, up to its {@code end}. */
-    record Block(Kind kind, Operand.Pipeline pipeline, List<Part> body, List<Part> otherwise) implements Part {
+    record Block(Kind kind, Operand.Pipeline pipeline, List<Part> body, List<Part> elseBody) implements Part {
 
         enum Kind {
             IF,

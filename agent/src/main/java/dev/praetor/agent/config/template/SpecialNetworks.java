@@ -40,17 +40,17 @@ final class SpecialNetworks {
     private void add(String line) {
         String[] words = line.split(" ", -1);
         List<Subnet> subnets = new ArrayList<>();
-        for (int at = 1; at < words.length; at++) {
-            Subnet subnet = Subnet.parse(words[at]);
+        for (int i = 1; i < words.length; i++) {
+            Subnet subnet = Subnet.parse(words[i]);
             if (subnet == null) {
-                throw new IllegalStateException("special-networks.txt: " + words[at] + " is not a valid network");
+                throw new IllegalStateException("special-networks.txt: " + words[i] + " is not a valid network");
             }
             subnets.add(subnet);
         }
         byRfc.put(words[0], subnets);
     }
 
-    boolean knows(String rfc) {
+    boolean hasRfc(String rfc) {
         return !rfc.equals(UNFORWARDED) && byRfc.containsKey(rfc);
     }
 

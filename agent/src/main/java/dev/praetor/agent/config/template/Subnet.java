@@ -33,7 +33,7 @@ public record Subnet(BigInteger value, int width, int prefix) {
         return number && Integer.parseInt(bits) <= width ? of(address, Integer.parseInt(bits)) : null;
     }
 
-    boolean version4() {
+    boolean isIpv4() {
         return width == 32;
     }
 
@@ -54,12 +54,12 @@ public record Subnet(BigInteger value, int width, int prefix) {
 
     /** The first host address. */
     Subnet firstUsable() {
-        return version4() && prefix < 31 ? with(first().value.add(BigInteger.ONE)) : first();
+        return isIpv4() && prefix < 31 ? with(first().value.add(BigInteger.ONE)) : first();
     }
 
     /** The last host address. */
     Subnet lastUsable() {
-        return version4() && prefix < 31 ? with(last().value.subtract(BigInteger.ONE)) : last();
+        return isIpv4() && prefix < 31 ? with(last().value.subtract(BigInteger.ONE)) : last();
     }
 
     /** The netmask, such as {@code 255.255.255.0}. */
@@ -85,8 +85,8 @@ public record Subnet(BigInteger value, int width, int prefix) {
     }
 
     /** Returns the address at an offset in the network, counted from the end if negative. */
-    Subnet at(long place) {
-        return with(first().value.add(BigInteger.valueOf(place).and(hostMask())));
+    Subnet at(long hostIndex) {
+        return with(first().value.add(BigInteger.valueOf(hostIndex).and(hostMask())));
     }
 
     /** Masks the address to the given length and keeps the shorter of the two prefixes. */
@@ -101,8 +101,8 @@ public record Subnet(BigInteger value, int width, int prefix) {
     /** Returns the address in network byte order. */
     byte[] bytes() {
         byte[] bytes = new byte[width / 8];
-        for (int at = 0; at < bytes.length; at++) {
-            bytes[at] = value.shiftRight(width - 8 * (at + 1)).byteValue();
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[i] = value.shiftRight(width - 8 * (i + 1)).byteValue();
         }
         return bytes;
     }

@@ -12,7 +12,7 @@ public final class Templates {
 
     public Templates(LocalHost host) {
         this.addresses = new AddressFunctions(host);
-        this.functions = PlainFunctions.byName();
+        this.functions = BuiltinFunctions.byName();
         this.functions.putAll(addresses.byName());
     }
 

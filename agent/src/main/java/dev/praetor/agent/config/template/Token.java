@@ -5,9 +5,9 @@ package dev.praetor.agent.config.template;
  *
  * @param text the source text; for {@link Kind#TEXT}, after applying adjacent trim markers
  * @param position the offset of its first character
- * @param apart whether whitespace precedes it
+ * @param spaceBefore whether whitespace precedes it
  */
-record Token(Kind kind, String text, int position, boolean apart) {
+record Token(Kind kind, String text, int position, boolean spaceBefore) {
 
     enum Kind {
         /** Literal text outside actions. */

@@ -20,7 +20,7 @@ final class Values {
     }
 
     /** Formats a value for output. */
-    static String shown(@Nullable Object value) {
+    static String format(@Nullable Object value) {
         return value == null ? "<no value>" : value.toString();
     }
 

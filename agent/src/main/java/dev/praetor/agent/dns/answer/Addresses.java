@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Addresses {
 
-    private static final String VERSION_4 = "lan_ipv4";
-    private static final String VERSION_6 = "lan_ipv6";
+    private static final String LAN_IPV4 = "lan_ipv4";
+    private static final String LAN_IPV6 = "lan_ipv6";
 
     private Addresses() {}
 
@@ -25,11 +25,11 @@ final class Addresses {
         String preferred = tagged == null
                 ? null
                 : switch (type) {
-                    case RecordTypes.A -> tagged.get(VERSION_4);
-                    case RecordTypes.AAAA -> tagged.get(VERSION_6);
+                    case RecordTypes.A -> tagged.get(LAN_IPV4);
+                    case RecordTypes.AAAA -> tagged.get(LAN_IPV6);
                     default -> {
-                        String six = tagged.get(VERSION_6);
-                        yield six == null || six.isEmpty() ? tagged.get(VERSION_4) : six;
+                        String ipv6 = tagged.get(LAN_IPV6);
+                        yield ipv6 == null || ipv6.isEmpty() ? tagged.get(LAN_IPV4) : ipv6;
                     }
                 };
         return preferred == null || preferred.isEmpty() ? node.address() : preferred;
@@ -40,7 +40,7 @@ final class Addresses {
      *
      * @param requested the query name without its trailing dot; an instance with this address uses the node's instead
      */
-    static @Nullable String own(CheckServiceNode instance, int type, String requested) {
+    static @Nullable String serviceAddress(CheckServiceNode instance, int type, String requested) {
         NodeService service = instance.service();
         if (service == null) {
             return null;
@@ -49,11 +49,11 @@ final class Addresses {
         String preferred = tagged == null
                 ? null
                 : switch (type) {
-                    case RecordTypes.A -> address(tagged, VERSION_4);
-                    case RecordTypes.AAAA -> address(tagged, VERSION_6);
+                    case RecordTypes.A -> address(tagged, LAN_IPV4);
+                    case RecordTypes.AAAA -> address(tagged, LAN_IPV6);
                     default -> {
-                        String six = address(tagged, VERSION_6);
-                        yield six == null ? address(tagged, VERSION_4) : six;
+                        String ipv6 = address(tagged, LAN_IPV6);
+                        yield ipv6 == null ? address(tagged, LAN_IPV4) : ipv6;
                     }
                 };
         String address = preferred == null ? service.address() : preferred;

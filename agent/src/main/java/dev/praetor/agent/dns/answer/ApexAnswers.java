@@ -37,15 +37,15 @@ public final class ApexAnswers {
         if (question.type() == RecordTypes.SOA) {
             draft.answers().add(zone.soa(question.name()));
         }
-        List<ResourceRecord> place = question.type() == RecordTypes.SOA ? draft.authority() : draft.answers();
+        List<ResourceRecord> section = question.type() == RecordTypes.SOA ? draft.authority() : draft.answers();
         for (CheckServiceNode server : servers) {
             Node node = server.node();
-            if (node == null || !isHostName(node.node()) || place.size() == MAXIMUM_SERVERS) {
+            if (node == null || !isHostName(node.node()) || section.size() == MAXIMUM_SERVERS) {
                 continue;
             }
             DnsName name =
                     RecordNames.node(node.node().toLowerCase(Locale.ROOT), node.datacenter(), domain.toLowerCase());
-            place.add(ResourceRecord.pointer(domain, RecordTypes.NS, settings.nodeTtl(), name));
+            section.add(ResourceRecord.pointer(domain, RecordTypes.NS, settings.nodeTtl(), name));
             byte[] ip = Ip.parse(Addresses.of(node, RecordTypes.ANY));
             if (ip != null) {
                 draft.additional().add(ResourceRecord.address(name, settings.nodeTtl(), ip));

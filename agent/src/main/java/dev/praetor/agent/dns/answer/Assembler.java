@@ -30,7 +30,7 @@ public final class Assembler {
     private int[] starts = new int[64];
 
     /** The glue records already added to the response. */
-    private final BitSet glued = new BitSet();
+    private final BitSet addedGlue = new BitSet();
 
     public Assembler(RandomGenerator random) {
         this.random = random;
@@ -42,7 +42,7 @@ public final class Assembler {
     }
 
     /** The response options for a query. */
-    public record Manner(Limits limits, boolean truncationFlag, boolean recursionAvailable, int serial) {}
+    public record ResponseOptions(Limits limits, boolean truncationFlag, boolean recursionAvailable, int serial) {}
 
     /**
      * Writes a response.
@@ -50,11 +50,11 @@ public final class Assembler {
      * @return its length; 0 if it exceeds the maximum size; -1 if a compression pointer is out of range, in which case
      *     the caller must encode the records in their final order
      */
-    public int assemble(Template template, Query query, Manner manner) {
-        Limits limits = manner.limits();
+    public int assemble(Template template, Query query, ResponseOptions options) {
+        Limits limits = options.limits();
         int total = template.answers();
-        boolean chosen = template.shuffled() && limits.chosen() > 0 && limits.chosen() < total;
-        int expected = chosen ? limits.chosen() : total;
+        boolean limited = template.shuffled() && limits.addressLimit() > 0 && limits.addressLimit() < total;
+        int expected = limited ? limits.addressLimit() : total;
         arrange(template, total, Math.min(expected, limits.answers()));
         // Consul omits the OPT record only from REFUSED responses.
         Query.Edns edns = template.responseCode() == ResponseCodes.REFUSED ? null : query.edns();
@@ -65,9 +65,9 @@ public final class Assembler {
         }
         boolean fits = expected <= 1 || length <= limits.bytes() - SPARE_BYTES;
         if (expected <= limits.answers() && fits) {
-            return length > MAX_BYTES ? 0 : whole(template, query, edns, manner, expected, length);
+            return length > MAX_BYTES ? 0 : writeComplete(template, query, edns, options, expected, length);
         }
-        return truncate(template, query, manner, expected, opt);
+        return truncate(template, query, options, expected, opt);
     }
 
     /** Chooses the order of the answer records. */
@@ -90,62 +90,67 @@ public final class Assembler {
         }
     }
 
-    private int whole(
-            Template template, Query query, Query.@Nullable Edns edns, Manner manner, int expected, int length) {
+    private int writeComplete(
+            Template template,
+            Query query,
+            Query.@Nullable Edns edns,
+            ResponseOptions options,
+            int expected,
+            int length) {
         ensureCapacity(length);
-        int end = answers(template, query, expected);
+        int end = writeAnswers(template, query, expected);
         int shift = end - template.answersEnd();
         template.copy(template.answersEnd(), template.length(), out, end);
         end += template.length() - template.answersEnd();
         for (int i = 0; i < template.moved(); i++) {
             int target = starts[template.movedAnswer(i)] + template.movedOffset(i);
-            if (target >= MessageWriter.POINTABLE) {
+            if (target >= MessageWriter.MAX_POINTER_OFFSET) {
                 return -1;
             }
-            word(template.movedPosition(i) + shift, 0xC000 | target);
+            putShort(template.movedPosition(i) + shift, 0xC000 | target);
         }
         for (int i = 0; i < template.serials(); i++) {
             int position = template.serialPosition(i);
-            number(position < template.answersEnd() ? position : position + shift, manner.serial());
+            putInt(position < template.answersEnd() ? position : position + shift, options.serial());
         }
         if (edns != null) {
-            end = opt(edns, end);
+            end = writeOpt(edns, end);
         }
-        header(template, query, manner, 0);
-        word(6, expected);
-        word(8, template.authorities());
-        word(10, template.additionals() + (edns == null ? 0 : 1));
+        writeHeader(template, query, options, 0);
+        putShort(6, expected);
+        putShort(8, template.authorities());
+        putShort(10, template.additionals() + (edns == null ? 0 : 1));
         return end;
     }
 
-    private int truncate(Template template, Query query, Manner manner, int expected, int opt) {
-        Limits limits = manner.limits();
-        int kept = Math.min(expected, limits.answers());
-        boolean plain = limits.uncompressed() && kept < expected;
+    private int truncate(Template template, Query query, ResponseOptions options, int expected, int opt) {
+        Limits limits = options.limits();
+        int retained = Math.min(expected, limits.answers());
+        boolean uncompressed = limits.uncompressed() && retained < expected;
         int length = template.questionEnd() + template.authorityEnd() - template.answersEnd();
         int start = template.questionEnd();
         int fitting = 0;
         int glue = 0;
-        glued.clear();
-        while (fitting < kept) {
+        addedGlue.clear();
+        while (fitting < retained) {
             int answer = order[fitting];
             boolean added = addsGlue(template, answer);
-            int more = plain
-                    ? template.answerPlainLength(answer)
-                            + (added ? template.additionalPlainLength(template.glue(answer)) : 0)
+            int addedBytes = uncompressed
+                    ? template.answerUncompressedLength(answer)
+                            + (added ? template.additionalUncompressedLength(template.glue(answer)) : 0)
                     : template.answerLength(answer) + (added ? glueLength(template, answer, start) : 0);
-            if (fitting > 0 && length + more > limits.bytes() - SPARE_BYTES) {
+            if (fitting > 0 && length + addedBytes > limits.bytes() - SPARE_BYTES) {
                 break;
             }
-            length += more;
+            length += addedBytes;
             start += template.answerLength(answer);
             fitting++;
         }
         ensureCapacity(length + opt + 64);
-        int end = answers(template, query, fitting);
+        int end = writeAnswers(template, query, fitting);
         template.copy(template.answersEnd(), template.authorityEnd(), out, end);
         end += template.authorityEnd() - template.answersEnd();
-        glued.clear();
+        addedGlue.clear();
         for (int i = 0; i < fitting; i++) {
             int answer = order[i];
             if (addsGlue(template, answer)) {
@@ -153,30 +158,30 @@ public final class Assembler {
                 glue++;
             }
         }
-        header(template, query, manner, manner.truncationFlag() && fitting < expected ? Flags.TRUNCATED : 0);
-        word(6, fitting);
-        word(8, template.authorities());
-        word(10, glue);
+        writeHeader(template, query, options, options.truncationFlag() && fitting < expected ? Flags.TRUNCATED : 0);
+        putShort(6, fitting);
+        putShort(8, template.authorities());
+        putShort(10, glue);
         return end;
     }
 
     /** Returns whether an answer's target has a glue record that has not been added yet, and marks it as added. */
     private boolean addsGlue(Template template, int answer) {
         int glue = template.glue(answer);
-        if (glue < 0 || glued.get(glue)) {
+        if (glue < 0 || addedGlue.get(glue)) {
             return false;
         }
-        glued.set(glue);
+        addedGlue.set(glue);
         return true;
     }
 
     /** Returns the size of the record that {@link #glue} writes for an answer starting at the given offset. */
     private int glueLength(Template template, int answer, int start) {
         int data = addressLength(template, answer);
-        if (template.isLiteral()) {
+        if (template.isUncompressed()) {
             return template.targetLength(answer) + data;
         }
-        if (start + template.targetOffset(answer) < MessageWriter.POINTABLE) {
+        if (start + template.targetOffset(answer) < MessageWriter.MAX_POINTER_OFFSET) {
             return 2 + data;
         }
         return data + (sharesTail(template, answer) ? template.firstLabel(answer) + 2 : template.targetLength(answer));
@@ -188,11 +193,11 @@ public final class Assembler {
     }
 
     /** Writes the question and the first {@code count} answers, and records their offsets. */
-    private int answers(Template template, Query query, int count) {
+    private int writeAnswers(Template template, Query query, int count) {
         template.copy(QueryParser.HEADER, template.questionEnd(), out, QueryParser.HEADER);
         DnsQuestion question = query.question();
-        word(template.questionEnd() - 4, question.type());
-        word(template.questionEnd() - 2, question.recordClass());
+        putShort(template.questionEnd() - 4, question.type());
+        putShort(template.questionEnd() - 2, question.recordClass());
         int end = template.questionEnd();
         for (int i = 0; i < count; i++) {
             int answer = order[i];
@@ -208,21 +213,21 @@ public final class Assembler {
      * Writes an answer's glue record. Where possible, its name points to the target or to the same suffix in the first
      * answer.
      */
-    private int glue(Template template, int answer, int at) {
+    private int glue(Template template, int answer, int offset) {
         int next = template.additionalStart(template.glue(answer) + 1);
         int head = next - addressLength(template, answer);
         int target = starts[answer] + template.targetOffset(answer);
-        boolean literal = template.isLiteral();
-        int end = at;
-        ensureCapacity(at + template.targetLength(answer) + 64);
-        if (!literal && target < MessageWriter.POINTABLE) {
-            word(end, 0xC000 | target);
+        boolean literal = template.isUncompressed();
+        int end = offset;
+        ensureCapacity(offset + template.targetLength(answer) + 64);
+        if (!literal && target < MessageWriter.MAX_POINTER_OFFSET) {
+            putShort(end, 0xC000 | target);
             end += 2;
         } else if (!literal && sharesTail(template, answer)) {
             int label = template.firstLabel(answer);
             System.arraycopy(out, target, out, end, label);
             int first = order[0];
-            word(end + label, 0xC000 | starts[first] + template.targetOffset(first) + template.firstLabel(first));
+            putShort(end + label, 0xC000 | starts[first] + template.targetOffset(first) + template.firstLabel(first));
             end += label + 2;
         } else {
             System.arraycopy(out, target, out, end, template.targetLength(answer));
@@ -234,53 +239,53 @@ public final class Assembler {
 
     /** Returns the size of an answer's glue record, excluding its name. */
     private static int addressLength(Template template, int answer) {
-        boolean version4 = template.additionalPlainLength(template.glue(answer))
+        boolean version4 = template.additionalUncompressedLength(template.glue(answer))
                 == template.targetLength(answer) + ADDRESS_HEAD + 4;
         return ADDRESS_HEAD + (version4 ? 4 : 16);
     }
 
-    private int opt(Query.Edns edns, int at) {
+    private int writeOpt(Query.Edns edns, int offset) {
         byte[] subnet = edns.subnet();
-        out[at] = 0;
-        word(at + 1, RecordTypes.OPT);
-        word(at + 3, edns.udpSize());
-        number(at + 5, 0);
-        word(at + 9, subnet == null ? 0 : 4 + subnet.length);
+        out[offset] = 0;
+        putShort(offset + 1, RecordTypes.OPT);
+        putShort(offset + 3, edns.udpSize());
+        putInt(offset + 5, 0);
+        putShort(offset + 9, subnet == null ? 0 : 4 + subnet.length);
         if (subnet == null) {
-            return at + 11;
+            return offset + 11;
         }
-        word(at + 11, 8);
-        word(at + 13, subnet.length);
-        System.arraycopy(subnet, 0, out, at + 15, subnet.length);
-        return at + 15 + subnet.length;
+        putShort(offset + 11, 8);
+        putShort(offset + 13, subnet.length);
+        System.arraycopy(subnet, 0, out, offset + 15, subnet.length);
+        return offset + 15 + subnet.length;
     }
 
-    private void header(Template template, Query query, Manner manner, int truncated) {
-        word(0, query.id());
+    private void writeHeader(Template template, Query query, ResponseOptions options, int truncated) {
+        putShort(0, query.id());
         boolean notify = query.opcode() == Query.OPCODE_NOTIFY;
         int echoed = query.flags() & (Flags.OPCODE | (notify ? 0 : Flags.RECURSION_DESIRED | Flags.CHECKING_DISABLED));
-        word(
+        putShort(
                 2,
                 Flags.RESPONSE
                         | echoed
                         | truncated
                         | (template.authoritative() ? Flags.AUTHORITATIVE : 0)
-                        | (manner.recursionAvailable() ? Flags.RECURSION_AVAILABLE : 0)
+                        | (options.recursionAvailable() ? Flags.RECURSION_AVAILABLE : 0)
                         | template.responseCode());
-        word(4, 1);
+        putShort(4, 1);
     }
 
     /** Writes an error response: the header, and the question if it was parsed. */
-    public int error(QueryParser.Refused refused) {
-        word(0, refused.id());
+    public int writeError(QueryParser.Refused refused) {
+        putShort(0, refused.id());
         int echoed = refused.flags() & (0xFFFF ^ (Flags.AUTHORITATIVE | Flags.RESERVED | Flags.RESPONSE_CODE));
-        word(2, Flags.RESPONSE | echoed | refused.responseCode());
+        putShort(2, Flags.RESPONSE | echoed | refused.responseCode());
         Arrays.fill(out, 4, QueryParser.HEADER, (byte) 0);
         DnsQuestion question = refused.question();
         if (question == null) {
             return QueryParser.HEADER;
         }
-        word(4, 1);
+        putShort(4, 1);
         MessageWriter writer = new MessageWriter(false);
         writer.question(question);
         byte[] bytes = writer.toByteArray();
@@ -294,13 +299,13 @@ public final class Assembler {
         }
     }
 
-    private void word(int at, int value) {
-        out[at] = (byte) (value >> 8);
-        out[at + 1] = (byte) value;
+    private void putShort(int offset, int value) {
+        out[offset] = (byte) (value >> 8);
+        out[offset + 1] = (byte) value;
     }
 
-    private void number(int at, int value) {
-        word(at, value >>> 16);
-        word(at + 2, value);
+    private void putInt(int offset, int value) {
+        putShort(offset, value >>> 16);
+        putShort(offset + 2, value);
     }
 }

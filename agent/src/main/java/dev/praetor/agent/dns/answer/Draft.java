@@ -24,14 +24,14 @@ public record Draft(
     /**
      * A name whose records belong in a response.
      *
-     * @param place the section to append them to
-     * @param ttl {@link #AS_FOUND} to copy all records unchanged; otherwise only address and CNAME records are copied,
+     * @param section the section to append them to
+     * @param ttl {@link #ORIGINAL_TTL} to copy all records unchanged; otherwise only address and CNAME records are copied,
      *     with this TTL in seconds
      */
-    public record Alias(DnsName name, List<ResourceRecord> place, int ttl) {
+    public record Alias(DnsName name, List<ResourceRecord> section, int ttl) {
 
         /** Copies all records with their original TTLs. */
-        public static final int AS_FOUND = -1;
+        public static final int ORIGINAL_TTL = -1;
     }
 
     /** Creates an empty authoritative response. */
@@ -41,7 +41,7 @@ public record Draft(
     }
 
     /** Creates an empty non-authoritative response. */
-    public static Draft foreign(int responseCode) {
+    public static Draft nonAuthoritative(int responseCode) {
         return new Draft(
                 responseCode, false, false, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }

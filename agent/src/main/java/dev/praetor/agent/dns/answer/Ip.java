@@ -34,9 +34,9 @@ public final class Ip {
         if (text.indexOf('.') < 0) {
             return false;
         }
-        for (int at = start; at + 1 < text.length(); at++) {
-            boolean first = at == start || text.charAt(at - 1) == '.';
-            if (first && text.charAt(at) == '0' && text.charAt(at + 1) != '.') {
+        for (int i = start; i + 1 < text.length(); i++) {
+            boolean first = i == start || text.charAt(i - 1) == '.';
+            if (first && text.charAt(i) == '0' && text.charAt(i + 1) != '.') {
                 return true;
             }
         }

@@ -9,10 +9,10 @@ import dev.praetor.agent.dns.message.RecordTypes;
  *
  * @param bytes the message size limit, of which eight bytes stay unused; does not apply to a single answer
  * @param answers the maximum number of answer records; the rest are truncated
- * @param chosen the maximum number of addresses to select, which does not count as truncation; 0 for all
+ * @param addressLimit the maximum number of addresses to select, which does not count as truncation; 0 for all
  * @param uncompressed whether a response with too many records is measured without compression
  */
-public record Limits(int bytes, int answers, int chosen, boolean uncompressed) {
+public record Limits(int bytes, int answers, int addressLimit, boolean uncompressed) {
 
     private static final int UDP = 512;
     private static final int MAX_OVER_UDP = 8;
@@ -23,15 +23,15 @@ public record Limits(int bytes, int answers, int chosen, boolean uncompressed) {
     /** Returns the limits for a query. */
     public static Limits of(Query query, boolean tcp, DnsSettings settings) {
         int type = query.question().type();
-        int chosen = type == RecordTypes.SRV ? 0 : settings.addressLimit();
+        int maxAddresses = type == RecordTypes.SRV ? 0 : settings.addressLimit();
         if (tcp) {
-            return new Limits(TCP, type == RecordTypes.SRV ? MAX_TARGETS_OVER_TCP : MAX_OVER_TCP, chosen, false);
+            return new Limits(TCP, type == RecordTypes.SRV ? MAX_TARGETS_OVER_TCP : MAX_OVER_TCP, maxAddresses, false);
         }
         Query.Edns edns = query.edns();
         int bytes = edns == null ? UDP : Math.max(UDP, edns.udpSize());
         boolean small = bytes == UDP;
         boolean counted = small && !ReverseAnswers.isReverse(query.question().name());
         int answers = counted ? Math.min(MAX_OVER_UDP, settings.udpAnswerLimit()) : Integer.MAX_VALUE;
-        return new Limits(bytes, answers, chosen, small);
+        return new Limits(bytes, answers, maxAddresses, small);
     }
 }

@@ -8,9 +8,9 @@ public sealed interface Lookup {
      *
      * @param tag the required tag, or empty for any
      * @param connect whether to return the service's mesh endpoints instead
-     * @param plain whether the name has a canonical form, which makes its responses worth caching
+     * @param canonical whether the name has a canonical form, which makes its responses worth caching
      */
-    record Service(String name, String tag, String datacenter, boolean connect, boolean plain) implements Lookup {}
+    record Service(String name, String tag, String datacenter, boolean connect, boolean canonical) implements Lookup {}
 
     /** The results of a prepared query, by ID or name. */
     record Prepared(String idOrName, String datacenter) implements Lookup {}
@@ -29,8 +29,8 @@ public sealed interface Lookup {
     record Virtual(String service, String peer) implements Lookup {}
 
     /** An empty non-terminal, such as {@code service.consul} or {@code dc1.consul}. */
-    record Branch(String datacenter) implements Lookup {}
+    record EmptyNonTerminal(String datacenter) implements Lookup {}
 
     /** A name that does not exist. */
-    record Nothing() implements Lookup {}
+    record NotFound() implements Lookup {}
 }

@@ -14,27 +14,27 @@ public final class LookupParser {
             Set.of("service", "connect", "virtual", "ingress", "node", "query", "addr");
 
     /** The datacenter of a peer's nodes, which matches no real datacenter. */
-    public static final String OF_A_PEER = "";
+    public static final String PEER_DATACENTER = "";
 
-    private static final Lookup NOTHING = new Lookup.Nothing();
+    private static final Lookup NOT_FOUND = new Lookup.NotFound();
 
-    private final String ownDatacenter;
+    private final String localDatacenter;
 
-    public LookupParser(String ownDatacenter) {
-        this.ownDatacenter = ownDatacenter;
+    public LookupParser(String localDatacenter) {
+        this.localDatacenter = localDatacenter;
     }
 
     /**
      * Parses a name.
      *
-     * @param spelled the labels before the domain
+     * @param rawLabels the labels before the domain
      */
-    public Lookup parse(List<String> spelled, int type) {
+    public Lookup parse(List<String> rawLabels, int type) {
         List<String> labels =
-                spelled.stream().map(label -> label.toLowerCase(Locale.ROOT)).toList();
-        for (int at = labels.size() - 1; at >= 0; at--) {
-            if (KINDS.contains(labels.get(at))) {
-                return parse(labels.get(at), labels.subList(0, at), labels.subList(at + 1, labels.size()));
+                rawLabels.stream().map(label -> label.toLowerCase(Locale.ROOT)).toList();
+        for (int i = labels.size() - 1; i >= 0; i--) {
+            if (KINDS.contains(labels.get(i))) {
+                return parse(labels.get(i), labels.subList(0, i), labels.subList(i + 1, labels.size()));
             }
         }
         // The label "service" may be missing: _web._tcp.consul.
@@ -42,21 +42,23 @@ public final class LookupParser {
                 && labels.size() >= 2
                 && labels.get(0).startsWith("_")
                 && labels.get(1).startsWith("_");
-        return shortForm ? parse("service", labels.subList(0, 2), labels.subList(2, labels.size())) : branch(labels);
+        return shortForm
+                ? parse("service", labels.subList(0, 2), labels.subList(2, labels.size()))
+                : emptyNonTerminal(labels);
     }
 
     /**
      * Parses a name that has only locality labels. Resolvers that minimize query names (RFC 9156) must see that it
      * exists (RFC 8020), or they never query the services below it.
      */
-    private Lookup branch(List<String> locality) {
-        String datacenter = locality.equals(List.of("dc")) ? ownDatacenter : datacenter(locality);
-        return datacenter == null ? NOTHING : new Lookup.Branch(datacenter);
+    private Lookup emptyNonTerminal(List<String> locality) {
+        String datacenter = locality.equals(List.of("dc")) ? localDatacenter : datacenter(locality);
+        return datacenter == null ? NOT_FOUND : new Lookup.EmptyNonTerminal(datacenter);
     }
 
     private Lookup parse(String kind, List<String> subject, List<String> locality) {
         if (subject.isEmpty()) {
-            return branch(locality);
+            return emptyNonTerminal(locality);
         }
         if (kind.equals("addr")) {
             return address(subject);
@@ -65,37 +67,37 @@ public final class LookupParser {
             if (locality.size() == 1 || isPeer(locality)) {
                 return new Lookup.Virtual(subject.getLast(), locality.getFirst());
             }
-            return datacenter(locality) == null ? NOTHING : new Lookup.Virtual(subject.getLast(), "");
+            return datacenter(locality) == null ? NOT_FOUND : new Lookup.Virtual(subject.getLast(), "");
         }
         String datacenter = datacenter(locality);
         if (kind.equals("connect") && isPeer(locality)) {
-            datacenter = ownDatacenter;
+            datacenter = localDatacenter;
         }
         if (kind.equals("node") && isPeer(locality)) {
-            return new Lookup.Node(String.join(".", subject), OF_A_PEER);
+            return new Lookup.Node(String.join(".", subject), PEER_DATACENTER);
         }
         if (datacenter == null) {
-            return NOTHING;
+            return NOT_FOUND;
         }
         return switch (kind) {
             case "service" -> service(subject, datacenter, locality.size() <= 1);
             case "connect" -> new Lookup.Service(subject.getLast(), "", datacenter, true, false);
             case "node" -> new Lookup.Node(String.join(".", subject), datacenter);
-            case "query" -> locality.size() > 1 ? NOTHING : new Lookup.Prepared(query(subject), datacenter);
-            default -> NOTHING;
+            case "query" -> locality.size() > 1 ? NOT_FOUND : new Lookup.Prepared(query(subject), datacenter);
+            default -> NOT_FOUND;
         };
     }
 
-    private static Lookup service(List<String> subject, String datacenter, boolean plain) {
+    private static Lookup service(List<String> subject, String datacenter, boolean canonical) {
         if (subject.size() == 2
                 && subject.get(0).startsWith("_")
                 && subject.get(1).startsWith("_")) {
             String tag = subject.get(1).substring(1);
             return new Lookup.Service(
-                    subject.get(0).substring(1), tag.equals("tcp") ? "" : tag, datacenter, false, plain);
+                    subject.get(0).substring(1), tag.equals("tcp") ? "" : tag, datacenter, false, canonical);
         }
         String tag = String.join(".", subject.subList(0, subject.size() - 1));
-        return new Lookup.Service(subject.getLast(), tag, datacenter, false, plain);
+        return new Lookup.Service(subject.getLast(), tag, datacenter, false, canonical);
     }
 
     /** A prepared query's name may contain dots. In the RFC 2782 form, the protocol is ignored. */
@@ -114,7 +116,7 @@ public final class LookupParser {
      */
     private @Nullable String datacenter(List<String> locality) {
         if (locality.isEmpty()) {
-            return ownDatacenter;
+            return localDatacenter;
         }
         if (locality.size() == 1) {
             return locality.getFirst();
@@ -123,8 +125,8 @@ public final class LookupParser {
         if (!pairs) {
             return null;
         }
-        for (int at = 1; at < locality.size(); at += 2) {
-            if (!locality.get(at).equals("dc")) {
+        for (int i = 1; i < locality.size(); i += 2) {
+            if (!locality.get(i).equals("dc")) {
                 return null;
             }
         }
@@ -138,16 +140,16 @@ public final class LookupParser {
 
     private static Lookup address(List<String> subject) {
         if (subject.size() != 1) {
-            return NOTHING;
+            return NOT_FOUND;
         }
         String digits = subject.getFirst();
         if (digits.length() != 8 && digits.length() != 32) {
-            return NOTHING;
+            return NOT_FOUND;
         }
         try {
             return new Lookup.Address(HexFormat.of().parseHex(digits));
         } catch (IllegalArgumentException e) {
-            return NOTHING;
+            return NOT_FOUND;
         }
     }
 }

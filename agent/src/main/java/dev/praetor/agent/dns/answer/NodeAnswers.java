@@ -28,7 +28,7 @@ public final class NodeAnswers {
      * Returns whether nodes can have records of this type. Other types get an empty response, whether or not the node
      * exists.
      */
-    public static boolean isKnown(int type) {
+    public static boolean isSupportedType(int type) {
         return switch (type) {
             case RecordTypes.A, RecordTypes.AAAA, RecordTypes.TXT, RecordTypes.ANY -> true;
             default -> false;
@@ -42,7 +42,7 @@ public final class NodeAnswers {
      */
     public Draft answer(DnsQuestion question, @Nullable Node node) throws UnwritableException {
         if (node == null) {
-            return zone.absent(question.name());
+            return zone.nxdomain(question.name());
         }
         Draft draft = Draft.of(ResponseCodes.NO_ERROR);
         if (question.type() != RecordTypes.TXT) {
@@ -51,9 +51,9 @@ public final class NodeAnswers {
         boolean requested = question.type() == RecordTypes.TXT || question.type() == RecordTypes.ANY;
         Map<String, String> meta = node.meta();
         if (meta != null && (requested || settings.metaInAdditional())) {
-            List<ResourceRecord> place = requested ? draft.answers() : draft.additional();
+            List<ResourceRecord> section = requested ? draft.answers() : draft.additional();
             new TreeMap<>(meta)
-                    .forEach((key, value) -> place.add(
+                    .forEach((key, value) -> section.add(
                             ResourceRecord.text(question.name(), settings.nodeTtl(), MetaText.of(key, value))));
         }
         return draft;
@@ -64,7 +64,7 @@ public final class NodeAnswers {
         if (ip == null) {
             DnsName host = RecordNames.host(address);
             draft.answers().add(ResourceRecord.pointer(question.name(), RecordTypes.CNAME, settings.nodeTtl(), host));
-            draft.aliases().add(new Draft.Alias(host, draft.answers(), Draft.Alias.AS_FOUND));
+            draft.aliases().add(new Draft.Alias(host, draft.answers(), Draft.Alias.ORIGINAL_TTL));
             return;
         }
         ResourceRecord record = ResourceRecord.address(question.name(), settings.nodeTtl(), ip);

@@ -9,15 +9,15 @@ final class RecordNames {
     private RecordNames() {}
 
     static DnsName node(String node, String datacenter, DnsName domain) throws UnwritableException {
-        return below(domain, node + ".node." + datacenter);
+        return subdomain(domain, node + ".node." + datacenter);
     }
 
     static DnsName service(String service, String datacenter, DnsName domain) throws UnwritableException {
-        return below(domain, service + ".service." + datacenter);
+        return subdomain(domain, service + ".service." + datacenter);
     }
 
     static DnsName address(byte[] address, String datacenter, DnsName domain) throws UnwritableException {
-        return below(domain, Ip.label(address) + ".addr." + datacenter);
+        return subdomain(domain, Ip.label(address) + ".addr." + datacenter);
     }
 
     static DnsName host(String host) throws UnwritableException {
@@ -28,8 +28,8 @@ final class RecordNames {
         return name;
     }
 
-    private static DnsName below(DnsName domain, String labels) throws UnwritableException {
-        DnsName name = domain.under(labels);
+    private static DnsName subdomain(DnsName domain, String labels) throws UnwritableException {
+        DnsName name = domain.prepend(labels);
         if (name == null) {
             throw new UnwritableException("invalid domain name: " + labels);
         }

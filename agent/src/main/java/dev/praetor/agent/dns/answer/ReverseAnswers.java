@@ -38,24 +38,24 @@ public final class ReverseAnswers {
     /** Returns the address of a reverse name in canonical form (RFC 5952), or {@code null} if the name is malformed. */
     public static @Nullable String address(DnsName name) {
         if (name.isAtOrBelow(VERSION_4)) {
-            String text = String.join(".", name.labelsAbove(VERSION_4).reversed());
+            String text = String.join(".", name.labelsBefore(VERSION_4).reversed());
             byte[] bytes = Ip.parse(text);
             return bytes == null || bytes.length != 4 ? null : text;
         }
-        return name.isAtOrBelow(VERSION_6) ? version6(name.labelsAbove(VERSION_6)) : null;
+        return name.isAtOrBelow(VERSION_6) ? ipv6Address(name.labelsBefore(VERSION_6)) : null;
     }
 
-    private static @Nullable String version6(List<String> labels) {
+    private static @Nullable String ipv6Address(List<String> labels) {
         if (labels.size() != 32) {
             return null;
         }
         StringBuilder text = new StringBuilder(40);
-        for (int at = 31; at >= 0; at--) {
-            String digit = labels.get(at).toLowerCase(Locale.ROOT);
+        for (int i = 31; i >= 0; i--) {
+            String digit = labels.get(i).toLowerCase(Locale.ROOT);
             if (digit.length() != 1 || Character.digit(digit.charAt(0), 16) < 0) {
                 return null;
             }
-            text.append(digit).append(at > 0 && at % 4 == 0 ? ":" : "");
+            text.append(digit).append(i > 0 && i % 4 == 0 ? ":" : "");
         }
         byte[] bytes = Ip.parse(text.toString());
         // IPv4 addresses are valid only under in-addr.arpa.
@@ -66,9 +66,10 @@ public final class ReverseAnswers {
     public static @Nullable Node nodeAt(String address, List<Node> nodes) {
         byte[] expected = Ip.parse(address);
         for (Node node : nodes) {
-            String its = node.address();
+            String nodeAddress = node.address();
             // Only IPv6 addresses can be written in several ways.
-            if (its.equals(address) || its.indexOf(':') >= 0 && Arrays.equals(Ip.parse(its), expected)) {
+            if (nodeAddress.equals(address)
+                    || nodeAddress.indexOf(':') >= 0 && Arrays.equals(Ip.parse(nodeAddress), expected)) {
                 return node;
             }
         }
@@ -77,7 +78,7 @@ public final class ReverseAnswers {
 
     /** Answers with a node's name. */
     public Draft node(DnsQuestion question, Node node) throws UnwritableException {
-        return named(
+        return pointerTo(
                 question,
                 RecordNames.node(
                         node.node(), node.datacenter(), settings.domain().toLowerCase()));
@@ -85,7 +86,7 @@ public final class ReverseAnswers {
 
     /** Answers with a service's name. */
     public Draft service(DnsQuestion question, ServiceNode instance) throws UnwritableException {
-        return named(
+        return pointerTo(
                 question,
                 RecordNames.service(
                         instance.serviceName(),
@@ -93,7 +94,7 @@ public final class ReverseAnswers {
                         settings.domain().toLowerCase()));
     }
 
-    private Draft named(DnsQuestion question, DnsName name) {
+    private Draft pointerTo(DnsQuestion question, DnsName name) {
         Draft draft = Draft.of(ResponseCodes.NO_ERROR);
         draft.answers().add(ResourceRecord.pointer(question.name(), RecordTypes.PTR, 0, name));
         addAuthority(draft, question);
@@ -101,7 +102,7 @@ public final class ReverseAnswers {
     }
 
     /** Answers that no node or service has the address. */
-    public Draft absent(DnsQuestion question) {
+    public Draft nxdomain(DnsQuestion question) {
         Draft draft = Draft.of(ResponseCodes.NAME_ERROR);
         draft.authority().add(zone.soa());
         addAuthority(draft, question);

@@ -100,7 +100,7 @@ public final class ServiceAnswers {
             DnsQuestion question, DnsName domain, int ttl, List<CheckServiceNode> instances, RandomGenerator random)
             throws UnwritableException {
         if (instances.isEmpty()) {
-            return zone.absent(question.name());
+            return zone.nxdomain(question.name());
         }
         return question.type() == RecordTypes.SRV
                 ? targets(question, domain, ttl, instances)
@@ -124,7 +124,7 @@ public final class ServiceAnswers {
         }
         if (draft.answers().isEmpty()) {
             return hosts.isEmpty()
-                    ? zone.empty(question.name())
+                    ? zone.noData(question.name())
                     : alias(question, ttl, RecordNames.host(hosts.get(random.nextInt(hosts.size()))));
         }
         return draft;
@@ -153,8 +153,8 @@ public final class ServiceAnswers {
         String requested = textOf(question.name());
         for (CheckServiceNode instance : instances) {
             Node node = Objects.requireNonNull(instance.node());
-            String own = Addresses.own(instance, question.type(), requested);
-            String address = own == null ? Addresses.of(node, question.type()) : own;
+            String serviceAddress = Addresses.serviceAddress(instance, question.type(), requested);
+            String address = serviceAddress == null ? Addresses.of(node, question.type()) : serviceAddress;
             NodeService service = instance.service();
             int port = service == null ? 0 : service.port();
             if (!seen.add(node.node() + '\n' + address + '\n' + port)) {
@@ -167,8 +167,8 @@ public final class ServiceAnswers {
                 target = RecordNames.host(address);
                 draft.aliases().add(new Draft.Alias(target, draft.additional(), ttl));
             } else {
-                boolean atNode = own == null && address.equals(node.address());
-                target = atNode ? nodeName : RecordNames.address(ip, node.datacenter(), domain);
+                boolean isNodeAddress = serviceAddress == null && address.equals(node.address());
+                target = isNodeAddress ? nodeName : RecordNames.address(ip, node.datacenter(), domain);
                 draft.additional().add(ResourceRecord.address(target, ttl, ip));
             }
             draft.answers()
@@ -195,8 +195,8 @@ public final class ServiceAnswers {
     }
 
     private static String addressOf(CheckServiceNode instance, int type, String requested) {
-        String own = Addresses.own(instance, type, requested);
-        return own == null ? Addresses.of(Objects.requireNonNull(instance.node()), type) : own;
+        String serviceAddress = Addresses.serviceAddress(instance, type, requested);
+        return serviceAddress == null ? Addresses.of(Objects.requireNonNull(instance.node()), type) : serviceAddress;
     }
 
     /** Returns the passing or warning weight. An out-of-range weight becomes 1. */
@@ -206,11 +206,11 @@ public final class ServiceAnswers {
         if (weights == null) {
             return 1;
         }
-        int weight = warns(instance.checks()) ? weights.warning() : weights.passing();
+        int weight = hasWarning(instance.checks()) ? weights.warning() : weights.passing();
         return weight < 0 || weight > 0xFFFF ? 1 : weight;
     }
 
-    private static boolean warns(@Nullable List<HealthCheck> checks) {
+    private static boolean hasWarning(@Nullable List<HealthCheck> checks) {
         return checks != null
                 && checks.stream().anyMatch(check -> check.status().equals("warning"));
     }

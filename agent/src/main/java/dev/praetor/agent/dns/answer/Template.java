@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * (semantics.md 10.8), pointing to that record's target, so no pointer dangles.
  * <h2>Layout</h2>
  *
- * <p>A header of {@value #HEAD} bytes; for each answer its offset, uncompressed length, glue record index, and target
+ * <p>A header of {@value #HEADER_BYTES} bytes; for each answer its offset, uncompressed length, glue record index, and target
  * offset and length; for each additional record its offset and uncompressed length; the pointers to patch; the offsets
  * of SOA serial numbers; and the DNS message. Numbers are big-endian.
  */
@@ -38,10 +38,10 @@ public final class Template {
 
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
-    private static final int HEAD = 32;
-    private static final int ANSWER = 12;
-    private static final int ADDITIONAL = 6;
-    private static final int MOVED = 8;
+    private static final int HEADER_BYTES = 32;
+    private static final int ANSWER_BYTES = 12;
+    private static final int ADDITIONAL_BYTES = 6;
+    private static final int PATCH_BYTES = 8;
     private static final int NONE = 0xFFFF;
 
     private final byte[] bytes;
@@ -60,7 +60,7 @@ public final class Template {
         return (short) SHORT.get(bytes, at) & 0xFFFF;
     }
 
-    private int number(int at) {
+    private int intAt(int at) {
         return (int) INT.get(bytes, at);
     }
 
@@ -98,47 +98,47 @@ public final class Template {
 
     /** The length of the whole message. */
     int length() {
-        return number(12);
+        return intAt(12);
     }
 
     /** The length of the whole message if no name in it were compressed. */
-    int plainLength() {
-        return number(16);
+    int uncompressedLength() {
+        return intAt(16);
     }
 
     /** Whether no name in it is compressed. */
-    boolean isLiteral() {
-        return length() == plainLength();
+    boolean isUncompressed() {
+        return length() == uncompressedLength();
     }
 
     /** The end offset of the question section. */
     int questionEnd() {
-        return number(20);
+        return intAt(20);
     }
 
     /** The end offset of the answer section. */
     int answersEnd() {
-        return number(24);
+        return intAt(24);
     }
 
     /** Where the authority section ends in the message. */
     int authorityEnd() {
-        return number(28);
+        return intAt(28);
     }
 
     private int answerAt(int answer) {
-        return HEAD + answer * ANSWER;
+        return HEADER_BYTES + answer * ANSWER_BYTES;
     }
 
     int answerStart(int answer) {
-        return answer == answers() ? answersEnd() : number(answerAt(answer));
+        return answer == answers() ? answersEnd() : intAt(answerAt(answer));
     }
 
     int answerLength(int answer) {
         return answerStart(answer + 1) - answerStart(answer);
     }
 
-    int answerPlainLength(int answer) {
+    int answerUncompressedLength(int answer) {
         return word(answerAt(answer) + 4);
     }
 
@@ -180,24 +180,24 @@ public final class Template {
     }
 
     private int additionalAt(int additional) {
-        return answerAt(answers()) + additional * ADDITIONAL;
+        return answerAt(answers()) + additional * ADDITIONAL_BYTES;
     }
 
     int additionalStart(int additional) {
-        return additional == additionals() ? length() : number(additionalAt(additional));
+        return additional == additionals() ? length() : intAt(additionalAt(additional));
     }
 
-    int additionalPlainLength(int additional) {
+    int additionalUncompressedLength(int additional) {
         return word(additionalAt(additional) + 4);
     }
 
     private int movedAt(int index) {
-        return additionalAt(additionals()) + index * MOVED;
+        return additionalAt(additionals()) + index * PATCH_BYTES;
     }
 
     /** The offset of a pointer that refers to an answer. */
     int movedPosition(int index) {
-        return number(movedAt(index));
+        return intAt(movedAt(index));
     }
 
     int movedAnswer(int index) {
@@ -209,7 +209,7 @@ public final class Template {
     }
 
     int serialPosition(int index) {
-        return number(movedAt(moved()) + index * 4);
+        return intAt(movedAt(moved()) + index * 4);
     }
 
     private int messageAt() {
@@ -229,7 +229,7 @@ public final class Template {
     public static Template of(DnsQuestion question, Draft draft, boolean compress) throws UnwritableException {
         MessageWriter writer = new MessageWriter(compress);
         for (int at = 0; at < QueryParser.HEADER; at += 2) {
-            writer.word(0);
+            writer.writeShort(0);
         }
         writer.question(question);
         int questionEnd = writer.length();
@@ -243,10 +243,10 @@ public final class Template {
         List<int[]> moved =
                 draft.shuffled() ? moved(message, writer.pointers(), questionEnd, answerStarts, answersEnd) : List.of();
 
-        int tables = HEAD
-                + answerStarts.length * ANSWER
-                + additionalStarts.length * ADDITIONAL
-                + moved.size() * MOVED
+        int tables = HEADER_BYTES
+                + answerStarts.length * ANSWER_BYTES
+                + additionalStarts.length * ADDITIONAL_BYTES
+                + moved.size() * PATCH_BYTES
                 + serials.size() * 4;
         byte[] out = new byte[tables + message.length];
         out[0] = (byte) draft.responseCode();
@@ -261,12 +261,12 @@ public final class Template {
         INT.set(out, 20, questionEnd);
         INT.set(out, 24, answersEnd);
         INT.set(out, 28, authorityEnd);
-        int at = HEAD;
-        int plain = questionEnd;
+        int at = HEADER_BYTES;
+        int uncompressed = questionEnd;
         for (int i = 0; i < answerStarts.length; i++) {
             ResourceRecord record = draft.answers().get(i);
-            int length = plainLength(record);
-            plain += length;
+            int length = uncompressedLength(record);
+            uncompressed += length;
             INT.set(out, at, answerStarts[i]);
             word(out, at + 4, length);
             word(out, at + 6, NONE);
@@ -276,24 +276,24 @@ public final class Template {
                 word(out, at + 8, end - service.target().length() - answerStarts[i]);
                 word(out, at + 10, service.target().length());
             }
-            at += ANSWER;
+            at += ANSWER_BYTES;
         }
         for (ResourceRecord record : draft.authority()) {
-            plain += plainLength(record);
+            uncompressed += uncompressedLength(record);
         }
         for (int i = 0; i < additionalStarts.length; i++) {
-            int length = plainLength(draft.additional().get(i));
-            plain += length;
+            int length = uncompressedLength(draft.additional().get(i));
+            uncompressed += length;
             INT.set(out, at, additionalStarts[i]);
             word(out, at + 4, length);
-            at += ADDITIONAL;
+            at += ADDITIONAL_BYTES;
         }
-        INT.set(out, 16, plain);
+        INT.set(out, 16, uncompressed);
         for (int[] pointer : moved) {
             INT.set(out, at, pointer[0]);
             word(out, at + 4, pointer[1]);
             word(out, at + 6, pointer[2]);
-            at += MOVED;
+            at += PATCH_BYTES;
         }
         for (int serial : serials) {
             INT.set(out, at, serial);
@@ -351,7 +351,7 @@ public final class Template {
         return NONE;
     }
 
-    private static int plainLength(ResourceRecord record) {
+    private static int uncompressedLength(ResourceRecord record) {
         return record.owner().length()
                 + 10
                 + switch (record.data()) {

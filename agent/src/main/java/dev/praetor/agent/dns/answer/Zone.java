@@ -17,23 +17,23 @@ public final class Zone {
 
     private final DnsSettings settings;
     private final DnsName canonicalDomain;
-    private final @Nullable DnsName canonicalAlternative;
+    private final @Nullable DnsName canonicalAltDomain;
 
     public Zone(DnsSettings settings) {
         this.settings = settings;
         canonicalDomain = settings.domain().toLowerCase();
-        DnsName alternative = settings.alternative();
-        canonicalAlternative = alternative == null ? null : alternative.toLowerCase();
+        DnsName altDomain = settings.altDomain();
+        canonicalAltDomain = altDomain == null ? null : altDomain.toLowerCase();
     }
 
     /** Returns the longest configured domain that contains a name, or {@code null} if there is none. */
     public @Nullable DnsName domainOf(DnsName name) {
-        DnsName alternative = canonicalAlternative;
+        DnsName altDomain = canonicalAltDomain;
         boolean inDomain = name.isAtOrBelow(canonicalDomain);
-        if (alternative != null
-                && name.isAtOrBelow(alternative)
-                && (!inDomain || alternative.length() > canonicalDomain.length())) {
-            return alternative;
+        if (altDomain != null
+                && name.isAtOrBelow(altDomain)
+                && (!inDomain || altDomain.length() > canonicalDomain.length())) {
+            return altDomain;
         }
         return inDomain ? canonicalDomain : null;
     }
@@ -43,12 +43,12 @@ public final class Zone {
      * letters, get the main domain's record.
      */
     public ResourceRecord soa(DnsName name) {
-        DnsName alternative = canonicalAlternative;
-        boolean below = alternative != null
-                && name.length() > alternative.length()
-                && Objects.equals(domainOf(name), alternative)
-                && name.suffix(alternative).equals(alternative);
-        return soaOf(below ? Objects.requireNonNull(alternative) : canonicalDomain);
+        DnsName altDomain = canonicalAltDomain;
+        boolean below = altDomain != null
+                && name.length() > altDomain.length()
+                && Objects.equals(domainOf(name), altDomain)
+                && name.suffix(altDomain).equals(altDomain);
+        return soaOf(below ? Objects.requireNonNull(altDomain) : canonicalDomain);
     }
 
     /** The SOA record of the main domain. */
@@ -63,28 +63,28 @@ public final class Zone {
                 RecordTypes.SOA,
                 soa.minimumTtl(),
                 new Data.Authority(
-                        below(domain, "ns"),
-                        below(domain, "hostmaster"),
+                        subdomain(domain, "ns"),
+                        subdomain(domain, "hostmaster"),
                         soa.refresh(),
                         soa.retry(),
                         soa.expire(),
                         soa.minimumTtl()));
     }
 
-    private static DnsName below(DnsName domain, String label) {
-        DnsName name = domain.under(label);
+    private static DnsName subdomain(DnsName domain, String label) {
+        DnsName name = domain.prepend(label);
         return name == null ? domain : name;
     }
 
     /** Returns an NXDOMAIN response. */
-    public Draft absent(DnsName name) {
+    public Draft nxdomain(DnsName name) {
         Draft draft = Draft.of(ResponseCodes.NAME_ERROR);
         draft.authority().add(soa(name));
         return draft;
     }
 
     /** Returns a NODATA response: the name exists but has no record of the type. */
-    public Draft empty(DnsName name) {
+    public Draft noData(DnsName name) {
         Draft draft = Draft.of(ResponseCodes.NO_ERROR);
         draft.authority().add(soa(name));
         return draft;

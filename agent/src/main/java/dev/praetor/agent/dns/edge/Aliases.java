@@ -34,21 +34,21 @@ final class Aliases {
     }
 
     /** Returns whether a response depends on more than the catalog data it was built from. */
-    boolean concerns(Draft draft) {
+    boolean isUncacheable(Draft draft) {
         // The host name is chosen at random for each response.
-        boolean drawn = draft.answers().size() == 1
+        boolean randomHost = draft.answers().size() == 1
                 && draft.answers().getFirst().type() == RecordTypes.CNAME
                 && !draft.aliases().isEmpty();
-        return drawn
+        return randomHost
                 || draft.aliases().stream()
-                        .anyMatch(alias -> recursors.any() || resolver.domainOf(alias.name()) != null);
+                        .anyMatch(alias -> recursors.isConfigured() || resolver.domainOf(alias.name()) != null);
     }
 
     /** Builds a response and resolves its aliases. Fails if a record cannot be encoded. */
-    Reply<Draft> resolve(DnsQuestion question, Resolved.Again again, int depth) {
+    Reply<Draft> resolve(DnsQuestion question, Resolved.DraftSupplier draftSupplier, int depth) {
         Draft draft;
         try {
-            draft = again.draft();
+            draft = draftSupplier.draft();
         } catch (UnwritableException e) {
             return Reply.failed(e);
         }
@@ -87,10 +87,10 @@ final class Aliases {
             if (isOtherAddress(record, requested)) {
                 continue;
             }
-            if (alias.ttl() == Draft.Alias.AS_FOUND) {
-                alias.place().add(record);
+            if (alias.ttl() == Draft.Alias.ORIGINAL_TTL) {
+                alias.section().add(record);
             } else if (record.isAddress() || record.type() == RecordTypes.CNAME) {
-                alias.place().add(new ResourceRecord(record.owner(), record.type(), alias.ttl(), record.data()));
+                alias.section().add(new ResourceRecord(record.owner(), record.type(), alias.ttl(), record.data()));
             }
         }
     }

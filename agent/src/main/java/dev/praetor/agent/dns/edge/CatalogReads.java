@@ -94,22 +94,22 @@ final class CatalogReads {
         boolean tagged = !lookup.tag().isEmpty();
         return read(
                         HealthMethods.SERVICE_NODES,
-                        with -> new ServiceSpecificRequestBuilder()
+                        queryOptions -> new ServiceSpecificRequestBuilder()
                                 .datacenter(lookup.datacenter())
                                 .serviceName(lookup.name())
                                 .serviceTags(tagged ? List.of(lookup.tag()) : null)
                                 .tagFilter(tagged)
                                 .healthFilterType(healthFilter)
                                 .connect(lookup.connect())
-                                .options(with)
+                                .options(queryOptions)
                                 .build(),
                         IndexedCheckServiceNodes::meta)
-                .map(answer -> usesLanAddresses(lookup.datacenter())
-                        ? answer
+                .map(response -> usesLanAddresses(lookup.datacenter())
+                        ? response
                         : new RpcResponse<>(
                                 new IndexedCheckServiceNodes(
-                                        withWanAddresses(answer.value().nodes()),
-                                        answer.value().meta()),
+                                        withWanAddresses(response.value().nodes()),
+                                        response.value().meta()),
                                 Encodings.NONE));
     }
 
@@ -119,27 +119,28 @@ final class CatalogReads {
     }
 
     private static @Nullable List<CheckServiceNode> withWanAddresses(@Nullable List<CheckServiceNode> nodes) {
-        return nodes == null ? null : nodes.stream().map(WanAddresses::forNames).toList();
+        return nodes == null ? null : nodes.stream().map(WanAddresses::forDns).toList();
     }
 
     /** Looks up a node by name or ID. */
     Reply<RpcResponse<IndexedNodeServices>> node(Lookup.Node lookup) {
         return read(
                         CatalogMethods.NODE_SERVICES,
-                        with -> new NodeSpecificRequest(lookup.datacenter(), lookup.nameOrId(), "", false, with),
+                        queryOptions -> new NodeSpecificRequest(
+                                lookup.datacenter(), lookup.nameOrId(), "", false, queryOptions),
                         IndexedNodeServices::meta)
-                .map(answer -> usesLanAddresses(lookup.datacenter()) ? answer : withWanAddresses(answer));
+                .map(response -> usesLanAddresses(lookup.datacenter()) ? response : withWanAddresses(response));
     }
 
-    private static RpcResponse<IndexedNodeServices> withWanAddresses(RpcResponse<IndexedNodeServices> answer) {
-        NodeServices found = answer.value().nodeServices();
+    private static RpcResponse<IndexedNodeServices> withWanAddresses(RpcResponse<IndexedNodeServices> response) {
+        NodeServices found = response.value().nodeServices();
         if (found == null || found.node() == null) {
-            return answer;
+            return response;
         }
         return new RpcResponse<>(
                 new IndexedNodeServices(
-                        new NodeServices(WanAddresses.forNames(found.node()), found.services()),
-                        answer.value().meta()),
+                        new NodeServices(WanAddresses.forDns(found.node()), found.services()),
+                        response.value().meta()),
                 Encodings.NONE);
     }
 
@@ -149,14 +150,14 @@ final class CatalogReads {
      * @param client the client's address, for queries that sort by proximity
      */
     Reply<RpcResponse<PreparedQueryExecuteResponse>> query(Lookup.Prepared lookup, String client) {
-        Function<QueryOptions, PreparedQueryExecuteRequest> request = with -> new PreparedQueryExecuteRequest(
+        Function<QueryOptions, PreparedQueryExecuteRequest> request = queryOptions -> new PreparedQueryExecuteRequest(
                 lookup.datacenter(),
                 lookup.idOrName(),
                 0,
                 false,
                 new QuerySource("", "", "", "", false, client),
                 new QuerySource(settings.datacenter(), "", nodeName, "", false, ""),
-                with);
+                queryOptions);
         QueryOptions options = options();
         Reply<RpcResponse<PreparedQueryExecuteResponse>> reply = options.useCache()
                 ? cache.read(
@@ -199,27 +200,33 @@ final class CatalogReads {
 
     /** Lists the nodes in a datacenter. */
     Reply<RpcResponse<IndexedNodes>> nodes(String datacenter) {
-        return read(CatalogMethods.LIST_NODES, with -> datacenterRequest(datacenter, with), IndexedNodes::meta);
+        return read(
+                CatalogMethods.LIST_NODES,
+                queryOptions -> datacenterRequest(datacenter, queryOptions),
+                IndexedNodes::meta);
     }
 
     /** Lists the services in a datacenter, with their tags. */
     Reply<RpcResponse<IndexedServices>> services(String datacenter) {
-        return read(CatalogMethods.LIST_SERVICES, with -> datacenterRequest(datacenter, with), IndexedServices::meta);
+        return read(
+                CatalogMethods.LIST_SERVICES,
+                queryOptions -> datacenterRequest(datacenter, queryOptions),
+                IndexedServices::meta);
     }
 
-    private DCSpecificRequest datacenterRequest(String datacenter, QueryOptions with) {
+    private DCSpecificRequest datacenterRequest(String datacenter, QueryOptions queryOptions) {
         return new DCSpecificRequest(
-                datacenter, null, new QuerySource(settings.datacenter(), "", "", "", false, ""), "", with);
+                datacenter, null, new QuerySource(settings.datacenter(), "", "", "", false, ""), "", queryOptions);
     }
 
     /** Lists the instances that have the given service address. */
     Reply<RpcResponse<IndexedServiceNodes>> servicesAt(String address) {
         return read(
                 CatalogMethods.SERVICE_NODES,
-                with -> new ServiceSpecificRequestBuilder()
+                queryOptions -> new ServiceSpecificRequestBuilder()
                         .datacenter(settings.datacenter())
                         .serviceAddress(address)
-                        .options(with)
+                        .options(queryOptions)
                         .build(),
                 IndexedServiceNodes::meta);
     }
@@ -239,9 +246,9 @@ final class CatalogReads {
             Method<Q, R> method, Function<QueryOptions, Q> request, Function<R, QueryMeta> meta) {
         QueryOptions options = options();
         if (options.useCache()) {
-            CacheRequest<Q, R> question = CacheRequest.refreshed(
+            CacheRequest<Q, R> cacheRequest = CacheRequest.refreshed(
                     method, request, reply -> meta.apply(reply).index(), "dns");
-            return cache.read(question, options).map(Cached::response);
+            return cache.read(cacheRequest, options).map(Cached::response);
         }
         Reply<RpcResponse<R>> reply = router.call(method, request.apply(options), Caller.SELF);
         return options.allowStale()
@@ -250,7 +257,7 @@ final class CatalogReads {
     }
 
     private <Q, R> Reply<RpcResponse<R>> enforceMaxStale(
-            Method<Q, R> method, Function<QueryOptions, Q> request, RpcResponse<R> answer, QueryMeta meta) {
+            Method<Q, R> method, Function<QueryOptions, Q> request, RpcResponse<R> response, QueryMeta meta) {
         if (meta.lastContact().compareTo(settings.staleness().maximum()) > 0) {
             return router.call(
                     method,
@@ -262,6 +269,6 @@ final class CatalogReads {
         if (meta.lastContact().compareTo(STALE) > 0) {
             staleQueries.increment();
         }
-        return Reply.of(answer);
+        return Reply.of(response);
     }
 }

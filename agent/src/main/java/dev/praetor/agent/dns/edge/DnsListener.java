@@ -101,14 +101,14 @@ final class DnsListener implements AutoCloseable {
             boolean tcp,
             InetAddress client,
             Supplier<Resolver> resolver,
-            Consumer<@Nullable ByteBuf> answer) {
+            Consumer<@Nullable ByteBuf> callback) {
         EventLoop loop = group.next();
         loop.execute(() -> {
             Responder responder = responders.get(loop);
             if (responder == null) {
-                answer.accept(null);
+                callback.accept(null);
             } else {
-                responder.respond(message, message.length, tcp, client, resolver, answer);
+                responder.respond(message, message.length, tcp, client, resolver, callback);
             }
         });
     }
@@ -149,17 +149,17 @@ final class DnsListener implements AutoCloseable {
     private InetSocketAddress bindUdp(InetSocketAddress address, boolean shared, @Nullable Ipv6Sockets ipv6)
             throws IOException {
         // Only epoll reports a datagram's destination address.
-        boolean everywhere = shared && address.getAddress().isAnyLocalAddress();
+        boolean wildcard = shared && address.getAddress().isAnyLocalAddress();
         Bootstrap bootstrap = datagrams(shared).group(group).handler(new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel channel) {
-                PerAddressSockets requested = everywhere
-                        ? new PerAddressSockets(channel.eventLoop(), own -> open(channel.eventLoop(), own))
+                PerAddressSockets perAddress = wildcard
+                        ? new PerAddressSockets(channel.eventLoop(), local -> open(channel.eventLoop(), local))
                         : null;
-                answer(channel, requested, ipv6);
+                installHandler(channel, perAddress, ipv6);
             }
         });
-        if (everywhere) {
+        if (wildcard) {
             bootstrap.option(EpollChannelOption.IP_RECVORIGDSTADDR, true);
         }
         try {
@@ -181,7 +181,7 @@ final class DnsListener implements AutoCloseable {
                 .handler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        answer(channel, null, null);
+                        installHandler(channel, null, null);
                     }
                 })
                 .bind(address);
@@ -189,10 +189,10 @@ final class DnsListener implements AutoCloseable {
         return bound;
     }
 
-    private void answer(Channel channel, @Nullable PerAddressSockets requested, @Nullable Ipv6Sockets ipv6) {
+    private void installHandler(Channel channel, @Nullable PerAddressSockets perAddress, @Nullable Ipv6Sockets ipv6) {
         Responder responder = responders.get(channel.eventLoop());
         if (responder != null) {
-            channel.pipeline().addLast(new UdpQueries(responder, requested, ipv6));
+            channel.pipeline().addLast(new UdpQueries(responder, perAddress, ipv6));
         }
     }
 

@@ -63,14 +63,14 @@ public final class DnsServer implements AutoCloseable {
         generation++;
         int current = generation;
         Recursors recursors = new Recursors(settings, upstream, random);
-        Function<Supplier<String>, Resolver> reading = with -> new Resolver(
+        Function<Supplier<String>, Resolver> source = with -> new Resolver(
                 current,
                 settings,
                 new CatalogReads(settings, nodeName, router, with, cache, telemetry.staleQueries()),
                 recursors,
                 random);
-        resolvers = reading;
-        resolver = reading.apply(token);
+        resolvers = source;
+        resolver = source.apply(token);
     }
 
     /**
@@ -78,21 +78,21 @@ public final class DnsServer implements AutoCloseable {
      *
      * @param tcp whether the TCP size limit applies
      * @param with the token for catalog reads; empty for the DNS token
-     * @param answer receives the response, or {@code null} if there is none, on any thread
+     * @param callback receives the response, or {@code null} if there is none, on any thread
      */
-    public void answer(
-            byte[] message, boolean tcp, InetAddress client, String with, Consumer<byte @Nullable []> answer) {
-        Supplier<Resolver> reading = with.isEmpty()
+    public void respond(
+            byte[] message, boolean tcp, InetAddress client, String with, Consumer<byte @Nullable []> callback) {
+        Supplier<Resolver> source = with.isEmpty()
                 ? () -> Objects.requireNonNull(resolver)
                 : () -> Objects.requireNonNull(resolvers).apply(() -> with);
-        listener.respond(message, tcp, client, reading, created -> {
-            if (created == null) {
-                answer.accept(null);
+        listener.respond(message, tcp, client, source, response -> {
+            if (response == null) {
+                callback.accept(null);
                 return;
             }
-            byte[] bytes = ByteBufUtil.getBytes(created);
-            created.release();
-            answer.accept(bytes);
+            byte[] bytes = ByteBufUtil.getBytes(response);
+            response.release();
+            callback.accept(bytes);
         });
     }
 

@@ -34,30 +34,30 @@ final class EmptyNonTerminals {
         if (lookup.tag().isEmpty()) {
             String tag = lookup.name().substring(1);
             return tag.equals("tcp") && !services.isEmpty()
-                    || services.values().stream().anyMatch(tags -> anyIs(tags, tag));
+                    || services.values().stream().anyMatch(tags -> containsTag(tags, tag));
         }
-        String ending = "." + lookup.tag();
+        String suffix = "." + lookup.tag();
         return services.entrySet().stream()
                 .filter(service -> service.getKey().equalsIgnoreCase(lookup.name()))
-                .anyMatch(service -> anyEnds(service.getValue(), ending));
+                .anyMatch(service -> anyEndsWith(service.getValue(), suffix));
     }
 
     /** For an unknown node, returns whether another node's name ends with its name. */
     static boolean exist(Lookup.Node lookup, IndexedNodes all) {
         List<Node> nodes = all.nodes();
-        String ending = "." + lookup.nameOrId();
-        return nodes != null && nodes.stream().anyMatch(node -> ends(node.node(), ending));
+        String suffix = "." + lookup.nameOrId();
+        return nodes != null && nodes.stream().anyMatch(node -> endsWithIgnoreCase(node.node(), suffix));
     }
 
-    private static boolean anyIs(Collection<String> tags, String tag) {
+    private static boolean containsTag(Collection<String> tags, String tag) {
         return tags != null && tags.stream().anyMatch(tag::equalsIgnoreCase);
     }
 
-    private static boolean anyEnds(Collection<String> tags, String ending) {
-        return tags != null && tags.stream().anyMatch(tag -> ends(tag, ending));
+    private static boolean anyEndsWith(Collection<String> tags, String suffix) {
+        return tags != null && tags.stream().anyMatch(tag -> endsWithIgnoreCase(tag, suffix));
     }
 
-    private static boolean ends(String text, String ending) {
-        return text.regionMatches(true, text.length() - ending.length(), ending, 0, ending.length());
+    private static boolean endsWithIgnoreCase(String text, String suffix) {
+        return text.regionMatches(true, text.length() - suffix.length(), suffix, 0, suffix.length());
     }
 }

@@ -57,12 +57,14 @@ final class Ipv6Sockets {
         List<InetAddress> found = new ArrayList<>();
         try {
             for (NetworkInterface device : NetworkInterface.networkInterfaces().toList()) {
-                List<InetAddress> own = device.inetAddresses()
+                List<InetAddress> deviceAddresses = device.inetAddresses()
                         .filter(Inet6Address.class::isInstance)
                         .toList();
-                boolean ambiguous =
-                        own.stream().filter(InetAddress::isLinkLocalAddress).count() > 1;
-                own.stream()
+                boolean ambiguous = deviceAddresses.stream()
+                                .filter(InetAddress::isLinkLocalAddress)
+                                .count()
+                        > 1;
+                deviceAddresses.stream()
                         .filter(address -> ambiguous || !address.isLinkLocalAddress())
                         .forEach(found::add);
             }

@@ -35,24 +35,24 @@ final class PerAddressSockets {
     /**
      * Passes the socket for an address to the callback, on the event loop, as soon as it is open.
      *
-     * @param requested the destination address of the query
-     * @param otherwise the fallback if the address has no socket of its own
+     * @param destination the destination address of the query
+     * @param fallback the fallback if the address has no socket of its own
      */
-    void answering(InetSocketAddress requested, Channel otherwise, Consumer<Channel> then) {
-        ChannelFuture socket = sockets.get(requested);
+    void withSocket(InetSocketAddress destination, Channel fallback, Consumer<Channel> callback) {
+        ChannelFuture socket = sockets.get(destination);
         if (socket == null) {
             if (sockets.size() >= MAX_SOCKETS) {
-                then.accept(otherwise);
+                callback.accept(fallback);
                 return;
             }
-            socket = opener.apply(requested);
-            sockets.put(requested, socket);
+            socket = opener.apply(destination);
+            sockets.put(destination, socket);
         }
         if (socket.isDone()) {
-            then.accept(socket.isSuccess() ? socket.channel() : otherwise);
+            callback.accept(socket.isSuccess() ? socket.channel() : fallback);
             return;
         }
         socket.addListener(done ->
-                loop.execute(() -> then.accept(done.isSuccess() ? ((ChannelFuture) done).channel() : otherwise)));
+                loop.execute(() -> callback.accept(done.isSuccess() ? ((ChannelFuture) done).channel() : fallback)));
     }
 }

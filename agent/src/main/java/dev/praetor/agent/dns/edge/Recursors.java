@@ -51,30 +51,31 @@ final class Recursors {
     }
 
     /** Returns whether any recursor is configured. */
-    boolean any() {
+    boolean isConfigured() {
         return settings.recurses();
     }
 
     /** Returns the first usable response, REFUSED if there are no recursors, or SERVFAIL if all fail. */
     Reply<Resolved> resolve(Query query, boolean tcp) {
-        if (!any()) {
-            return own(query.question(), ResponseCodes.REFUSED);
+        if (!isConfigured()) {
+            return localResponse(query.question(), ResponseCodes.REFUSED);
         }
         PendingReply<Resolved> reply = new PendingReply<>();
         query(query, tcp).whenDone(outcome -> {
             if (outcome instanceof Outcome.Success<byte[]>(byte[] message)) {
-                reply.succeed(new Resolved.Theirs(message));
+                reply.succeed(new Resolved.Relayed(message));
                 return;
             }
-            own(query.question(), ResponseCodes.SERVER_FAILURE).whenDone(reply::complete);
+            localResponse(query.question(), ResponseCodes.SERVER_FAILURE).whenDone(reply::complete);
         });
         return reply;
     }
 
-    private Reply<Resolved> own(DnsQuestion question, int responseCode) {
-        Resolved.Again again = () -> Draft.foreign(responseCode);
+    private Reply<Resolved> localResponse(DnsQuestion question, int responseCode) {
+        Resolved.DraftSupplier draftSupplier = () -> Draft.nonAuthoritative(responseCode);
         try {
-            return Reply.of(new Resolved.Ours(Template.of(question, again.draft(), settings.compress()), again));
+            return Reply.of(new Resolved.Local(
+                    Template.of(question, draftSupplier.draft(), settings.compress()), draftSupplier));
         } catch (UnwritableException e) {
             return Reply.failed(e);
         }
@@ -82,7 +83,7 @@ final class Recursors {
 
     /** Resolves a host name. Returns no records if there are no recursors or all fail. */
     Reply<List<ResourceRecord>> records(DnsName name, int type) {
-        if (!any()) {
+        if (!isConfigured()) {
             return Reply.of(List.of());
         }
         DnsQuestion question = new DnsQuestion(name, type, RecordTypes.CLASS_IN);
@@ -127,9 +128,9 @@ final class Recursors {
         PendingReply<byte[]> reply = new PendingReply<>();
         upstream.query(server, message, tcp, settings.recursion().timeout(), query.question(), id)
                 .whenDone(outcome -> {
-                    if (outcome instanceof Outcome.Success<byte[]>(byte[] answer)
-                            && isUsable(answer, id, query.question())) {
-                        reply.succeed(answer);
+                    if (outcome instanceof Outcome.Success<byte[]>(byte[] response)
+                            && isUsable(response, id, query.question())) {
+                        reply.succeed(response);
                         return;
                     }
                     log.atDebug()
@@ -141,8 +142,8 @@ final class Recursors {
         return reply;
     }
 
-    private static boolean isUsable(byte[] answer, int id, DnsQuestion question) {
-        int code = ResponseReader.responseCode(answer, id, question);
+    private static boolean isUsable(byte[] response, int id, DnsQuestion question) {
+        int code = ResponseReader.responseCode(response, id, question);
         return code == ResponseCodes.NO_ERROR || code == ResponseCodes.NAME_ERROR;
     }
 }

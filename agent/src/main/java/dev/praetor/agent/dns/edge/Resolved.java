@@ -10,23 +10,23 @@ sealed interface Resolved {
     /**
      * A locally built response.
      *
-     * @param again rebuilds the response, for messages too long to reorder in place
+     * @param draftSupplier rebuilds the response, for messages too long to reorder in place
      * @param forSubnet whether the response depends on the client's subnet
      */
-    record Ours(Template template, Again again, boolean forSubnet) implements Resolved {
+    record Local(Template template, DraftSupplier draftSupplier, boolean forSubnet) implements Resolved {
 
         /** Creates a response that is valid for all clients. */
-        Ours(Template template, Again again) {
-            this(template, again, false);
+        Local(Template template, DraftSupplier draftSupplier) {
+            this(template, draftSupplier, false);
         }
     }
 
     /** An upstream response, to be relayed with the client's ID. */
-    record Theirs(byte[] message) implements Resolved {}
+    record Relayed(byte[] message) implements Resolved {}
 
     /** Rebuilds a response. */
     @FunctionalInterface
-    interface Again {
+    interface DraftSupplier {
         Draft draft() throws UnwritableException;
     }
 }

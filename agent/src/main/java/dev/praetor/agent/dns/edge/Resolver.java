@@ -57,8 +57,8 @@ final class Resolver {
     private final Zone zone;
     private final ServiceAnswers services;
     private final NodeAnswers nodes;
-    private final ApexAnswers apexes;
-    private final ReverseAnswers reverses;
+    private final ApexAnswers apexAnswers;
+    private final ReverseAnswers reverseAnswers;
 
     /**
      * @param generation distinguishes responses cached under different settings
@@ -75,8 +75,8 @@ final class Resolver {
         zone = new Zone(settings);
         services = new ServiceAnswers(settings, zone);
         nodes = new NodeAnswers(settings, zone);
-        apexes = new ApexAnswers(settings, zone);
-        reverses = new ReverseAnswers(settings, zone);
+        apexAnswers = new ApexAnswers(settings, zone);
+        reverseAnswers = new ReverseAnswers(settings, zone);
     }
 
     DnsSettings settings() {
@@ -101,82 +101,83 @@ final class Resolver {
         if (question.type() == RecordTypes.AXFR) {
             return uncached(question, () -> Draft.of(ResponseCodes.NOT_IMPLEMENTED));
         }
-        DnsName spelled = question.name().suffix(domain);
+        DnsName queriedDomain = question.name().suffix(domain);
         if (question.type() == RecordTypes.SOA || question.type() == RecordTypes.NS) {
-            return apex(question, spelled);
+            return apex(question, queriedDomain);
         }
-        return switch (lookups.parse(question.name().labelsAbove(domain), question.type())) {
-            case Lookup.Service lookup -> orAbsent(question, service(question, spelled, lookup));
+        return switch (lookups.parse(question.name().labelsBefore(domain), question.type())) {
+            case Lookup.Service lookup -> orNxdomain(question, service(question, queriedDomain, lookup));
             case Lookup.Prepared lookup ->
-                orAbsent(question, prepared(question, spelled, lookup, addressOf(query, client)));
-            case Lookup.Node lookup -> orAbsent(question, node(question, lookup));
-            case Lookup.Address lookup -> uncached(question, () -> nodes.answer(question, spelled, lookup.bytes()));
+                orNxdomain(question, prepared(question, queriedDomain, lookup, addressOf(query, client)));
+            case Lookup.Node lookup -> orNxdomain(question, node(question, lookup));
+            case Lookup.Address lookup ->
+                uncached(question, () -> nodes.answer(question, queriedDomain, lookup.bytes()));
             case Lookup.Virtual lookup ->
                 reads.virtualIp(lookup).then(address -> uncached(question, () -> nodes.virtual(question, address)));
-            case Lookup.Branch branch
+            case Lookup.EmptyNonTerminal branch
             when branch.datacenter().equals(settings.datacenter()) ->
-                uncached(question, () -> zone.empty(question.name()));
-            case Lookup.Branch branch ->
+                uncached(question, () -> zone.noData(question.name()));
+            case Lookup.EmptyNonTerminal branch ->
                 reads.datacenters()
                         .then(known -> uncached(
                                 question,
                                 () -> known.contains(branch.datacenter())
-                                        ? zone.empty(question.name())
-                                        : zone.absent(question.name())));
-            case Lookup.Nothing nothing -> uncached(question, () -> zone.absent(question.name()));
+                                        ? zone.noData(question.name())
+                                        : zone.nxdomain(question.name())));
+            case Lookup.NotFound nothing -> uncached(question, () -> zone.nxdomain(question.name()));
         };
     }
 
     /** Returns NXDOMAIN for an unknown datacenter, but not for an unreachable one. */
-    private Reply<Resolved> orAbsent(DnsQuestion question, Reply<Resolved> answer) {
-        return orAbsent(answer, () -> uncached(question, () -> zone.absent(question.name())));
+    private Reply<Resolved> orNxdomain(DnsQuestion question, Reply<Resolved> response) {
+        return orNxdomain(response, () -> uncached(question, () -> zone.nxdomain(question.name())));
     }
 
     /**
      * Treats an unknown datacenter or prepared query as absent. Each forwarding agent may have added a prefix to the
      * error.
      */
-    private static <T> Reply<T> orAbsent(Reply<T> answer, Supplier<Reply<T>> absent) {
-        return answer.otherwise(
-                cause -> isAbsence(String.valueOf(cause.getMessage())) ? absent.get() : Reply.failed(cause));
+    private static <T> Reply<T> orNxdomain(Reply<T> response, Supplier<Reply<T>> absent) {
+        return response.otherwise(
+                cause -> isNotFound(String.valueOf(cause.getMessage())) ? absent.get() : Reply.failed(cause));
     }
 
-    private static boolean isAbsence(String message) {
+    private static boolean isNotFound(String message) {
         return message.contains(DatacenterCalls.NO_PATH) || message.equals(QueryResolver.NOT_FOUND);
     }
 
     private Reply<Resolved> service(DnsQuestion question, DnsName domain, Lookup.Service lookup) {
-        return reads.service(lookup).then(answer -> {
-            List<CheckServiceNode> nodesOf = answer.value().nodes();
-            List<CheckServiceNode> instances = nodesOf == null ? List.of() : nodesOf;
+        return reads.service(lookup).then(response -> {
+            List<CheckServiceNode> serviceNodes = response.value().nodes();
+            List<CheckServiceNode> instances = serviceNodes == null ? List.of() : serviceNodes;
             if (instances.isEmpty() && EmptyNonTerminals.mayExist(lookup)) {
                 return reads.services(lookup.datacenter())
-                        .then(all -> absentOrEmpty(
+                        .then(all -> negativeResponse(
                                 question, all.encodings(), () -> EmptyNonTerminals.exist(lookup, all.value())));
             }
             return cached(
                     question,
-                    lookup.plain() ? answer.encodings() : Encodings.NONE,
+                    lookup.canonical() ? response.encodings() : Encodings.NONE,
                     () -> services.answer(question, domain, lookup, instances, random));
         });
     }
 
     private Reply<Resolved> prepared(DnsQuestion question, DnsName domain, Lookup.Prepared lookup, String client) {
-        return reads.query(lookup, client).then(answer -> found(question, domain, answer));
+        return reads.query(lookup, client).then(response -> preparedResponse(question, domain, response));
     }
 
     /** Answers with a prepared query's results. If their order is random, one cached response serves all clients. */
-    private Reply<Resolved> found(
-            DnsQuestion question, DnsName domain, RpcResponse<PreparedQueryExecuteResponse> answer) {
-        PreparedQueryExecuteResponse found = answer.value();
-        boolean isOrdered = answer.encodings().equals(Encodings.NONE);
+    private Reply<Resolved> preparedResponse(
+            DnsQuestion question, DnsName domain, RpcResponse<PreparedQueryExecuteResponse> response) {
+        PreparedQueryExecuteResponse found = response.value();
+        boolean isOrdered = response.encodings().equals(Encodings.NONE);
         boolean isFound = found.nodes() != null && !found.nodes().isEmpty();
-        Resolved.Again again = () -> isOrdered
+        Resolved.DraftSupplier draftSupplier = () -> isOrdered
                 ? services.ordered(question, domain, found, random)
                 : services.answer(question, domain, found, random);
-        return cached(question, answer.encodings(), found.dns().ttl(), again)
-                .map(resolved -> resolved instanceof Resolved.Ours ours
-                        ? new Resolved.Ours(ours.template(), ours.again(), isFound)
+        return cached(question, response.encodings(), found.dns().ttl(), draftSupplier)
+                .map(resolved -> resolved instanceof Resolved.Local local
+                        ? new Resolved.Local(local.template(), local.draftSupplier(), isFound)
                         : resolved);
     }
 
@@ -184,8 +185,8 @@ final class Resolver {
     private Reply<Draft> execute(
             DnsQuestion question, DnsName domain, Lookup.Prepared lookup, String client, int depth) {
         return reads.query(lookup, client)
-                .then(answer -> aliases.resolve(
-                        question, () -> services.ordered(question, domain, answer.value(), random), depth));
+                .then(response -> aliases.resolve(
+                        question, () -> services.ordered(question, domain, response.value(), random), depth));
     }
 
     /** Returns the EDNS client subnet address if present, otherwise the client's address. */
@@ -195,41 +196,41 @@ final class Resolver {
     }
 
     private Reply<Resolved> node(DnsQuestion question, Lookup.Node lookup) {
-        if (!NodeAnswers.isKnown(question.type())) {
+        if (!NodeAnswers.isSupportedType(question.type())) {
             return uncached(question, () -> Draft.of(ResponseCodes.NO_ERROR));
         }
-        if (lookup.datacenter().equals(LookupParser.OF_A_PEER)) {
-            return uncached(question, () -> zone.absent(question.name()));
+        if (lookup.datacenter().equals(LookupParser.PEER_DATACENTER)) {
+            return uncached(question, () -> zone.nxdomain(question.name()));
         }
-        return reads.node(lookup).then(answer -> {
-            NodeServices found = answer.value().nodeServices();
+        return reads.node(lookup).then(response -> {
+            NodeServices found = response.value().nodeServices();
             Node node = found == null ? null : found.node();
             if (node == null) {
                 return reads.nodes(lookup.datacenter())
-                        .then(all -> absentOrEmpty(
+                        .then(all -> negativeResponse(
                                 question, all.encodings(), () -> EmptyNonTerminals.exist(lookup, all.value())));
             }
-            return cached(question, answer.encodings(), () -> nodes.answer(question, node));
+            return cached(question, response.encodings(), () -> nodes.answer(question, node));
         });
     }
 
     /** Answers for a name without records: NODATA if there are names below it, otherwise NXDOMAIN. */
-    private Reply<Resolved> absentOrEmpty(DnsQuestion question, Encodings encodings, BooleanSupplier namesBelow) {
+    private Reply<Resolved> negativeResponse(DnsQuestion question, Encodings encodings, BooleanSupplier namesBelow) {
         return cached(
                 question,
                 encodings,
-                () -> namesBelow.getAsBoolean() ? zone.empty(question.name()) : zone.absent(question.name()));
+                () -> namesBelow.getAsBoolean() ? zone.noData(question.name()) : zone.nxdomain(question.name()));
     }
 
     private Reply<Resolved> apex(DnsQuestion question, DnsName domain) {
         Lookup.Service servers = new Lookup.Service("consul", "", settings.datacenter(), false, true);
         return reads.service(servers)
-                .map(answer -> {
-                    List<CheckServiceNode> found = answer.value().nodes();
+                .map(response -> {
+                    List<CheckServiceNode> found = response.value().nodes();
                     return found == null ? List.<CheckServiceNode>of() : found;
                 })
                 .otherwise(cause -> AclDenial.of(cause) == null ? Reply.failed(cause) : Reply.of(List.of()))
-                .then(found -> cached(question, Encodings.NONE, () -> apexes.answer(question, domain, found)));
+                .then(found -> cached(question, Encodings.NONE, () -> apexAnswers.answer(question, domain, found)));
     }
 
     private Reply<Resolved> reverse(Query query, boolean tcp) {
@@ -239,35 +240,36 @@ final class Resolver {
             return noReverseMatch(query, tcp);
         }
         return reads.nodes(settings.datacenter())
-                .then(answer -> {
-                    List<Node> all = answer.value().nodes();
+                .then(response -> {
+                    List<Node> all = response.value().nodes();
                     Node node = all == null ? null : ReverseAnswers.nodeAt(address, all);
                     return node == null
                             ? reverseService(query, tcp, address)
-                            : uncached(question, () -> reverses.node(question, node));
+                            : uncached(question, () -> reverseAnswers.node(question, node));
                 })
                 .otherwise(cause -> AclDenial.of(cause) == null ? Reply.failed(cause) : noReverseMatch(query, tcp));
     }
 
     private Reply<Resolved> reverseService(Query query, boolean tcp, String address) {
-        return reads.servicesAt(address).then(answer -> {
-            List<ServiceNode> found = answer.value().serviceNodes();
+        return reads.servicesAt(address).then(response -> {
+            List<ServiceNode> found = response.value().serviceNodes();
             return found == null || found.isEmpty()
                     ? noReverseMatch(query, tcp)
-                    : uncached(query.question(), () -> reverses.service(query.question(), found.getFirst()));
+                    : uncached(query.question(), () -> reverseAnswers.service(query.question(), found.getFirst()));
         });
     }
 
     private Reply<Resolved> noReverseMatch(Query query, boolean tcp) {
         return settings.recurses()
                 ? recursors.resolve(query, tcp)
-                : uncached(query.question(), () -> reverses.absent(query.question()));
+                : uncached(query.question(), () -> reverseAnswers.nxdomain(query.question()));
     }
 
     /** Builds an uncached response that has no aliases to resolve. */
-    private Reply<Resolved> uncached(DnsQuestion question, Resolved.Again again) {
+    private Reply<Resolved> uncached(DnsQuestion question, Resolved.DraftSupplier draftSupplier) {
         try {
-            return Reply.of(new Resolved.Ours(Template.of(question, again.draft(), settings.compress()), again));
+            return Reply.of(new Resolved.Local(
+                    Template.of(question, draftSupplier.draft(), settings.compress()), draftSupplier));
         } catch (UnwritableException e) {
             return Reply.failed(e);
         }
@@ -277,30 +279,31 @@ final class Resolver {
      * Caches the response with the catalog result, unless the query name has uppercase letters, which the records must
      * echo.
      */
-    private Reply<Resolved> cached(DnsQuestion question, Encodings encodings, Resolved.Again again) {
-        return cached(question, encodings, "", again);
+    private Reply<Resolved> cached(DnsQuestion question, Encodings encodings, Resolved.DraftSupplier draftSupplier) {
+        return cached(question, encodings, "", draftSupplier);
     }
 
     /** @param ttl see {@link ResponseCacheKey} */
-    private Reply<Resolved> cached(DnsQuestion question, Encodings encodings, String ttl, Resolved.Again again) {
+    private Reply<Resolved> cached(
+            DnsQuestion question, Encodings encodings, String ttl, Resolved.DraftSupplier draftSupplier) {
         if (question.name().isLowerCase()) {
-            ResponseCacheKey form =
+            ResponseCacheKey key =
                     new ResponseCacheKey(generation, question.name(), cacheKeyType(question.type()), ttl);
-            byte[] bytes = encodings.get(form, () -> encode(question, again));
+            byte[] bytes = encodings.get(key, () -> encode(question, draftSupplier));
             if (bytes.length == 0) {
                 return Reply.failed(new UnwritableException(String.valueOf(question.name())));
             }
             if (bytes.length > 1) {
-                return Reply.of(new Resolved.Ours(new Template(bytes), again));
+                return Reply.of(new Resolved.Local(new Template(bytes), draftSupplier));
             }
         }
-        return aliases.resolve(question, again, 0).then(draft -> uncached(question, () -> draft));
+        return aliases.resolve(question, draftSupplier, 0).then(draft -> uncached(question, () -> draft));
     }
 
-    private byte[] encode(DnsQuestion question, Resolved.Again again) {
+    private byte[] encode(DnsQuestion question, Resolved.DraftSupplier draftSupplier) {
         try {
-            Draft draft = again.draft();
-            return aliases.concerns(draft)
+            Draft draft = draftSupplier.draft();
+            return aliases.isUncacheable(draft)
                     ? UNCACHEABLE
                     : Template.of(question, draft, settings.compress()).bytes();
         } catch (UnwritableException e) {
@@ -323,15 +326,15 @@ final class Resolver {
 
     /** Returns the records of a local name, as for an ANY query. Fails if they cannot be encoded. */
     Reply<Draft> draft(DnsName name, DnsName domain, int depth) {
-        return orAbsent(known(name, domain, depth), () -> Reply.of(zone.absent(name)));
+        return orNxdomain(lookUpLocal(name, domain, depth), () -> Reply.of(zone.nxdomain(name)));
     }
 
-    private Reply<Draft> known(DnsName name, DnsName domain, int depth) {
+    private Reply<Draft> lookUpLocal(DnsName name, DnsName domain, int depth) {
         DnsQuestion question = new DnsQuestion(name, RecordTypes.ANY, RecordTypes.CLASS_IN);
-        return switch (lookups.parse(name.labelsAbove(domain), RecordTypes.ANY)) {
+        return switch (lookups.parse(name.labelsBefore(domain), RecordTypes.ANY)) {
             case Lookup.Service lookup ->
-                reads.service(lookup).then(answer -> {
-                    List<CheckServiceNode> found = answer.value().nodes();
+                reads.service(lookup).then(response -> {
+                    List<CheckServiceNode> found = response.value().nodes();
                     List<CheckServiceNode> instances = found == null ? List.of() : found;
                     return aliases.resolve(
                             question,
@@ -339,16 +342,16 @@ final class Resolver {
                             depth);
                 });
             case Lookup.Node lookup
-            when !lookup.datacenter().equals(LookupParser.OF_A_PEER) ->
-                reads.node(lookup).then(answer -> {
-                    NodeServices found = answer.value().nodeServices();
+            when !lookup.datacenter().equals(LookupParser.PEER_DATACENTER) ->
+                reads.node(lookup).then(response -> {
+                    NodeServices found = response.value().nodeServices();
                     Node node = found == null ? null : found.node();
                     return aliases.resolve(question, () -> nodes.answer(question, node), depth);
                 });
             case Lookup.Prepared lookup -> execute(question, name.suffix(domain), lookup, "", depth);
             case Lookup.Address lookup -> Reply.of(nodes.answer(question, name.suffix(domain), lookup.bytes()));
             case Lookup.Virtual lookup -> reads.virtualIp(lookup).map(address -> nodes.virtual(question, address));
-            default -> Reply.of(zone.absent(name));
+            default -> Reply.of(zone.nxdomain(name));
         };
     }
 }

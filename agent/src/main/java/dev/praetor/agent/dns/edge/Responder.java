@@ -34,7 +34,7 @@ final class Responder {
     private static final Logger log = LoggerFactory.getLogger("agent.dns");
 
     /** Resolvers retry after this time and discard the response to the first query. */
-    static final long LATEST_NANOS = 5_000_000_000L;
+    static final long MAX_DELAY_NANOS = 5_000_000_000L;
 
     /** The maximum number of pending queries per event loop. */
     private static final int MAX_WAITING = 4096;
@@ -69,11 +69,11 @@ final class Responder {
      *
      * @param tcp whether the message arrived over TCP, which allows a longer response
      * @param client the source address
-     * @param answer called exactly once on the event loop, with the response without a length prefix, or {@code null}
+     * @param callback called exactly once on the event loop, with the response without a length prefix, or {@code null}
      *     if there is none
      */
-    void respond(byte[] packet, int length, boolean tcp, InetAddress client, Consumer<@Nullable ByteBuf> answer) {
-        respond(packet, length, tcp, client, resolvers, answer);
+    void respond(byte[] packet, int length, boolean tcp, InetAddress client, Consumer<@Nullable ByteBuf> callback) {
+        respond(packet, length, tcp, client, resolvers, callback);
     }
 
     /** Handles a packet with the given resolver, for example one that uses another token. */
@@ -82,30 +82,30 @@ final class Responder {
             int length,
             boolean tcp,
             InetAddress client,
-            Supplier<Resolver> with,
-            Consumer<@Nullable ByteBuf> answer) {
+            Supplier<Resolver> resolverSource,
+            Consumer<@Nullable ByteBuf> callback) {
         switch (QueryParser.parse(packet, length)) {
-            case QueryParser.Ignored ignored -> answer.accept(null);
-            case QueryParser.Refused refused -> answer.accept(copy(assembler.error(refused)));
-            case QueryParser.Understood(Query query) -> resolve(query, tcp, client, with.get(), answer);
+            case QueryParser.Ignored ignored -> callback.accept(null);
+            case QueryParser.Refused refused -> callback.accept(copy(assembler.writeError(refused)));
+            case QueryParser.Parsed(Query query) -> resolve(query, tcp, client, resolverSource.get(), callback);
         }
     }
 
     private void resolve(
-            Query query, boolean tcp, InetAddress client, Resolver resolver, Consumer<@Nullable ByteBuf> answer) {
+            Query query, boolean tcp, InetAddress client, Resolver resolver, Consumer<@Nullable ByteBuf> callback) {
         if (waiting >= MAX_WAITING) {
             telemetry.dropped();
-            answer.accept(null);
+            callback.accept(null);
             return;
         }
         long started = clock.nanoTime();
         waiting++;
         resolver.resolve(query, tcp, client).whenDone(outcome -> {
             if (loop.inEventLoop()) {
-                finish(resolver.settings(), query, tcp, started, outcome, answer);
+                finish(resolver.settings(), query, tcp, started, outcome, callback);
                 return;
             }
-            loop.execute(() -> finish(resolver.settings(), query, tcp, started, outcome, answer));
+            loop.execute(() -> finish(resolver.settings(), query, tcp, started, outcome, callback));
         });
     }
 
@@ -115,45 +115,45 @@ final class Responder {
             boolean tcp,
             long started,
             Outcome<Resolved> outcome,
-            Consumer<@Nullable ByteBuf> answer) {
+            Consumer<@Nullable ByteBuf> callback) {
         waiting--;
-        long took = clock.nanoTime() - started;
-        telemetry.responded(query.question(), took);
+        long elapsed = clock.nanoTime() - started;
+        telemetry.responded(query.question(), elapsed);
         switch (outcome) {
             // Each recursor has its own timeout, so late upstream responses are not dropped.
-            case Outcome.Success<Resolved>(Resolved.Theirs(byte[] message)) ->
-                answer.accept(passedOn(settings, query, tcp, message));
-            case Outcome.Success<Resolved>(Resolved.Ours ours) -> {
-                if (took > LATEST_NANOS && !settings.recurses()) {
+            case Outcome.Success<Resolved>(Resolved.Relayed(byte[] message)) ->
+                callback.accept(relay(settings, query, tcp, message));
+            case Outcome.Success<Resolved>(Resolved.Local local) -> {
+                if (elapsed > MAX_DELAY_NANOS && !settings.recurses()) {
                     telemetry.dropped();
-                    answer.accept(null);
+                    callback.accept(null);
                     return;
                 }
-                answer.accept(assembled(settings, ours.forSubnet() ? query.withSubnetAsScope() : query, tcp, ours));
+                callback.accept(assemble(settings, local.forSubnet() ? query.withSubnetAsScope() : query, tcp, local));
             }
-            case Outcome.Failure<Resolved>(Throwable cause) -> answer.accept(failed(settings, query, tcp, cause));
+            case Outcome.Failure<Resolved>(Throwable cause) -> callback.accept(failed(settings, query, tcp, cause));
         }
     }
 
-    private ByteBuf passedOn(DnsSettings settings, Query query, boolean tcp, byte[] message) {
-        byte[] bytes = UpstreamMessages.answer(
+    private ByteBuf relay(DnsSettings settings, Query query, boolean tcp, byte[] message) {
+        byte[] bytes = UpstreamMessages.response(
                 message, query, Limits.of(query, tcp, settings).bytes());
         return buffers.buffer(bytes.length).writeBytes(bytes);
     }
 
-    private @Nullable ByteBuf assembled(DnsSettings settings, Query query, boolean tcp, Resolved.Ours ours) {
-        Assembler.Manner manner = new Assembler.Manner(
+    private @Nullable ByteBuf assemble(DnsSettings settings, Query query, boolean tcp, Resolved.Local local) {
+        Assembler.ResponseOptions options = new Assembler.ResponseOptions(
                 Limits.of(query, tcp, settings), settings.truncationFlag(), settings.recurses(), (int)
                         (clock.wallMillis() / 1000));
-        int length = assembler.assemble(ours.template(), query, manner);
+        int length = assembler.assemble(local.template(), query, options);
         if (length >= 0) {
             return length == 0 ? null : copy(length);
         }
         try {
-            Draft draft = ours.again().draft();
+            Draft draft = local.draftSupplier().draft();
             Collections.shuffle(draft.answers(), Random.from(random));
             Template ordered = Template.of(query.question(), draft.ordered(), settings.compress());
-            int again = assembler.assemble(ordered, query, manner);
+            int again = assembler.assemble(ordered, query, options);
             return again <= 0 ? null : copy(again);
         } catch (UnwritableException e) {
             return failed(settings, query, tcp, e);
@@ -168,10 +168,10 @@ final class Responder {
         if (cause instanceof UnwritableException) {
             return null;
         }
-        Resolved.Again again = () -> Draft.of(ResponseCodes.SERVER_FAILURE);
+        Resolved.DraftSupplier again = () -> Draft.of(ResponseCodes.SERVER_FAILURE);
         try {
             Template template = Template.of(query.question(), again.draft(), settings.compress());
-            return assembled(settings, query, tcp, new Resolved.Ours(template, again));
+            return assemble(settings, query, tcp, new Resolved.Local(template, again));
         } catch (UnwritableException e) {
             return null;
         }

@@ -20,16 +20,16 @@ final class TcpQueries extends SimpleChannelInboundHandler<ByteBuf> {
     private static final int MAX_IN_FLIGHT = 64;
 
     private final Responder responder;
-    private final Runnable gone;
+    private final Runnable onClose;
     private int inFlight;
     private boolean reading;
 
     /**
-     * @param gone called once, when the connection is closed
+     * @param onClose called once, when the connection is closed
      */
-    TcpQueries(Responder responder, Runnable gone) {
+    TcpQueries(Responder responder, Runnable onClose) {
         this.responder = responder;
-        this.gone = gone;
+        this.onClose = onClose;
     }
 
     @Override
@@ -42,19 +42,19 @@ final class TcpQueries extends SimpleChannelInboundHandler<ByteBuf> {
         }
         reading = true;
         InetAddress client = ((InetSocketAddress) context.channel().remoteAddress()).getAddress();
-        responder.respond(packet, packet.length, true, client, answer -> send(context, answer));
+        responder.respond(packet, packet.length, true, client, response -> send(context, response));
     }
 
-    private void send(ChannelHandlerContext context, @Nullable ByteBuf answer) {
+    private void send(ChannelHandlerContext context, @Nullable ByteBuf response) {
         inFlight--;
         if (inFlight == MAX_IN_FLIGHT / 2 || inFlight == 0) {
             context.channel().config().setAutoRead(context.channel().isWritable());
         }
-        if (answer == null) {
+        if (response == null) {
             return;
         }
-        context.write(context.alloc().buffer(2).writeShort(answer.readableBytes()), context.voidPromise());
-        context.write(answer, context.voidPromise());
+        context.write(context.alloc().buffer(2).writeShort(response.readableBytes()), context.voidPromise());
+        context.write(response, context.voidPromise());
         if (!reading) {
             context.flush();
         }
@@ -85,6 +85,6 @@ final class TcpQueries extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        gone.run();
+        onClose.run();
     }
 }

@@ -20,19 +20,19 @@ final class UdpQueries extends ChannelInboundHandlerAdapter {
     private static final Logger log = LoggerFactory.getLogger("agent.dns");
 
     private final Responder responder;
-    private final @Nullable PerAddressSockets requested;
+    private final @Nullable PerAddressSockets perAddress;
     private final @Nullable Ipv6Sockets ipv6;
     private final byte[] packet = new byte[DnsListener.MAX_DATAGRAM_LENGTH];
     private boolean reading;
 
     /**
-     * @param requested the per-address sockets, if this is a wildcard socket
+     * @param perAddress the per-address sockets, if this is a wildcard socket
      * @param ipv6 the per-address sockets for IPv6
      */
-    UdpQueries(Responder responder, @Nullable PerAddressSockets requested, @Nullable Ipv6Sockets ipv6) {
+    UdpQueries(Responder responder, @Nullable PerAddressSockets perAddress, @Nullable Ipv6Sockets ipv6) {
         this.ipv6 = ipv6;
         this.responder = responder;
-        this.requested = requested;
+        this.perAddress = perAddress;
     }
 
     @Override
@@ -51,7 +51,7 @@ final class UdpQueries extends ChannelInboundHandlerAdapter {
             }
             reading = true;
             responder.respond(
-                    packet, length, false, sender.getAddress(), answer -> send(context, sender, recipient, answer));
+                    packet, length, false, sender.getAddress(), response -> send(context, sender, recipient, response));
         } finally {
             datagram.release();
         }
@@ -61,15 +61,15 @@ final class UdpQueries extends ChannelInboundHandlerAdapter {
             ChannelHandlerContext context,
             InetSocketAddress sender,
             InetSocketAddress recipient,
-            @Nullable ByteBuf answer) {
-        if (answer == null) {
+            @Nullable ByteBuf response) {
+        if (response == null) {
             return;
         }
-        DatagramPacket packet = new DatagramPacket(answer, sender);
-        if (requested != null
+        DatagramPacket packet = new DatagramPacket(response, sender);
+        if (perAddress != null
                 && !(sender.getAddress() instanceof Inet6Address)
                 && !recipient.getAddress().isAnyLocalAddress()) {
-            requested.answering(
+            perAddress.withSocket(
                     recipient, context.channel(), socket -> socket.writeAndFlush(packet, socket.voidPromise()));
             return;
         }

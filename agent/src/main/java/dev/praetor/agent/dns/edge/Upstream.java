@@ -47,7 +47,7 @@ final class Upstream {
         Bootstrap bootstrap = new Bootstrap()
                 .group(group)
                 .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-                .handler(new Conversation(reply, question, id, tcp));
+                .handler(new QueryInitializer(reply, question, id, tcp));
         if (tcp) {
             // Rely on the deadline below instead.
             bootstrap.channel(transport.stream()).option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0);
@@ -60,7 +60,7 @@ final class Upstream {
         Channel channel = connecting.channel();
         Future<?> deadline = channel.eventLoop()
                 .schedule(
-                        () -> end(channel, reply, new IOException("no response from " + server)),
+                        () -> abort(channel, reply, new IOException("no response from " + server)),
                         timeout.toNanos(),
                         TimeUnit.NANOSECONDS);
         channel.closeFuture().addListener(closed -> {
@@ -69,7 +69,7 @@ final class Upstream {
         });
         connecting.addListener(done -> {
             if (!done.isSuccess()) {
-                end(channel, reply, new IOException("cannot reach " + server));
+                abort(channel, reply, new IOException("cannot reach " + server));
                 return;
             }
             send(channel, message, tcp);
@@ -89,20 +89,20 @@ final class Upstream {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // no need to wait for the close
-    private static void end(Channel channel, PendingReply<byte[]> reply, IOException cause) {
+    private static void abort(Channel channel, PendingReply<byte[]> reply, IOException cause) {
         reply.fail(cause);
         channel.close();
     }
 
     /** Handles the socket of one query. */
-    private static final class Conversation extends ChannelInitializer<Channel> {
+    private static final class QueryInitializer extends ChannelInitializer<Channel> {
 
         private final PendingReply<byte[]> reply;
         private final DnsQuestion question;
         private final int id;
         private final boolean tcp;
 
-        private Conversation(PendingReply<byte[]> reply, DnsQuestion question, int id, boolean tcp) {
+        private QueryInitializer(PendingReply<byte[]> reply, DnsQuestion question, int id, boolean tcp) {
             this.reply = reply;
             this.question = question;
             this.id = id;
@@ -112,10 +112,11 @@ final class Upstream {
         @Override
         protected void initChannel(Channel channel) {
             if (tcp) {
-                channel.pipeline().addLast(new LengthFieldBasedFrameDecoder(MAX_BYTES + 2, 0, 2, 0, 2), new Streamed());
+                channel.pipeline()
+                        .addLast(new LengthFieldBasedFrameDecoder(MAX_BYTES + 2, 0, 2, 0, 2), new TcpHandler());
                 return;
             }
-            channel.pipeline().addLast(new Datagrams());
+            channel.pipeline().addLast(new UdpHandler());
         }
 
         private void received(Channel channel, ByteBuf content) {
@@ -132,7 +133,7 @@ final class Upstream {
             channel.close();
         }
 
-        private final class Streamed extends SimpleChannelInboundHandler<ByteBuf> {
+        private final class TcpHandler extends SimpleChannelInboundHandler<ByteBuf> {
             @Override
             protected void channelRead0(ChannelHandlerContext context, ByteBuf message) {
                 received(context.channel(), message);
@@ -146,7 +147,7 @@ final class Upstream {
             }
         }
 
-        private final class Datagrams extends SimpleChannelInboundHandler<DatagramPacket> {
+        private final class UdpHandler extends SimpleChannelInboundHandler<DatagramPacket> {
             @Override
             protected void channelRead0(ChannelHandlerContext context, DatagramPacket packet) {
                 received(context.channel(), packet.content());

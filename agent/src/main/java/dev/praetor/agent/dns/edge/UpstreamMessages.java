@@ -19,28 +19,28 @@ final class UpstreamMessages {
     static byte[] query(Query query, int id) {
         MessageWriter writer = new MessageWriter(false);
         Query.Edns edns = query.edns();
-        writer.word(id);
-        writer.word(query.flags()
+        writer.writeShort(id);
+        writer.writeShort(query.flags()
                 & (Flags.OPCODE | Flags.RECURSION_DESIRED | Flags.CHECKING_DISABLED | Flags.AUTHENTIC_DATA));
-        writer.word(1);
-        writer.word(0);
-        writer.word(0);
-        writer.word(edns == null ? 0 : 1);
+        writer.writeShort(1);
+        writer.writeShort(0);
+        writer.writeShort(0);
+        writer.writeShort(edns == null ? 0 : 1);
         writer.question(query.question());
         if (edns == null) {
             return writer.toByteArray();
         }
         byte[] subnet = edns.subnet();
-        writer.opaque(new byte[1]);
-        writer.word(RecordTypes.OPT);
-        writer.word(edns.udpSize());
-        writer.word(0);
-        writer.word(edns.dnssec() ? DNSSEC : 0);
-        writer.word(subnet == null ? 0 : subnet.length + 4);
+        writer.writeBytes(new byte[1]);
+        writer.writeShort(RecordTypes.OPT);
+        writer.writeShort(edns.udpSize());
+        writer.writeShort(0);
+        writer.writeShort(edns.dnssec() ? DNSSEC : 0);
+        writer.writeShort(subnet == null ? 0 : subnet.length + 4);
         if (subnet != null) {
-            writer.word(8);
-            writer.word(subnet.length);
-            writer.opaque(subnet);
+            writer.writeShort(8);
+            writer.writeShort(subnet.length);
+            writer.writeBytes(subnet);
         }
         return writer.toByteArray();
     }
@@ -49,19 +49,19 @@ final class UpstreamMessages {
      * Returns a response with the client's ID. If it exceeds the limit, only the question remains and the TC flag is
      * set.
      */
-    static byte[] answer(byte[] message, Query query, int limit) {
-        byte[] answer = message.clone();
+    static byte[] response(byte[] message, Query query, int limit) {
+        byte[] relayed = message.clone();
         if (message.length > limit) {
             DnsQuestion question = query.question();
             MessageWriter writer = new MessageWriter(false);
-            writer.opaque(Arrays.copyOf(message, QueryParser.HEADER));
+            writer.writeBytes(Arrays.copyOf(message, QueryParser.HEADER));
             writer.question(question);
-            answer = writer.toByteArray();
-            answer[2] |= (byte) (Flags.TRUNCATED >> 8);
-            Arrays.fill(answer, 6, QueryParser.HEADER, (byte) 0);
+            relayed = writer.toByteArray();
+            relayed[2] |= (byte) (Flags.TRUNCATED >> 8);
+            Arrays.fill(relayed, 6, QueryParser.HEADER, (byte) 0);
         }
-        answer[0] = (byte) (query.id() >> 8);
-        answer[1] = (byte) query.id();
-        return answer;
+        relayed[0] = (byte) (query.id() >> 8);
+        relayed[1] = (byte) query.id();
+        return relayed;
     }
 }

@@ -45,8 +45,8 @@ public final class DnsName {
         byte[] out = new byte[MAX_BYTES + 1];
         int lengthAt = 0;
         int end = 1;
-        for (int at = 0; at < in.length; at++) {
-            int next = in[at];
+        for (int position = 0; position < in.length; position++) {
+            int next = in[position];
             if (next == '.') {
                 if (end == lengthAt + 1 || end - lengthAt - 1 > MAX_LABEL_BYTES) {
                     return null;
@@ -54,10 +54,10 @@ public final class DnsName {
                 out[lengthAt] = (byte) (end - lengthAt - 1);
                 lengthAt = end++;
             } else {
-                if (next == '\\' && at + 1 < in.length) {
-                    boolean digits = Escapes.isDecimal(in, at + 1);
-                    next = digits ? Escapes.decimal(in, at + 1) : in[at + 1];
-                    at += digits ? 3 : 1;
+                if (next == '\\' && position + 1 < in.length) {
+                    boolean digits = Escapes.isDecimal(in, position + 1);
+                    next = digits ? Escapes.decimal(in, position + 1) : in[position + 1];
+                    position += digits ? 3 : 1;
                 }
                 out[end++] = (byte) next;
             }
@@ -81,7 +81,7 @@ public final class DnsName {
     }
 
     /** Returns a byte of the wire encoding. */
-    int at(int index) {
+    int byteAt(int index) {
         return wire[index] & 0xFF;
     }
 
@@ -95,18 +95,18 @@ public final class DnsName {
         if (start < 0) {
             return false;
         }
-        int at = 0;
-        while (at < start) {
-            at += 1 + wire[at];
+        int position = 0;
+        while (position < start) {
+            position += 1 + wire[position];
         }
-        return at == start && equalsIgnoreCase(wire, start, other.wire);
+        return position == start && equalsIgnoreCase(wire, start, other.wire);
     }
 
     /**
      * Returns the suffix that corresponds to a {@linkplain #isAtOrBelow parent domain}, preserving this name's case.
      */
-    public DnsName suffix(DnsName like) {
-        return new DnsName(Arrays.copyOfRange(wire, wire.length - like.wire.length, wire.length));
+    public DnsName suffix(DnsName parent) {
+        return new DnsName(Arrays.copyOfRange(wire, wire.length - parent.wire.length, wire.length));
     }
 
     /** Returns this name with its end replaced by the given suffix. The length does not change. */
@@ -117,26 +117,26 @@ public final class DnsName {
     }
 
     /** Returns the labels before the given suffix, with special characters escaped. */
-    public List<String> labelsAbove(DnsName suffix) {
+    public List<String> labelsBefore(DnsName suffix) {
         List<String> labels = new ArrayList<>(6);
-        for (int at = 0; at < wire.length - suffix.wire.length; at += 1 + wire[at]) {
-            labels.add(label(at));
+        for (int position = 0; position < wire.length - suffix.wire.length; position += 1 + wire[position]) {
+            labels.add(label(position));
         }
         return labels;
     }
 
-    private String label(int at) {
-        int end = at + 1 + wire[at];
-        for (int i = at + 1; i < end; i++) {
-            if (Escapes.needsOne(wire[i] & 0xFF)) {
-                StringBuilder text = new StringBuilder(wire[at] + 8);
-                for (int each = at + 1; each < end; each++) {
+    private String label(int position) {
+        int end = position + 1 + wire[position];
+        for (int i = position + 1; i < end; i++) {
+            if (Escapes.needsEscape(wire[i] & 0xFF)) {
+                StringBuilder text = new StringBuilder(wire[position] + 8);
+                for (int each = position + 1; each < end; each++) {
                     Escapes.append(text, wire[each] & 0xFF);
                 }
                 return text.toString();
             }
         }
-        return new String(wire, at + 1, wire[at], StandardCharsets.ISO_8859_1);
+        return new String(wire, position + 1, wire[position], StandardCharsets.ISO_8859_1);
     }
 
     private static boolean equalsIgnoreCase(byte[] longer, int start, byte[] shorter) {
@@ -175,7 +175,7 @@ public final class DnsName {
     }
 
     /** Prepends labels to this name. Returns {@code null} if a label is invalid or the result is too long. */
-    public @Nullable DnsName under(String labels) {
+    public @Nullable DnsName prepend(String labels) {
         DnsName before = parse(labels);
         if (before == null || before.wire.length + wire.length - 1 > MAX_BYTES) {
             return null;
@@ -202,8 +202,8 @@ public final class DnsName {
             return ".";
         }
         StringBuilder text = new StringBuilder(wire.length);
-        for (int at = 0; wire[at] != 0; at += 1 + wire[at]) {
-            for (int i = at + 1; i <= at + wire[at]; i++) {
+        for (int position = 0; wire[position] != 0; position += 1 + wire[position]) {
+            for (int i = position + 1; i <= position + wire[position]; i++) {
                 Escapes.append(text, wire[i] & 0xFF);
             }
             text.append('.');

@@ -6,45 +6,45 @@ final class Escapes {
     private Escapes() {}
 
     /** Returns whether a three-digit byte value starts at the offset. */
-    static boolean isDecimal(byte[] text, int at) {
-        if (at + 2 >= text.length) {
+    static boolean isDecimal(byte[] text, int offset) {
+        if (offset + 2 >= text.length) {
             return false;
         }
-        for (int i = at; i < at + 3; i++) {
+        for (int i = offset; i < offset + 3; i++) {
             if (text[i] < '0' || text[i] > '9') {
                 return false;
             }
         }
-        return decimal(text, at) <= 255;
+        return decimal(text, offset) <= 255;
     }
 
-    static int decimal(byte[] text, int at) {
-        return (text[at] - '0') * 100 + (text[at + 1] - '0') * 10 + (text[at + 2] - '0');
+    static int decimal(byte[] text, int offset) {
+        return (text[offset] - '0') * 100 + (text[offset + 1] - '0') * 10 + (text[offset + 2] - '0');
     }
 
     /** Returns whether a label byte must be escaped. */
-    static boolean needsOne(int each) {
-        return each <= ' ' || each >= 127 || isSpecial(each);
+    static boolean needsEscape(int octet) {
+        return octet <= ' ' || octet >= 127 || isSpecial(octet);
     }
 
-    private static boolean isSpecial(int each) {
-        return switch (each) {
+    private static boolean isSpecial(int octet) {
+        return switch (octet) {
             case '.', '\\', '"', '\'', '(', ')', ';', '@' -> true;
             default -> false;
         };
     }
 
     /** Appends a byte of a label. */
-    static void append(StringBuilder text, int each) {
-        if (each == ' ' || isSpecial(each)) {
-            text.append('\\').append((char) each);
-        } else if (needsOne(each)) {
+    static void append(StringBuilder text, int octet) {
+        if (octet == ' ' || isSpecial(octet)) {
+            text.append('\\').append((char) octet);
+        } else if (needsEscape(octet)) {
             text.append('\\')
-                    .append((char) ('0' + each / 100))
-                    .append((char) ('0' + each / 10 % 10))
-                    .append((char) ('0' + each % 10));
+                    .append((char) ('0' + octet / 100))
+                    .append((char) ('0' + octet / 10 % 10))
+                    .append((char) ('0' + octet % 10));
         } else {
-            text.append((char) each);
+            text.append((char) octet);
         }
     }
 }

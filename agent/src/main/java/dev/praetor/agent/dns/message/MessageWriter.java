@@ -10,7 +10,7 @@ import java.util.Arrays;
 public final class MessageWriter {
 
     /** Compression pointers can only refer to offsets below this value. */
-    public static final int POINTABLE = 0x4000;
+    public static final int MAX_POINTER_OFFSET = 0x4000;
 
     private static final int POINTER = 0xC000;
 
@@ -52,19 +52,19 @@ public final class MessageWriter {
         return Arrays.copyOf(pointers, pointerCount);
     }
 
-    public void word(int value) {
+    public void writeShort(int value) {
         ensureCapacity(2);
         bytes[end++] = (byte) (value >> 8);
         bytes[end++] = (byte) value;
     }
 
-    private void number(int value) {
-        word(value >>> 16);
-        word(value & 0xFFFF);
+    private void writeInt(int value) {
+        writeShort(value >>> 16);
+        writeShort(value & 0xFFFF);
     }
 
     /** Writes raw bytes. */
-    public void opaque(byte[] data) {
+    public void writeBytes(byte[] data) {
         ensureCapacity(data.length);
         System.arraycopy(data, 0, bytes, end, data.length);
         end += data.length;
@@ -78,8 +78,8 @@ public final class MessageWriter {
 
     public void question(DnsQuestion question) {
         name(question.name(), true);
-        word(question.type());
-        word(question.recordClass());
+        writeShort(question.type());
+        writeShort(question.recordClass());
     }
 
     /**
@@ -89,11 +89,11 @@ public final class MessageWriter {
      */
     public void record(ResourceRecord record) throws UnwritableException {
         name(record.owner(), true);
-        word(record.type());
-        word(RecordTypes.CLASS_IN);
-        number(record.ttl());
+        writeShort(record.type());
+        writeShort(RecordTypes.CLASS_IN);
+        writeInt(record.ttl());
         int lengthAt = end;
-        word(0);
+        writeShort(0);
         data(record.data());
         int length = end - lengthAt - 2;
         bytes[lengthAt] = (byte) (length >> 8);
@@ -102,11 +102,11 @@ public final class MessageWriter {
 
     private void data(Data data) throws UnwritableException {
         switch (data) {
-            case Data.Address address -> opaque(address.bytes());
+            case Data.Address address -> writeBytes(address.bytes());
             case Data.Service service -> {
-                word(service.priority());
-                word(service.weight());
-                word(service.port());
+                writeShort(service.priority());
+                writeShort(service.weight());
+                writeShort(service.port());
                 name(service.target(), false);
             }
             case Data.Text text -> {
@@ -115,41 +115,41 @@ public final class MessageWriter {
                 }
                 ensureCapacity(1);
                 bytes[end++] = (byte) text.string().length;
-                opaque(text.string());
+                writeBytes(text.string());
             }
             case Data.Pointer pointer -> name(pointer.name(), true);
             case Data.Authority authority -> {
                 name(authority.server(), true);
                 name(authority.mailbox(), true);
-                number(0);
-                number(authority.refresh());
-                number(authority.retry());
-                number(authority.expire());
-                number(authority.minimum());
+                writeInt(0);
+                writeInt(authority.refresh());
+                writeInt(authority.retry());
+                writeInt(authority.expire());
+                writeInt(authority.minimum());
             }
-            case Data.Opaque opaque -> opaque(opaque.bytes());
+            case Data.Opaque opaque -> writeBytes(opaque.bytes());
         }
     }
 
-    private void name(DnsName name, boolean pointing) {
+    private void name(DnsName name, boolean allowPointer) {
         int start = end;
         ensureCapacity(name.length());
         name.copyTo(bytes, start);
-        int at = 0;
-        while (name.at(at) != 0) {
-            int known = compress ? remembered(name, at, start + at) : 0;
-            if (known > 0 && pointing) {
-                end = start + at;
-                notePointer();
-                word(POINTER | known);
+        int offset = 0;
+        while (name.byteAt(offset) != 0) {
+            int known = compress ? findOrAddSuffix(name, offset, start + offset) : 0;
+            if (known > 0 && allowPointer) {
+                end = start + offset;
+                recordPointer();
+                writeShort(POINTER | known);
                 return;
             }
-            at += 1 + name.at(at);
+            offset += 1 + name.byteAt(offset);
         }
         end = start + name.length();
     }
 
-    private void notePointer() {
+    private void recordPointer() {
         if (pointerCount == pointers.length) {
             pointers = Arrays.copyOf(pointers, pointerCount * 2);
         }
@@ -160,7 +160,7 @@ public final class MessageWriter {
      * Returns the offset of an earlier copy of the name's suffix. If there is none, records this position and returns
      * 0.
      */
-    private int remembered(DnsName name, int from, int position) {
+    private int findOrAddSuffix(DnsName name, int from, int position) {
         if (suffixCount * 2 >= suffixes.length) {
             grow();
         }
@@ -171,7 +171,7 @@ public final class MessageWriter {
             }
             slot = slot + 1 & suffixes.length - 1;
         }
-        if (position < POINTABLE) {
+        if (position < MAX_POINTER_OFFSET) {
             suffixes[slot] = position;
             suffixCount++;
         }
@@ -179,12 +179,12 @@ public final class MessageWriter {
     }
 
     private boolean matchesAt(int position, DnsName name, int from) {
-        int at = position;
+        int offset = position;
         for (int i = from; i < name.length(); i++) {
-            while ((bytes[at] & 0xC0) == 0xC0 && isLabelStart(name, from, i)) {
-                at = (bytes[at] & 0x3F) << 8 | bytes[at + 1] & 0xFF;
+            while ((bytes[offset] & 0xC0) == 0xC0 && isLabelStart(name, from, i)) {
+                offset = (bytes[offset] & 0x3F) << 8 | bytes[offset + 1] & 0xFF;
             }
-            if ((bytes[at++] & 0xFF) != name.at(i)) {
+            if ((bytes[offset++] & 0xFF) != name.byteAt(i)) {
                 return false;
             }
         }
@@ -192,24 +192,24 @@ public final class MessageWriter {
     }
 
     private static boolean isLabelStart(DnsName name, int from, int index) {
-        int at = from;
-        while (at < index) {
-            at += 1 + name.at(at);
+        int offset = from;
+        while (offset < index) {
+            offset += 1 + name.byteAt(offset);
         }
-        return at == index;
+        return offset == index;
     }
 
     /** Hashes the name at a position, following pointers. */
     private static int hash(byte[] bytes, int position) {
         int hash = 17;
-        int at = position;
-        while (bytes[at] != 0) {
-            if ((bytes[at] & 0xC0) == 0xC0) {
-                at = (bytes[at] & 0x3F) << 8 | bytes[at + 1] & 0xFF;
+        int offset = position;
+        while (bytes[offset] != 0) {
+            if ((bytes[offset] & 0xC0) == 0xC0) {
+                offset = (bytes[offset] & 0x3F) << 8 | bytes[offset + 1] & 0xFF;
             } else {
-                int labelEnd = at + 1 + bytes[at];
-                while (at < labelEnd) {
-                    hash = hash * 31 + bytes[at++];
+                int labelEnd = offset + 1 + bytes[offset];
+                while (offset < labelEnd) {
+                    hash = hash * 31 + bytes[offset++];
                 }
             }
         }

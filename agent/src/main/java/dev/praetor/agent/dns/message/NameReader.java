@@ -29,38 +29,38 @@ final class NameReader {
     /** Reads the name at an offset. Returns {@code null} if it is malformed. */
     @Nullable
     DnsName read(int start) {
-        int at = start;
+        int offset = start;
         int lowest = start;
         int length = 0;
         next = -1;
-        while (at < end) {
-            int label = message[at] & 0xFF;
+        while (offset < end) {
+            int label = message[offset] & 0xFF;
             if (label == 0) {
                 if (length == DnsName.MAX_BYTES) {
                     return null;
                 }
                 name[length++] = 0;
-                next = next < 0 ? at + 1 : next;
+                next = next < 0 ? offset + 1 : next;
                 return DnsName.ofWire(Arrays.copyOf(name, length));
             }
             if ((label & POINTER) == POINTER) {
-                if (at + 1 >= end) {
+                if (offset + 1 >= end) {
                     return null;
                 }
-                next = next < 0 ? at + 2 : next;
-                int target = (label & ~POINTER) << 8 | message[at + 1] & 0xFF;
+                next = next < 0 ? offset + 2 : next;
+                int target = (label & ~POINTER) << 8 | message[offset + 1] & 0xFF;
                 if (target >= lowest) {
                     return null;
                 }
                 lowest = target;
-                at = target;
+                offset = target;
             } else {
-                if ((label & POINTER) != 0 || at + 1 + label > end || length + 1 + label > DnsName.MAX_BYTES) {
+                if ((label & POINTER) != 0 || offset + 1 + label > end || length + 1 + label > DnsName.MAX_BYTES) {
                     return null;
                 }
-                System.arraycopy(message, at, name, length, 1 + label);
+                System.arraycopy(message, offset, name, length, 1 + label);
                 length += 1 + label;
-                at += 1 + label;
+                offset += 1 + label;
             }
         }
         return null;

@@ -18,7 +18,7 @@ public final class QueryParser {
     public sealed interface Result {}
 
     /** A query to answer. */
-    public record Understood(Query query) implements Result {}
+    public record Parsed(Query query) implements Result {}
 
     /**
      * A packet that gets an error response.
@@ -58,48 +58,48 @@ public final class QueryParser {
             return new Refused(id, flags, ResponseCodes.FORMAT_ERROR, null);
         }
         // A missing type or class is read as zero.
-        int at = names.next();
-        int type = at + 2 <= length ? word(packet, at) : 0;
-        int recordClass = at + 4 <= length ? word(packet, at + 2) : 0;
+        int offset = names.next();
+        int type = offset + 2 <= length ? word(packet, offset) : 0;
+        int recordClass = offset + 4 <= length ? word(packet, offset + 2) : 0;
         DnsQuestion question = new DnsQuestion(name, type, recordClass);
         int records = word(packet, 6) + word(packet, 8) + word(packet, 10);
         return records == 0
-                ? new Understood(new Query(id, flags, question, null))
-                : withRecords(packet, length, names, at + 4, records, new Query(id, flags, question, null));
+                ? new Parsed(new Query(id, flags, question, null))
+                : withRecords(packet, length, names, offset + 4, records, new Query(id, flags, question, null));
     }
 
     private static Result withRecords(
             byte[] packet, int length, NameReader names, int start, int records, Query query) {
         Refused refused = new Refused(query.id(), query.flags(), ResponseCodes.FORMAT_ERROR, query.question());
         Query.Edns edns = null;
-        int at = start;
+        int offset = start;
         // Tolerate records that the header counts but the packet lacks.
-        for (int i = 0; i < records && at < length; i++) {
-            if (names.read(at) == null || names.next() + 10 > length) {
+        for (int i = 0; i < records && offset < length; i++) {
+            if (names.read(offset) == null || names.next() + 10 > length) {
                 return refused;
             }
-            at = names.next();
-            int type = word(packet, at);
-            int dataEnd = at + 10 + word(packet, at + 8);
+            offset = names.next();
+            int type = word(packet, offset);
+            int dataEnd = offset + 10 + word(packet, offset + 8);
             if (dataEnd > length) {
                 return refused;
             }
             if (type == RecordTypes.OPT) {
-                edns = edns(packet, at, dataEnd);
+                edns = edns(packet, offset, dataEnd);
                 if (edns == null) {
                     return refused;
                 }
             }
-            at = dataEnd;
+            offset = dataEnd;
         }
-        return new Understood(new Query(query.id(), query.flags(), query.question(), edns));
+        return new Parsed(new Query(query.id(), query.flags(), query.question(), edns));
     }
 
-    private static Query.@Nullable Edns edns(byte[] packet, int at, int dataEnd) {
-        int size = word(packet, at + 2);
-        int extended = word(packet, at + 4) << 16 | word(packet, at + 6);
+    private static Query.@Nullable Edns edns(byte[] packet, int offset, int dataEnd) {
+        int size = word(packet, offset + 2);
+        int extended = word(packet, offset + 4) << 16 | word(packet, offset + 6);
         byte[] subnet = null;
-        int option = at + 10;
+        int option = offset + 10;
         while (option < dataEnd) {
             if (option + 4 > dataEnd) {
                 return null;
@@ -124,23 +124,23 @@ public final class QueryParser {
      * Returns the option data with the scope set to zero for echoing, or {@code null} if it is malformed (RFC 7871
      * section 6).
      */
-    private static byte @Nullable [] subnet(byte[] packet, int at, int length) {
+    private static byte @Nullable [] subnet(byte[] packet, int offset, int length) {
         if (length < 4) {
             return null;
         }
-        int family = word(packet, at);
-        int bits = packet[at + 2] & 0xFF;
+        int family = word(packet, offset);
+        int bits = packet[offset + 2] & 0xFF;
         int max = family == 1 ? 32 : family == 2 ? 128 : 0;
         if (bits > max || length - 4 > max / 8) {
             return null;
         }
         byte[] data = new byte[length];
-        System.arraycopy(packet, at, data, 0, length);
+        System.arraycopy(packet, offset, data, 0, length);
         data[3] = 0;
         return data;
     }
 
-    private static int word(byte[] packet, int at) {
-        return (packet[at] & 0xFF) << 8 | packet[at + 1] & 0xFF;
+    private static int word(byte[] packet, int offset) {
+        return (packet[offset] & 0xFF) << 8 | packet[offset + 1] & 0xFF;
     }
 }

@@ -36,10 +36,10 @@ public final class ResponseReader {
         List<ResourceRecord> records = new ArrayList<>();
         NameReader names = new NameReader(message, message.length);
         names.read(QueryParser.HEADER);
-        int at = names.next() + 4;
+        int offset = names.next() + 4;
         int count = Math.min(word(message, 6), MAX_RECORDS);
         for (int i = 0; i < count; i++) {
-            DnsName owner = names.read(at);
+            DnsName owner = names.read(offset);
             int head = names.next();
             if (owner == null || head + 10 > message.length) {
                 return records;
@@ -54,7 +54,7 @@ public final class ResponseReader {
             if (data != null) {
                 records.add(new ResourceRecord(owner, type, ttl, data));
             }
-            at = end;
+            offset = end;
         }
         return records;
     }
@@ -77,7 +77,7 @@ public final class ResponseReader {
         };
     }
 
-    private static int word(byte[] message, int at) {
-        return (message[at] & 0xFF) << 8 | message[at + 1] & 0xFF;
+    private static int word(byte[] message, int offset) {
+        return (message[offset] & 0xFF) << 8 | message[offset + 1] & 0xFF;
     }
 }

@@ -55,9 +55,9 @@ final class BuiltInFiles {
     private static Map<String, byte[]> ofDirectory(URL document) throws IOException {
         Path root;
         try {
-            URI place = document.toURI();
+            URI uri = document.toURI();
             // Files.walk would find nothing in a directory that is a symbolic link.
-            root = Path.of(place).resolveSibling("").toRealPath();
+            root = Path.of(uri).resolveSibling("").toRealPath();
         } catch (URISyntaxException e) {
             throw new IOException(e);
         }

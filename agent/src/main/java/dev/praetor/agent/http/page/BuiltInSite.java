@@ -30,14 +30,14 @@ final class BuiltInSite implements Site {
      */
     BuiltInSite(Map<String, byte[]> built, IndexHtml settings) {
         built.forEach(this::add);
-        add(DOCUMENT, settings.filled(built.getOrDefault(DOCUMENT, new byte[0])));
-        document = files.getOrDefault(DOCUMENT, UiLookup.NOTHING);
+        add(DOCUMENT, settings.render(built.getOrDefault(DOCUMENT, new byte[0])));
+        document = files.getOrDefault(DOCUMENT, UiLookup.NOT_FOUND);
     }
 
     private void add(String name, byte[] bytes) {
         files.put(
                 name,
-                new UiLookup.Whole(
+                new UiLookup.InMemory(
                         PageFile.of(name, bytes), HASHED.matcher(name).matches()));
     }
 
@@ -48,7 +48,7 @@ final class BuiltInSite implements Site {
 
     @Override
     public UiLookup find(PageAddress address) {
-        return files.getOrDefault(address.name(), address.isAsset() ? UiLookup.NOTHING : document);
+        return files.getOrDefault(address.name(), address.isAsset() ? UiLookup.NOT_FOUND : document);
     }
 
     @Override

@@ -22,7 +22,7 @@ final class ConsulTemplate {
                     + " *}}");
 
     /** A block between an action and its {@code end}. */
-    private record Part(boolean shown, Object item) {}
+    private record Block(boolean visible, Object item) {}
 
     private final Map<String, Object> values;
 
@@ -36,23 +36,23 @@ final class ConsulTemplate {
     /**
      * @param html the template decoded as ISO 8859-1; the result uses the same representation
      */
-    String filled(String html) {
+    String render(String html) {
         StringBuilder out = new StringBuilder(html.length());
-        Deque<Part> parts = new ArrayDeque<>();
-        parts.push(new Part(true, ""));
+        Deque<Block> parts = new ArrayDeque<>();
+        parts.push(new Block(true, ""));
         Matcher action = ACTION.matcher(html);
         int from = 0;
         while (action.find()) {
-            Part part = parts.element();
-            if (part.shown()) {
-                out.append(html, from, action.start()).append(shown(action, part.item()));
+            Block part = parts.element();
+            if (part.visible()) {
+                out.append(html, from, action.start()).append(expand(action, part.item()));
             }
             from = action.end();
             String condition = action.group("condition");
             if (condition != null) {
                 Object value = values.get(condition);
-                parts.push(new Part(
-                        part.shown() && isPresent(value), value instanceof List<?> list ? list.getFirst() : ""));
+                parts.push(new Block(
+                        part.visible() && isPresent(value), value instanceof List<?> list ? list.getFirst() : ""));
             } else if (action.group("end") != null && parts.size() > 1) {
                 parts.pop();
             }
@@ -60,7 +60,7 @@ final class ConsulTemplate {
         return out.append(html, from, html.length()).toString();
     }
 
-    private String shown(Matcher action, Object item) {
+    private String expand(Matcher action, Object item) {
         if (action.group("all") != null) {
             JsonWriter json = new JsonWriter();
             json.any(values);

@@ -40,11 +40,11 @@ final class ContentTypes {
 
     private ContentTypes() {}
 
-    /** @param beginning the first bytes of the file, or all of them */
-    static String of(String name, byte[] beginning) {
+    /** @param head the first bytes of the file, or all of them */
+    static String of(String name, byte[] head) {
         String extension = name.substring(name.lastIndexOf('.') + 1);
         String known = TYPES.get(extension.toLowerCase(Locale.ROOT));
-        return known == null ? ofBytes(beginning) : known;
+        return known == null ? ofBytes(head) : known;
     }
 
     private static String ofBytes(byte[] bytes) {

@@ -19,17 +19,17 @@ import java.util.Map;
 final class DirectorySite implements Site {
 
     /** Larger files are read again for each request. */
-    private static final long MAX_KEPT_BYTES = 8 << 20;
+    private static final long MAX_CACHED_BYTES = 8 << 20;
 
     private static final byte[] BINARY = {0};
 
     private static final List<Header> HEADERS = List.of(NO_SNIFFING);
 
-    private record Kept(FileTime changed, long length, PageFile file) {}
+    private record CachedFile(FileTime modified, long length, PageFile file) {}
 
     private final Path directory;
     private final IndexHtml settings;
-    private final Map<Path, SoftReference<Kept>> files = new HashMap<>();
+    private final Map<Path, SoftReference<CachedFile>> files = new HashMap<>();
 
     /**
      * @param settings the settings for index.html
@@ -58,10 +58,12 @@ final class DirectorySite implements Site {
         }
         Path inner = file.resolve(DOCUMENT);
         if (!name.isEmpty() && isFile(inner)) {
-            return address.asDirectory() ? read(inner) : new UiLookup.Folder(name.substring(name.lastIndexOf('/') + 1));
+            return address.asDirectory()
+                    ? read(inner)
+                    : new UiLookup.Directory(name.substring(name.lastIndexOf('/') + 1));
         }
         Path document = directory.resolve(DOCUMENT);
-        return address.isAsset() || !isFile(document) ? UiLookup.NOTHING : read(document);
+        return address.isAsset() || !isFile(document) ? UiLookup.NOT_FOUND : read(document);
     }
 
     private Path path(String name) {
@@ -77,23 +79,26 @@ final class DirectorySite implements Site {
     }
 
     private UiLookup read(Path file) throws IOException {
-        BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
-        if (now.size() > MAX_KEPT_BYTES) {
-            String tag = "W/\"" + now.size() + "-" + now.lastModifiedTime().toMillis() + '"';
+        BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+        if (attributes.size() > MAX_CACHED_BYTES) {
+            String tag = "W/\"" + attributes.size() + "-"
+                    + attributes.lastModifiedTime().toMillis() + '"';
             return new UiLookup.Large(file, ContentTypes.of(file.toString(), BINARY), tag);
         }
-        return new UiLookup.Whole(kept(file, now), false);
+        return new UiLookup.InMemory(cached(file, attributes), false);
     }
 
     /** Synchronized so that concurrent requests never load a file more than once. */
-    private synchronized PageFile kept(Path file, BasicFileAttributes now) throws IOException {
-        SoftReference<Kept> reference = files.get(file);
-        Kept last = reference == null ? null : reference.get();
-        if (last == null || !last.changed().equals(now.lastModifiedTime()) || last.length() != now.size()) {
+    private synchronized PageFile cached(Path file, BasicFileAttributes attributes) throws IOException {
+        SoftReference<CachedFile> reference = files.get(file);
+        CachedFile last = reference == null ? null : reference.get();
+        if (last == null
+                || !last.modified().equals(attributes.lastModifiedTime())
+                || last.length() != attributes.size()) {
             byte[] bytes = Files.readAllBytes(file);
             boolean document = file.equals(directory.resolve(DOCUMENT));
-            PageFile read = PageFile.of(file.toString(), document ? settings.filled(bytes) : bytes);
-            last = new Kept(now.lastModifiedTime(), now.size(), read);
+            PageFile read = PageFile.of(file.toString(), document ? settings.render(bytes) : bytes);
+            last = new CachedFile(attributes.lastModifiedTime(), attributes.size(), read);
             files.put(file, new SoftReference<>(last));
         }
         return last.file();

@@ -10,7 +10,7 @@ import java.util.concurrent.Executor;
 /** Streams a file as fast as the client reads. */
 record FileStream(Path file, Executor blocking) implements Streaming {
 
-    private static final int PIECE = 64 << 10;
+    private static final int CHUNK_BYTES = 64 << 10;
 
     @Override
     public Runnable begin(Output output) {
@@ -20,9 +20,9 @@ record FileStream(Path file, Executor blocking) implements Streaming {
 
     private void send(Output output) {
         try (InputStream in = Files.newInputStream(file)) {
-            byte[] piece = in.readNBytes(PIECE);
-            while (piece.length > 0 && output.put(piece)) {
-                piece = in.readNBytes(PIECE);
+            byte[] chunk = in.readNBytes(CHUNK_BYTES);
+            while (chunk.length > 0 && output.put(chunk)) {
+                chunk = in.readNBytes(CHUNK_BYTES);
             }
             output.end();
         } catch (IOException e) {

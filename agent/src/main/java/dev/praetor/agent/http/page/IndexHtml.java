@@ -29,22 +29,22 @@ final class IndexHtml {
     }
 
     /** Fills in the placeholders of Praetor's web UI, or those of a copy of Consul's. */
-    byte[] filled(byte[] html) {
+    byte[] render(byte[] html) {
         String text = new String(html, BYTES);
         String filled = text.contains(SETTINGS)
                 ? withValue(withValue(text, BASE, address), SETTINGS, settings)
-                : consul.filled(text);
+                : consul.render(text);
         return filled.getBytes(BYTES);
     }
 
     /** Replaces the text between {@code prefix} and the next quote. */
-    private static String withValue(String html, String beginning, String value) {
-        int start = html.indexOf(beginning);
-        int end = start < 0 ? -1 : html.indexOf('"', start + beginning.length());
+    private static String withValue(String html, String prefix, String value) {
+        int start = html.indexOf(prefix);
+        int end = start < 0 ? -1 : html.indexOf('"', start + prefix.length());
         if (end < 0) {
             return html;
         }
-        return html.substring(0, start + beginning.length()) + asBytes(escaped(value)) + html.substring(end);
+        return html.substring(0, start + prefix.length()) + asBytes(escape(value)) + html.substring(end);
     }
 
     /** Returns a string with one character per UTF-8 byte of the text. */
@@ -52,7 +52,7 @@ final class IndexHtml {
         return new String(text.getBytes(StandardCharsets.UTF_8), BYTES);
     }
 
-    private static String escaped(String text) {
+    private static String escape(String text) {
         return text.replace("&", "&amp;")
                 .replace("\"", "&quot;")
                 .replace("<", "&lt;")

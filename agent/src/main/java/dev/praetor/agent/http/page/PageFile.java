@@ -12,30 +12,30 @@ import org.jspecify.annotations.Nullable;
  *
  * @param compressed the gzip version; {@code null} if it would not be smaller
  */
-record PageFile(String contentType, Form plain, @Nullable Form compressed) {
+record PageFile(String contentType, Variant plain, @Nullable Variant compressed) {
 
     private static final int TAG_BYTES = 15;
 
     /**
      * One encoding of the file.
      *
-     * @param tag the ETag
+     * @param etag the ETag
      */
-    record Form(byte[] bytes, String tag) {}
+    record Variant(byte[] bytes, String etag) {}
 
     static PageFile of(String name, byte[] bytes) {
         String tag = tag(bytes);
-        byte[] smaller = Gzip.compress(bytes);
+        byte[] gzipped = Gzip.compress(bytes);
         return new PageFile(
                 ContentTypes.of(name, bytes),
-                new Form(bytes, '"' + tag + '"'),
-                smaller.length < bytes.length ? new Form(smaller, '"' + tag + "-gzip\"") : null);
+                new Variant(bytes, '"' + tag + '"'),
+                gzipped.length < bytes.length ? new Variant(gzipped, '"' + tag + "-gzip\"") : null);
     }
 
     private static String tag(byte[] bytes) {
         try {
-            byte[] sum = MessageDigest.getInstance("SHA-256").digest(bytes);
-            return Base64.getUrlEncoder().encodeToString(Arrays.copyOf(sum, TAG_BYTES));
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(bytes);
+            return Base64.getUrlEncoder().encodeToString(Arrays.copyOf(digest, TAG_BYTES));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);
         }

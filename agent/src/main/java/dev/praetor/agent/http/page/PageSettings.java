@@ -44,8 +44,8 @@ final class PageSettings {
 
     /** Returns the metrics provider options, which were validated to be an object, {@code null} or empty. */
     static Object options(UiConfig ui) {
-        String given = ui.metricsProviderOptions();
-        Object tree = given.isEmpty() ? null : JsonTree.parse(given.getBytes(StandardCharsets.UTF_8));
+        String optionsJson = ui.metricsProviderOptions();
+        Object tree = optionsJson.isEmpty() ? null : JsonTree.parse(optionsJson.getBytes(StandardCharsets.UTF_8));
         return tree == null ? Map.of() : tree;
     }
 

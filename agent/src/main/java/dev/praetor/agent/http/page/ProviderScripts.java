@@ -27,7 +27,7 @@ final class ProviderScripts implements Site {
 
     private final List<String> files;
     /** The latest result, cached so that it is compressed only once. */
-    private volatile @Nullable PageFile newest;
+    private volatile @Nullable PageFile latest;
 
     ProviderScripts(List<String> files) {
         this.files = files;
@@ -41,7 +41,7 @@ final class ProviderScripts implements Site {
     @Override
     public UiLookup find(PageAddress address) {
         if (files.isEmpty()) {
-            return new UiLookup.Nothing("No provider JS files configured");
+            return new UiLookup.NotFound("No provider JS files configured");
         }
         ByteArrayOutputStream joined = new ByteArrayOutputStream();
         for (String file : files) {
@@ -58,14 +58,14 @@ final class ProviderScripts implements Site {
                 throw new HttpError(500, "Internal Server Error\n");
             }
         }
-        return new UiLookup.Whole(created(joined.toByteArray()), false);
+        return new UiLookup.InMemory(cachedFile(joined.toByteArray()), false);
     }
 
-    private PageFile created(byte[] bytes) {
-        PageFile last = newest;
+    private PageFile cachedFile(byte[] bytes) {
+        PageFile last = latest;
         if (last == null || !Arrays.equals(last.plain().bytes(), bytes)) {
             last = PageFile.of(NAME, bytes);
-            newest = last;
+            latest = last;
         }
         return last;
     }

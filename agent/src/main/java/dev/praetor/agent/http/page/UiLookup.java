@@ -8,9 +8,9 @@ sealed interface UiLookup {
     /**
      * A file in memory.
      *
-     * @param lasting whether the content at this path never changes, so browsers need not revalidate
+     * @param immutable whether the content at this path never changes, so browsers need not revalidate
      */
-    record Whole(PageFile file, boolean lasting) implements UiLookup {}
+    record InMemory(PageFile file, boolean immutable) implements UiLookup {}
 
     /**
      * A file that is streamed from disk.
@@ -24,10 +24,10 @@ sealed interface UiLookup {
      *
      * @param name the last path segment
      */
-    record Folder(String name) implements UiLookup {}
+    record Directory(String name) implements UiLookup {}
 
     /** Not found, with an error message. */
-    record Nothing(String text) implements UiLookup {}
+    record NotFound(String message) implements UiLookup {}
 
-    UiLookup NOTHING = new Nothing("404 page not found");
+    UiLookup NOT_FOUND = new NotFound("404 page not found");
 }

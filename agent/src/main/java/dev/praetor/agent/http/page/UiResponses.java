@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 /** Builds responses for web UI files, with cache headers, compression and conditional requests. Thread-safe. */
 final class UiResponses {
 
-    private static final Header KEEP_FOR_A_YEAR = new Header("Cache-Control", "public, max-age=31536000, immutable");
+    private static final Header CACHE_FOR_A_YEAR = new Header("Cache-Control", "public, max-age=31536000, immutable");
     private static final Header NO_CACHING = new Header("Cache-Control", "no-cache");
-    private static final Header BY_ENCODING = new Header("Vary", "Accept-Encoding");
+    private static final Header VARY_ENCODING = new Header("Vary", "Accept-Encoding");
     private static final Header COMPRESSED = new Header("Content-Encoding", "gzip");
 
     private final LiveSettings settings;
@@ -31,49 +31,50 @@ final class UiResponses {
     }
 
     /**
-     * @param own the site's headers
+     * @param siteHeaders the site's headers
      */
-    Response response(Request request, UiLookup found, List<Header> own) {
+    Response response(Request request, UiLookup found, List<Header> siteHeaders) {
         return switch (found) {
-            case UiLookup.Whole(PageFile file, boolean lasting) ->
-                whole(request, file, headers(own, lasting ? KEEP_FOR_A_YEAR : NO_CACHING, BY_ENCODING));
-            case UiLookup.Large large -> large(request, large, headers(own, NO_CACHING));
-            case UiLookup.Folder(String name) -> {
+            case UiLookup.InMemory(PageFile file, boolean immutable) ->
+                inMemory(request, file, headers(siteHeaders, immutable ? CACHE_FOR_A_YEAR : NO_CACHING, VARY_ENCODING));
+            case UiLookup.Large large -> large(request, large, headers(siteHeaders, NO_CACHING));
+            case UiLookup.Directory(String name) -> {
                 // Relative, so that it works behind a proxy that serves the UI at another path.
-                String to = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20") + "/";
-                yield new Response(301, null, headers(own, new Header("Location", to)), Body.EMPTY);
+                String location =
+                        URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20") + "/";
+                yield new Response(301, null, headers(siteHeaders, new Header("Location", location)), Body.EMPTY);
             }
-            case UiLookup.Nothing(String text) ->
-                Response.text(404, text + "\n").with(headers(own));
+            case UiLookup.NotFound(String message) ->
+                Response.text(404, message + "\n").with(headers(siteHeaders));
         };
     }
 
-    private static Response whole(Request request, PageFile file, List<Header> headers) {
-        PageFile.Form compressed = Gzip.isAccepted(request.header("Accept-Encoding")) ? file.compressed() : null;
-        PageFile.Form form = compressed == null ? file.plain() : compressed;
-        headers.add(new Header("ETag", form.tag()));
-        if (isKnown(request, form.tag())) {
+    private static Response inMemory(Request request, PageFile file, List<Header> headers) {
+        PageFile.Variant compressed = Gzip.isAccepted(request.header("Accept-Encoding")) ? file.compressed() : null;
+        PageFile.Variant variant = compressed == null ? file.plain() : compressed;
+        headers.add(new Header("ETag", variant.etag()));
+        if (isNotModified(request, variant.etag())) {
             return new Response(304, null, headers, Body.EMPTY);
         }
         if (compressed != null) {
             headers.add(COMPRESSED);
         }
-        return new Response(200, file.contentType(), headers, form.bytes());
+        return new Response(200, file.contentType(), headers, variant.bytes());
     }
 
     private Response large(Request request, UiLookup.Large large, List<Header> headers) {
         headers.add(new Header("ETag", large.tag()));
-        if (isKnown(request, large.tag())) {
+        if (isNotModified(request, large.tag())) {
             return new Response(304, null, headers, Body.EMPTY);
         }
         return new Response(200, large.contentType(), headers, Body.EMPTY, new FileStream(large.file(), blocking));
     }
 
     /** Returns the headers except those that the user configured, which the server adds. */
-    private List<Header> headers(List<Header> own, Header... further) {
+    private List<Header> headers(List<Header> siteHeaders, Header... extra) {
         List<Header> configured = settings.get().responseHeaders();
         List<Header> headers = new ArrayList<>();
-        Stream.concat(own.stream(), Stream.of(further))
+        Stream.concat(siteHeaders.stream(), Stream.of(extra))
                 .filter(header ->
                         configured.stream().noneMatch(each -> each.name().equals(header.name())))
                 .forEach(headers::add);
@@ -81,15 +82,15 @@ final class UiResponses {
     }
 
     /** Whether the client's cached copy is current. */
-    private static boolean isKnown(Request request, String tag) {
-        String known = request.header("If-None-Match");
+    private static boolean isNotModified(Request request, String tag) {
+        String ifNoneMatch = request.header("If-None-Match");
         boolean reads = request.method().equals("GET") || request.method().equals("HEAD");
-        if (known == null || !reads) {
+        if (ifNoneMatch == null || !reads) {
             return false;
         }
-        for (String each : known.split(",", -1)) {
-            String mark = each.strip();
-            if (mark.equals("*") || opaque(mark).equals(opaque(tag))) {
+        for (String each : ifNoneMatch.split(",", -1)) {
+            String candidate = each.strip();
+            if (candidate.equals("*") || opaque(candidate).equals(opaque(tag))) {
                 return true;
             }
         }

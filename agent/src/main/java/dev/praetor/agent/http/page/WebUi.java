@@ -31,10 +31,10 @@ public final class WebUi {
     private static final String NO_ROBOTS = "# http://www.robotstxt.org\nUser-agent: *\nDisallow: /\n";
 
     /** The sites built for one configuration. */
-    private record CachedSites(UiConfig config, Site page, Site scripts) {
+    private record CachedSites(UiConfig config, Site files, Site scripts) {
 
-        Site at(PageAddress address) {
-            return address.name().equals(ProviderScripts.NAME) ? scripts : page;
+        Site siteFor(PageAddress address) {
+            return address.name().equals(ProviderScripts.NAME) ? scripts : files;
         }
     }
 
@@ -42,7 +42,7 @@ public final class WebUi {
     private final Supplier<UiConfig> ui;
     private final UiResponses responses;
     private final Executor blocking;
-    private volatile @Nullable CachedSites created;
+    private volatile @Nullable CachedSites cached;
 
     private WebUi(RuntimeConfig agent, Supplier<UiConfig> ui, LiveSettings settings, Executor blocking) {
         this.agent = agent;
@@ -61,9 +61,9 @@ public final class WebUi {
             Routes routes, RuntimeConfig agent, Supplier<UiConfig> ui, LiveSettings settings, Executor blocking) {
         if (agent.ui().isServed()) {
             String address = agent.ui().address();
-            WebUi page = new WebUi(agent, ui, settings, blocking);
-            routes.page(address, request -> page.response(request, PageAddress.of(request.argumentText())))
-                    .page("/" + ROBOTS, page::robots)
+            WebUi webUi = new WebUi(agent, ui, settings, blocking);
+            routes.uiRoute(address, request -> webUi.response(request, PageAddress.of(request.argumentText())))
+                    .uiRoute("/" + ROBOTS, webUi::robots)
                     .home(address);
         }
     }
@@ -77,11 +77,13 @@ public final class WebUi {
 
     private Reply<Response> response(Request request, PageAddress address) {
         UiConfig current = ui.get();
-        CachedSites last = created;
-        if (last != null && last.config().equals(current) && last.at(address).isInMemory()) {
-            return Reply.of(find(request, address, last.at(address)));
+        CachedSites last = cached;
+        if (last != null
+                && last.config().equals(current)
+                && last.siteFor(address).isInMemory()) {
+            return Reply.of(find(request, address, last.siteFor(address)));
         }
-        return Reply.by(blocking, () -> find(request, address, created(current).at(address)));
+        return Reply.by(blocking, () -> find(request, address, cached(current).siteFor(address)));
     }
 
     private Response find(Request request, PageAddress address, Site site) {
@@ -93,16 +95,16 @@ public final class WebUi {
         }
     }
 
-    private CachedSites created(UiConfig current) throws IOException {
-        CachedSites last = created;
+    private CachedSites cached(UiConfig current) throws IOException {
+        CachedSites last = cached;
         if (last == null || !last.config().equals(current)) {
-            last = new CachedSites(current, page(current), new ProviderScripts(current.metricsProviderFiles()));
-            created = last;
+            last = new CachedSites(current, buildSite(current), new ProviderScripts(current.metricsProviderFiles()));
+            cached = last;
         }
         return last;
     }
 
-    private Site page(UiConfig current) throws IOException {
+    private Site buildSite(UiConfig current) throws IOException {
         IndexHtml document = new IndexHtml(agent, current);
         if (current.directory().isEmpty()) {
             return new BuiltInSite(BuiltInFiles.read(FILES), document);

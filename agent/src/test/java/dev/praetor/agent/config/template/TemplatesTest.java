@@ -54,13 +54,13 @@ class TemplatesTest {
     @MethodSource("responses")
     void matchesGoSockaddr(String line) {
         int tab = line.indexOf('\t');
-        String given;
+        String actual;
         try {
-            given = "=" + new Templates(HOST).expand(line.substring(0, tab));
+            actual = "=" + new Templates(HOST).expand(line.substring(0, tab));
         } catch (TemplateException e) {
-            given = "!" + e.text();
+            actual = "!" + e.text();
         }
-        assertThat(given).as(line.substring(0, tab)).isEqualTo(line.substring(tab + 1));
+        assertThat(actual).as(line.substring(0, tab)).isEqualTo(line.substring(tab + 1));
     }
 
     @Test
@@ -98,7 +98,7 @@ class TemplatesTest {
     }
 
     @Test
-    void sortsManyAddressesWhoseOrderIsUndecided() throws TemplateException {
+    void sortsManyIncomparableAddresses() throws TemplateException {
         List<InterfaceAddress> many = new ArrayList<>();
         for (int at = 0; at < 200; at++) {
             many.add(address("a", UP, at % 3 == 0 ? "fd00::" + at + "/64" : "10.0.0." + (200 - at) + "/24"));

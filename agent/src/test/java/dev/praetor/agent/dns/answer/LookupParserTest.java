@@ -42,8 +42,8 @@ final class LookupParserTest {
         assertThat(parser.parse(List.of("_web", "_tcp"), RecordTypes.SRV)).isEqualTo(service("web", "", "dc1", true));
         assertThat(parser.parse(List.of("_web", "_tcp", "dc2"), RecordTypes.SRV))
                 .isEqualTo(service("web", "", "dc2", true));
-        assertThat(parse("_web._tcp")).isEqualTo(new Lookup.Nothing());
-        assertThat(parser.parse(List.of("a", "_web", "_tcp"), RecordTypes.SRV)).isEqualTo(new Lookup.Nothing());
+        assertThat(parse("_web._tcp")).isEqualTo(new Lookup.NotFound());
+        assertThat(parser.parse(List.of("a", "_web", "_tcp"), RecordTypes.SRV)).isEqualTo(new Lookup.NotFound());
     }
 
     @Test
@@ -52,7 +52,7 @@ final class LookupParserTest {
         assertThat(parse("a.b.query.dc2")).isEqualTo(new Lookup.Prepared("a.b", "dc2"));
         assertThat(parse("_a.b._any.query")).isEqualTo(new Lookup.Prepared("a.b", "dc1"));
         assertThat(parse("_a.b.query")).isEqualTo(new Lookup.Prepared("_a.b", "dc1"));
-        assertThat(parse("q.query.dc1.dc")).isEqualTo(new Lookup.Nothing());
+        assertThat(parse("q.query.dc1.dc")).isEqualTo(new Lookup.NotFound());
     }
 
     @Test
@@ -60,18 +60,18 @@ final class LookupParserTest {
         assertThat(parse("web.service.dc2.dc")).isEqualTo(service("web", "", "dc2", false));
         assertThat(parse("web.service.dc1.dc.dc1.dc")).isEqualTo(service("web", "", "dc1", false));
         for (String other : List.of("p.peer", "dc1.dc.p.peer", "default.ns", "default.ap", "g.sg", "a.b.c")) {
-            assertThat(parse("web.service." + other)).as(other).isEqualTo(new Lookup.Nothing());
+            assertThat(parse("web.service." + other)).as(other).isEqualTo(new Lookup.NotFound());
         }
         assertThat(parse("web.connect.p.peer")).isInstanceOf(Lookup.Service.class);
         assertThat(parse("x.virtual")).isEqualTo(new Lookup.Virtual("x", ""));
-        assertThat(parse("x.virtual.default.ns")).isEqualTo(new Lookup.Nothing());
+        assertThat(parse("x.virtual.default.ns")).isEqualTo(new Lookup.NotFound());
     }
 
     @Test
     void readsAddressesOfEightOrThirtyTwoDigits() {
         assertThat(((Lookup.Address) parse("0A010001.addr.any.thing")).bytes()).containsExactly(10, 1, 0, 1);
-        assertThat(parse("0a0100.addr")).isEqualTo(new Lookup.Nothing());
-        assertThat(parse("zz010001.addr")).isEqualTo(new Lookup.Nothing());
-        assertThat(parse("x.0a010001.addr")).isEqualTo(new Lookup.Nothing());
+        assertThat(parse("0a0100.addr")).isEqualTo(new Lookup.NotFound());
+        assertThat(parse("zz010001.addr")).isEqualTo(new Lookup.NotFound());
+        assertThat(parse("x.0a010001.addr")).isEqualTo(new Lookup.NotFound());
     }
 }

@@ -35,18 +35,18 @@ final class DelayedResponsesTest {
         return dns;
     }
 
-    private void release(TestDns dns, Duration after) {
+    private void release(TestDns dns, Duration delay) {
         await().until(() -> dns.catalog.heldReplies() == 1);
-        clock.advance(after);
+        clock.advance(delay);
         dns.catalog.release();
     }
 
     @Test
     void dropsALateResponse() throws Exception {
         try (TestDns dns = start();
-                DatagramSocket socket = dns.client().datagrams()) {
+                DatagramSocket socket = dns.client().udpSocket()) {
             RawDns.send(socket, query(1).toWire());
-            release(dns, Duration.ofNanos(Responder.LATEST_NANOS + 1));
+            release(dns, Duration.ofNanos(Responder.MAX_DELAY_NANOS + 1));
             RawDns.send(socket, query(2).toWire());
             assertThat(id(RawDns.receive(socket))).isEqualTo(2);
             await().untilAsserted(() -> assertThat(dns.metrics()).contains("consul.dns.dropped"));
@@ -58,7 +58,7 @@ final class DelayedResponsesTest {
         try (TestDns dns = start();
                 Socket socket = dns.client().connect()) {
             RawDns.send(socket, query(1).toWire());
-            release(dns, Duration.ofNanos(Responder.LATEST_NANOS + 1));
+            release(dns, Duration.ofNanos(Responder.MAX_DELAY_NANOS + 1));
             RawDns.send(socket, query(2).toWire());
             assertThat(id(RawDns.receive(socket))).isEqualTo(2);
         }
@@ -67,9 +67,9 @@ final class DelayedResponsesTest {
     @Test
     void respondsBeforeTheDeadline() throws Exception {
         try (TestDns dns = start();
-                DatagramSocket socket = dns.client().datagrams()) {
+                DatagramSocket socket = dns.client().udpSocket()) {
             RawDns.send(socket, query(1).toWire());
-            release(dns, Duration.ofNanos(Responder.LATEST_NANOS));
+            release(dns, Duration.ofNanos(Responder.MAX_DELAY_NANOS));
             assertThat(id(RawDns.receive(socket))).isEqualTo(1);
             assertThat(dns.metrics()).doesNotContain("consul.dns.dropped");
         }

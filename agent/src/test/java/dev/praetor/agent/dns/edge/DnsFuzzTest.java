@@ -42,7 +42,7 @@ final class DnsFuzzTest {
     @Test
     void udpResponsesNeverExceedTheClientLimit() throws Exception {
         try (TestDns dns = start();
-                DatagramSocket socket = dns.client().datagrams()) {
+                DatagramSocket socket = dns.client().udpSocket()) {
             int[] limits = new int[0x10000];
             for (int batch = 0; batch < 200; batch++) {
                 for (int i = 0; i < BATCH; i++) {
@@ -82,7 +82,7 @@ final class DnsFuzzTest {
     }
 
     private static int limit(byte[] packet) {
-        return QueryParser.parse(packet, packet.length) instanceof QueryParser.Understood understood
+        return QueryParser.parse(packet, packet.length) instanceof QueryParser.Parsed understood
                         && understood.query().edns() != null
                 ? Math.max(512, understood.query().edns().udpSize())
                 : 512;
@@ -123,7 +123,8 @@ final class DnsFuzzTest {
                     socket.getOutputStream().write(noise);
                 }
             }
-            assertThat(TestDns.answers(dns.call("alpha.node.consul", Type.A))).hasSize(1);
+            assertThat(TestDns.answers(dns.queryTcp("alpha.node.consul", Type.A)))
+                    .hasSize(1);
         }
     }
 }

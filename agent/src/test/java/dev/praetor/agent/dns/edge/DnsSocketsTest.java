@@ -66,7 +66,7 @@ final class DnsSocketsTest {
 
     private static void assertAnswers(TestDns dns) throws IOException {
         assertThat(TestDns.answers(dns.queryUdp("alpha.node.consul", Type.A))).hasSize(1);
-        assertThat(TestDns.answers(dns.call("alpha.node.consul", Type.A))).hasSize(1);
+        assertThat(TestDns.answers(dns.queryTcp("alpha.node.consul", Type.A))).hasSize(1);
     }
 
     @Test
@@ -89,7 +89,7 @@ final class DnsSocketsTest {
     }
 
     @Test
-    void readsAQueryThatComesByteByByte() throws Exception {
+    void readsAQueryThatArrivesByteByByte() throws Exception {
         try (Socket socket = dns.client().connect()) {
             socket.setTcpNoDelay(true);
             byte[] query = query(7, "alpha.node.consul", Type.A);
@@ -135,10 +135,10 @@ final class DnsSocketsTest {
     }
 
     @Test
-    void closesAConnectionThatIsIdle() {
+    void closesAnIdleConnection() {
         try (Metrics metrics = new Metrics(
                 new MetricNames("consul", "", List.of(), true), Clock.SYSTEM, new ManualTimers(new ManualClock()))) {
-            AtomicInteger gone = new AtomicInteger();
+            AtomicInteger closed = new AtomicInteger();
             EmbeddedChannel channel = new EmbeddedChannel();
             Responder responder = new Responder(
                     channel.eventLoop(),
@@ -149,10 +149,10 @@ final class DnsSocketsTest {
                     Clock.SYSTEM,
                     new DnsTelemetry(metrics, "n1"),
                     new SplittableRandom(1));
-            channel.pipeline().addLast(new TcpQueries(responder, gone::incrementAndGet));
+            channel.pipeline().addLast(new TcpQueries(responder, closed::incrementAndGet));
             channel.pipeline().fireUserEventTriggered(IdleStateEvent.ALL_IDLE_STATE_EVENT);
             assertThat(channel.isOpen()).isFalse();
-            assertThat(gone).hasValue(1);
+            assertThat(closed).hasValue(1);
         }
     }
 
@@ -167,12 +167,12 @@ final class DnsSocketsTest {
     /** A client accepts a response only from the address it queried. */
     @Test
     void respondsFromTheQueriedAddress() throws Exception {
-        InetSocketAddress everywhere = dns.bindUdp(new InetSocketAddress("0.0.0.0", 0));
-        for (String requested : List.of("127.0.0.1", "127.0.0.2", "127.9.8.7", "127.0.0.2")) {
+        InetSocketAddress wildcard = dns.bindUdp(new InetSocketAddress("0.0.0.0", 0));
+        for (String destination : List.of("127.0.0.1", "127.0.0.2", "127.9.8.7", "127.0.0.2")) {
             try (DatagramSocket socket = new DatagramSocket()) {
-                socket.connect(new InetSocketAddress(requested, everywhere.getPort()));
+                socket.connect(new InetSocketAddress(destination, wildcard.getPort()));
                 RawDns.send(socket, query(5, "alpha.node.consul", Type.A));
-                assertThat(id(RawDns.receive(socket))).as(requested).isEqualTo(5);
+                assertThat(id(RawDns.receive(socket))).as(destination).isEqualTo(5);
             }
         }
     }
@@ -195,7 +195,7 @@ final class DnsSocketsTest {
     @Test
     void survivesClientDisconnects() throws Exception {
         for (int i = 0; i < 200; i++) {
-            try (DatagramSocket socket = dns.client().datagrams()) {
+            try (DatagramSocket socket = dns.client().udpSocket()) {
                 RawDns.send(socket, query(i, "big.service.consul", Type.SRV));
             }
         }
@@ -206,7 +206,7 @@ final class DnsSocketsTest {
     void servesConcurrentClients() throws Exception {
         List<Thread> clients = IntStream.range(0, 50)
                 .mapToObj(client -> Thread.ofVirtual().unstarted(() -> {
-                    try (DatagramSocket socket = dns.client().datagrams()) {
+                    try (DatagramSocket socket = dns.client().udpSocket()) {
                         for (int i = 0; i < 40; i++) {
                             RawDns.send(socket, query(client * 100 + i, "alpha.node.consul", Type.A));
                             if (id(RawDns.receive(socket)) != client * 100 + i) {

@@ -28,55 +28,55 @@ import org.xbill.DNS.Type;
 final class FakeRecursor implements AutoCloseable {
 
     /** Maps a query to any number of responses. Only the first is sent over TCP. */
-    interface Behaviour {
+    interface Behavior {
         List<byte[]> answers(Message query, boolean tcp) throws IOException;
     }
 
-    private final DatagramSocket datagrams;
-    private final ServerSocket connections;
-    private final Behaviour behavior;
+    private final DatagramSocket udpSocket;
+    private final ServerSocket tcpSocket;
+    private final Behavior behavior;
 
     /** The received queries, in order. */
     final List<Message> queries = new CopyOnWriteArrayList<>();
 
-    FakeRecursor(Behaviour behavior) throws IOException {
+    FakeRecursor(Behavior behavior) throws IOException {
         this.behavior = behavior;
-        InetAddress here = InetAddress.getByName("127.0.0.1");
-        ServerSocket tcp = new ServerSocket(0, 50, here);
-        DatagramSocket udp = at(tcp.getLocalPort(), here);
+        InetAddress loopback = InetAddress.getByName("127.0.0.1");
+        ServerSocket tcp = new ServerSocket(0, 50, loopback);
+        DatagramSocket udp = tryBindUdp(tcp.getLocalPort(), loopback);
         // A port that is free for TCP may be in use for UDP.
         while (udp == null) {
             tcp.close();
-            tcp = new ServerSocket(0, 50, here);
-            udp = at(tcp.getLocalPort(), here);
+            tcp = new ServerSocket(0, 50, loopback);
+            udp = tryBindUdp(tcp.getLocalPort(), loopback);
         }
-        connections = tcp;
-        datagrams = udp;
+        tcpSocket = tcp;
+        udpSocket = udp;
         Thread.ofVirtual().start(this::serveDatagrams);
         Thread.ofVirtual().start(this::serveConnections);
     }
 
-    private static @Nullable DatagramSocket at(int port, InetAddress here) throws SocketException {
+    private static @Nullable DatagramSocket tryBindUdp(int port, InetAddress loopback) throws SocketException {
         try {
-            return new DatagramSocket(port, here);
-        } catch (BindException taken) {
+            return new DatagramSocket(port, loopback);
+        } catch (BindException inUse) {
             return null;
         }
     }
 
     /** Responds to every query with one address. */
-    static Behaviour address(String address) {
+    static Behavior address(String address) {
         return (query, tcp) ->
                 List.of(answer(query, Rcode.NOERROR, "A " + address).toWire());
     }
 
     /** Responds to every query with a response code. */
-    static Behaviour code(int code) {
+    static Behavior code(int code) {
         return (query, tcp) -> List.of(answer(query, code).toWire());
     }
 
     /** Never responds. */
-    static Behaviour silence() {
+    static Behavior silent() {
         return (query, tcp) -> List.of();
     }
 
@@ -88,14 +88,14 @@ final class FakeRecursor implements AutoCloseable {
         answer.getHeader().setRcode(code);
         answer.addRecord(query.getQuestion(), Section.QUESTION);
         for (String record : records) {
-            int blank = record.indexOf(' ');
+            int space = record.indexOf(' ');
             answer.addRecord(
                     Record.fromString(
                             query.getQuestion().getName(),
-                            Type.value(record.substring(0, blank)),
+                            Type.value(record.substring(0, space)),
                             DClass.IN,
                             77,
-                            record.substring(blank + 1),
+                            record.substring(space + 1),
                             Name.root),
                     Section.ANSWER);
         }
@@ -103,17 +103,17 @@ final class FakeRecursor implements AutoCloseable {
     }
 
     String address() {
-        return "127.0.0.1:" + connections.getLocalPort();
+        return "127.0.0.1:" + tcpSocket.getLocalPort();
     }
 
     private void serveDatagrams() {
         DatagramPacket packet = new DatagramPacket(new byte[65535], 65535);
-        while (!datagrams.isClosed()) {
+        while (!udpSocket.isClosed()) {
             try {
-                datagrams.receive(packet);
+                udpSocket.receive(packet);
                 byte[] query = Arrays.copyOf(packet.getData(), packet.getLength());
                 for (byte[] answer : answers(query, false)) {
-                    datagrams.send(
+                    udpSocket.send(
                             new DatagramPacket(answer, answer.length, (InetSocketAddress) packet.getSocketAddress()));
                 }
             } catch (IOException e) {
@@ -123,8 +123,8 @@ final class FakeRecursor implements AutoCloseable {
     }
 
     private void serveConnections() {
-        while (!connections.isClosed()) {
-            try (Socket socket = connections.accept()) {
+        while (!tcpSocket.isClosed()) {
+            try (Socket socket = tcpSocket.accept()) {
                 DataInputStream in = new DataInputStream(socket.getInputStream());
                 byte[] query = new byte[in.readUnsignedShort()];
                 in.readFully(query);
@@ -147,7 +147,7 @@ final class FakeRecursor implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        datagrams.close();
-        connections.close();
+        udpSocket.close();
+        tcpSocket.close();
     }
 }

@@ -67,11 +67,11 @@ final class FixedCatalog implements Router {
                 .build();
         services.merge(
                 service,
-                kept(new IndexedCheckServiceNodes(List.of(new CheckServiceNode(node, instance, List.of())), meta())),
+                cached(new IndexedCheckServiceNodes(List.of(new CheckServiceNode(node, instance, List.of())), meta())),
                 (old, added) -> {
                     List<CheckServiceNode> both = new ArrayList<>(instances(old));
                     both.addAll(instances(added));
-                    return kept(new IndexedCheckServiceNodes(both, meta()));
+                    return cached(new IndexedCheckServiceNodes(both, meta()));
                 });
     }
 
@@ -81,8 +81,8 @@ final class FixedCatalog implements Router {
     }
 
     /** Sets a service's tags in the service list. */
-    void tag(String service, String... all) {
-        tags.put(service, List.of(all));
+    void tag(String service, String... entries) {
+        tags.put(service, List.of(entries));
     }
 
     /** A prepared query's results and TTL. */
@@ -102,7 +102,7 @@ final class FixedCatalog implements Router {
     }
 
     void put(Node node) {
-        nodes.put(node.node(), kept(new IndexedNodeServices(new NodeServices(node, Map.of()), meta())));
+        nodes.put(node.node(), cached(new IndexedNodeServices(new NodeServices(node, Map.of()), meta())));
     }
 
     /** Holds all replies from now on, until {@link #release}. */
@@ -111,13 +111,13 @@ final class FixedCatalog implements Router {
     }
 
     void release() {
-        List<Runnable> now;
+        List<Runnable> toRelease;
         synchronized (this) {
             holding = false;
-            now = new ArrayList<>(held);
+            toRelease = new ArrayList<>(held);
             held.clear();
         }
-        now.forEach(Runnable::run);
+        toRelease.forEach(Runnable::run);
     }
 
     /** How many replies are held back. */
@@ -156,7 +156,8 @@ final class FixedCatalog implements Router {
     private <Q, R> RpcResponse<R> answer(Method<Q, R> method, Q request) {
         if (method.equals(HealthMethods.SERVICE_NODES)) {
             String name = ((ServiceSpecificRequest) request).serviceName();
-            return (RpcResponse<R>) services.getOrDefault(name, kept(new IndexedCheckServiceNodes(List.of(), meta())));
+            return (RpcResponse<R>)
+                    services.getOrDefault(name, cached(new IndexedCheckServiceNodes(List.of(), meta())));
         }
         if (method.equals(QueryMethods.EXECUTE)) {
             Prepared query =
@@ -172,20 +173,20 @@ final class FixedCatalog implements Router {
         }
         if (method.equals(CatalogMethods.NODE_SERVICES)) {
             String name = ((NodeSpecificRequest) request).node();
-            return (RpcResponse<R>) nodes.getOrDefault(name, kept(new IndexedNodeServices(null, meta())));
+            return (RpcResponse<R>) nodes.getOrDefault(name, cached(new IndexedNodeServices(null, meta())));
         }
         if (method.equals(CatalogMethods.LIST_NODES)) {
-            List<Node> all = new ArrayList<>();
-            nodes.values().forEach(answer -> all.add(nodeOf(answer)));
-            return (RpcResponse<R>) kept(new IndexedNodes(all, meta()));
+            List<Node> entries = new ArrayList<>();
+            nodes.values().forEach(answer -> entries.add(nodeOf(answer)));
+            return (RpcResponse<R>) cached(new IndexedNodes(entries, meta()));
         }
         if (method.equals(CatalogMethods.LIST_SERVICES)) {
-            Map<String, List<String>> all = new TreeMap<>();
-            services.keySet().forEach(name -> all.put(name, tags.getOrDefault(name, List.of())));
-            return (RpcResponse<R>) kept(new IndexedServices(all, meta()));
+            Map<String, List<String>> entries = new TreeMap<>();
+            services.keySet().forEach(name -> entries.put(name, tags.getOrDefault(name, List.of())));
+            return (RpcResponse<R>) cached(new IndexedServices(entries, meta()));
         }
         if (method.equals(CatalogMethods.SERVICE_NODES)) {
-            return (RpcResponse<R>) kept(new IndexedServiceNodes(List.of(), meta()));
+            return (RpcResponse<R>) cached(new IndexedServiceNodes(List.of(), meta()));
         }
         if (method.equals(CatalogMethods.LIST_DATACENTERS)) {
             return (RpcResponse<R>) new RpcResponse<>(List.of("dc1"), Encodings.NONE);
@@ -205,11 +206,11 @@ final class FixedCatalog implements Router {
         return new QueryMetaBuilder().index(1).build();
     }
 
-    private static <R> RpcResponse<R> kept(R value) {
-        ConcurrentMap<Object, byte[]> forms = new ConcurrentHashMap<>();
-        Encodings encodings = (form, encoder) -> {
-            byte[] bytes = forms.get(form);
-            return bytes == null ? forms.computeIfAbsent(form, unseen -> encoder.get()) : bytes;
+    private static <R> RpcResponse<R> cached(R value) {
+        ConcurrentMap<Object, byte[]> byFormat = new ConcurrentHashMap<>();
+        Encodings encodings = (format, encoder) -> {
+            byte[] bytes = byFormat.get(format);
+            return bytes == null ? byFormat.computeIfAbsent(format, unseen -> encoder.get()) : bytes;
         };
         return new RpcResponse<>(value, encodings);
     }

@@ -28,10 +28,10 @@ final class PreparedQueryAnswersTest {
     @Test
     void ttlChangeAppliesImmediately() throws Exception {
         dns.catalog.query("find", "web", "10s");
-        assertThat(TestDns.answers(dns.call("find.query.consul", Type.A)))
+        assertThat(TestDns.answers(dns.queryTcp("find.query.consul", Type.A)))
                 .containsExactly("find.query.consul. 10 A 10.1.0.1");
         dns.catalog.query("find", "web", "20s");
-        assertThat(TestDns.answers(dns.call("find.query.consul", Type.A)))
+        assertThat(TestDns.answers(dns.queryTcp("find.query.consul", Type.A)))
                 .containsExactly("find.query.consul. 20 A 10.1.0.1");
     }
 
@@ -41,7 +41,7 @@ final class PreparedQueryAnswersTest {
         dns.catalog.query("find", "web", "");
         Set<String> first = new HashSet<>();
         for (int round = 0; round < 50; round++) {
-            first.add(TestDns.answers(dns.call("find.query.consul", Type.A)).getFirst());
+            first.add(TestDns.answers(dns.queryTcp("find.query.consul", Type.A)).getFirst());
         }
         assertThat(first)
                 .containsExactlyInAnyOrder("find.query.consul. 0 A 10.1.0.1", "find.query.consul. 0 A 10.1.0.2");

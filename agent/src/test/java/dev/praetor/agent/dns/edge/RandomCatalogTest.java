@@ -135,10 +135,10 @@ final class RandomCatalogTest {
         for (Instance each : instances) {
             expected.add(type == Type.SRV ? "1 1 " + each.port() + " " + each.target() : each.address());
         }
-        Set<String> got = new HashSet<>();
-        answers.forEach(record -> got.add(record.rdataToString()));
-        assertThat(expected).as(description).containsAll(got);
-        assertThat(got).as(description).hasSameSizeAs(answers);
+        Set<String> actual = new HashSet<>();
+        answers.forEach(record -> actual.add(record.rdataToString()));
+        assertThat(expected).as(description).containsAll(actual);
+        assertThat(actual).as(description).hasSameSizeAs(answers);
         assertThat(answers)
                 .allSatisfy(record -> assertThat(record.getName())
                         .isEqualTo(answer.getQuestion().getName()));
@@ -151,13 +151,13 @@ final class RandomCatalogTest {
     private void checkSizes(
             String description, Message answer, int type, boolean tcp, int length, int limit, int expected) {
         int count = answer.getSection(Section.ANSWER).size();
-        int chosen = type == Type.SRV || addressLimit == 0 ? expected : Math.min(expected, addressLimit);
-        assertThat(count).as(description).isBetween(1, chosen);
-        boolean truncated = count < chosen;
+        int selected = type == Type.SRV || addressLimit == 0 ? expected : Math.min(expected, addressLimit);
+        assertThat(count).as(description).isBetween(1, selected);
+        boolean truncated = count < selected;
         assertThat(answer.getHeader().getFlag(Flags.TC)).as(description).isEqualTo(truncated && enableTruncate);
         if (tcp) {
             // Truncated where the next record would not fit.
-            assertThat(count == chosen || length > MAX_LENGTH - 300)
+            assertThat(count == selected || length > MAX_LENGTH - 300)
                     .as(description)
                     .isTrue();
             return;
@@ -206,11 +206,11 @@ final class RandomCatalogTest {
             for (int i = 0; i < 4200; i++) {
                 dns.catalog.add("a", node, "10.7." + i / 256 + "." + i % 256, 1);
             }
-            Message targets = dns.call("srv.service.consul", Type.SRV);
+            Message targets = dns.queryTcp("srv.service.consul", Type.SRV);
             assertThat(targets.getSection(Section.ANSWER)).hasSize(1024);
             assertThat(targets.getSection(Section.ADDITIONAL)).hasSize(1024);
             assertThat(targets.getHeader().getFlag(Flags.TC)).isTrue();
-            Message addresses = dns.call("a.service.consul", Type.A);
+            Message addresses = dns.queryTcp("a.service.consul", Type.A);
             assertThat(addresses.getSection(Section.ANSWER)).hasSize(4093);
         }
     }
@@ -225,7 +225,10 @@ final class RandomCatalogTest {
             Map<String, Integer> firsts = new TreeMap<>();
             for (int i = 0; i < 1000; i++) {
                 firsts.merge(
-                        TestDns.answers(dns.call("web.service.consul", Type.A)).getFirst(), 1, Integer::sum);
+                        TestDns.answers(dns.queryTcp("web.service.consul", Type.A))
+                                .getFirst(),
+                        1,
+                        Integer::sum);
             }
             assertThat(firsts).hasSize(5);
             // The expected count is 200, with a standard deviation of 13.

@@ -15,7 +15,7 @@ record RawDns(InetSocketAddress udp, InetSocketAddress tcp) {
     private static final int TIMEOUT_MILLIS = 20_000;
 
     /** Returns a socket with a generous read timeout. */
-    DatagramSocket datagrams() throws IOException {
+    DatagramSocket udpSocket() throws IOException {
         DatagramSocket socket = new DatagramSocket();
         socket.connect(udp);
         socket.setSoTimeout(TIMEOUT_MILLIS);
@@ -33,7 +33,7 @@ record RawDns(InetSocketAddress udp, InetSocketAddress tcp) {
     }
 
     byte[] overUdp(byte[] message) throws IOException {
-        try (DatagramSocket socket = datagrams()) {
+        try (DatagramSocket socket = udpSocket()) {
             send(socket, message);
             return receive(socket);
         }
@@ -48,11 +48,11 @@ record RawDns(InetSocketAddress udp, InetSocketAddress tcp) {
 
     static void send(Socket socket, byte[] message) throws IOException {
         DataOutputStream out = new DataOutputStream(socket.getOutputStream());
-        byte[] whole = new byte[2 + message.length];
-        whole[0] = (byte) (message.length >> 8);
-        whole[1] = (byte) message.length;
-        System.arraycopy(message, 0, whole, 2, message.length);
-        out.write(whole);
+        byte[] framed = new byte[2 + message.length];
+        framed[0] = (byte) (message.length >> 8);
+        framed[1] = (byte) message.length;
+        System.arraycopy(message, 0, framed, 2, message.length);
+        out.write(framed);
     }
 
     static byte[] receive(Socket socket) throws IOException {

@@ -21,16 +21,16 @@ import org.xbill.DNS.Type;
 /** semantics.md 10.10, and the responses of Consul 1.21.4 with the same recursors. */
 final class RecursorsTest {
 
-    private static String config(String more, FakeRecursor... recursors) {
+    private static String config(String dnsConfig, FakeRecursor... recursors) {
         String servers =
                 Stream.of(recursors).map(each -> '"' + each.address() + '"').collect(Collectors.joining(","));
-        return "{\"recursors\":[" + servers + "],\"dns_config\":{" + more + "}}";
+        return "{\"recursors\":[" + servers + "],\"dns_config\":{" + dnsConfig + "}}";
     }
 
     @Test
     void refusesExternalNamesWithoutRecursors() throws Exception {
         try (TestDns dns = TestDns.with("{}")) {
-            Message answer = dns.call("www.example.org", Type.A);
+            Message answer = dns.queryTcp("www.example.org", Type.A);
             assertThat(answer.getRcode()).isEqualTo(Rcode.REFUSED);
             assertThat(answer.getHeader().getFlag(Flags.AA)).isFalse();
             assertThat(answer.getHeader().getFlag(Flags.RA)).isFalse();
@@ -51,11 +51,11 @@ final class RecursorsTest {
                 assertThat(TestDns.answers(answer)).containsExactly("WWW.example.org. 77 A 192.0.2.1");
                 assertThat(answer.getHeader().getFlag(Flags.RA)).isTrue();
             }
-            assertThat(recursor.queries).hasSize(2).allSatisfy(requested -> {
-                assertThat(requested.getHeader().getFlag(Flags.RD)).isTrue();
-                assertThat(requested.getHeader().getFlag(Flags.CD)).isTrue();
-                assertThat(requested.getQuestion().getName()).hasToString("WWW.example.org.");
-                assertThat(requested.getOPT()).isNull();
+            assertThat(recursor.queries).hasSize(2).allSatisfy(forwarded -> {
+                assertThat(forwarded.getHeader().getFlag(Flags.RD)).isTrue();
+                assertThat(forwarded.getHeader().getFlag(Flags.CD)).isTrue();
+                assertThat(forwarded.getQuestion().getName()).hasToString("WWW.example.org.");
+                assertThat(forwarded.getOPT()).isNull();
             });
         }
     }
@@ -67,9 +67,9 @@ final class RecursorsTest {
             Message query = TestDns.query("www.example.org", Type.A);
             query.addRecord(new OPTRecord(1400, 0, 0, 0x8000), Section.ADDITIONAL);
             dns.client().overUdp(query.toWire());
-            OPTRecord requested = recursor.queries.getFirst().getOPT();
-            assertThat(requested.getPayloadSize()).isEqualTo(1400);
-            assertThat(requested.getFlags()).isEqualTo(0x8000);
+            OPTRecord forwarded = recursor.queries.getFirst().getOPT();
+            assertThat(forwarded.getPayloadSize()).isEqualTo(1400);
+            assertThat(forwarded.getFlags()).isEqualTo(0x8000);
         }
     }
 
@@ -100,21 +100,21 @@ final class RecursorsTest {
 
     @Test
     void triesTheNextRecursorAfterATimeout() throws Exception {
-        try (FakeRecursor silent = new FakeRecursor(FakeRecursor.silence());
+        try (FakeRecursor silent = new FakeRecursor(FakeRecursor.silent());
                 FakeRecursor second = new FakeRecursor(FakeRecursor.address("192.0.2.2"));
                 TestDns dns = TestDns.with(config("\"recursor_timeout\":\"100ms\"", silent, second))) {
             assertThat(TestDns.answers(dns.queryUdp("www.example.org", Type.A))).hasSize(1);
-            assertThat(TestDns.answers(dns.call("www.example.org", Type.A))).hasSize(1);
+            assertThat(TestDns.answers(dns.queryTcp("www.example.org", Type.A))).hasSize(1);
         }
     }
 
     @Test
     void failsWithTheClientsEdnsWhenAllRecursorsFail() throws Exception {
-        FakeRecursor gone = new FakeRecursor(FakeRecursor.silence());
-        gone.close();
+        FakeRecursor unreachable = new FakeRecursor(FakeRecursor.silent());
+        unreachable.close();
         try (FakeRecursor failing = new FakeRecursor(FakeRecursor.code(Rcode.SERVFAIL));
-                FakeRecursor silent = new FakeRecursor(FakeRecursor.silence());
-                TestDns dns = TestDns.with(config("\"recursor_timeout\":\"50ms\"", failing, silent, gone))) {
+                FakeRecursor silent = new FakeRecursor(FakeRecursor.silent());
+                TestDns dns = TestDns.with(config("\"recursor_timeout\":\"50ms\"", failing, silent, unreachable))) {
             Message query = TestDns.query("www.example.org", Type.A);
             query.addRecord(new OPTRecord(1232, 0, 0), Section.ADDITIONAL);
             for (byte[] bytes :
@@ -151,7 +151,7 @@ final class RecursorsTest {
 
     @Test
     void ignoresForgedResponses() throws Exception {
-        FakeRecursor.Behaviour behavior = (query, tcp) -> {
+        FakeRecursor.Behavior behavior = (query, tcp) -> {
             Message otherId = FakeRecursor.answer(query, Rcode.NOERROR, "A 192.0.2.66");
             otherId.getHeader().setID(query.getHeader().getID() ^ 1);
             Message otherQuestion =
@@ -171,34 +171,34 @@ final class RecursorsTest {
 
     @Test
     void abandonsAConnectionAfterAMismatchedResponse() throws Exception {
-        FakeRecursor.Behaviour behavior = (query, tcp) -> List.of(new byte[20]);
+        FakeRecursor.Behavior behavior = (query, tcp) -> List.of(new byte[20]);
         try (FakeRecursor wrong = new FakeRecursor(behavior);
                 FakeRecursor right = new FakeRecursor(FakeRecursor.address("192.0.2.2"));
                 TestDns dns = TestDns.with(config("\"recursor_timeout\":\"1h\"", wrong, right))) {
-            assertThat(TestDns.answers(dns.call("www.example.org", Type.A))).hasSize(1);
+            assertThat(TestDns.answers(dns.queryTcp("www.example.org", Type.A))).hasSize(1);
         }
     }
 
     @Test
     void truncatesAResponseToTheClientLimit() throws Exception {
-        FakeRecursor.Behaviour behavior = (query, tcp) -> List.of(FakeRecursor.answer(
+        FakeRecursor.Behavior behavior = (query, tcp) -> List.of(FakeRecursor.answer(
                         query,
                         Rcode.NOERROR,
                         IntStream.range(0, 60).mapToObj(i -> "A 192.0.2." + i).toArray(String[]::new))
                 .toWire());
         try (FakeRecursor recursor = new FakeRecursor(behavior);
                 TestDns dns = TestDns.with(config("", recursor))) {
-            Message cut = dns.queryUdp("www.example.org", Type.A);
-            assertThat(cut.getHeader().getFlag(Flags.TC)).isTrue();
-            assertThat(cut.getSection(Section.ANSWER)).isEmpty();
-            assertThat(dns.call("www.example.org", Type.A).getSection(Section.ANSWER))
+            Message truncated = dns.queryUdp("www.example.org", Type.A);
+            assertThat(truncated.getHeader().getFlag(Flags.TC)).isTrue();
+            assertThat(truncated.getSection(Section.ANSWER)).isEmpty();
+            assertThat(dns.queryTcp("www.example.org", Type.A).getSection(Section.ANSWER))
                     .hasSize(60);
         }
     }
 
     @Test
-    void findsTheAddressOfAHostNameInTheCatalog() throws Exception {
-        FakeRecursor.Behaviour behavior = (query, tcp) -> List.of(FakeRecursor.answer(
+    void resolvesCatalogHostnamesThroughTheRecursor() throws Exception {
+        FakeRecursor.Behavior behavior = (query, tcp) -> List.of(FakeRecursor.answer(
                         query,
                         Rcode.NOERROR,
                         query.getQuestion().getType() == Type.AAAA ? "AAAA 2001:db8::1" : "A 192.0.2.1")
@@ -206,25 +206,25 @@ final class RecursorsTest {
         try (FakeRecursor recursor = new FakeRecursor(behavior);
                 TestDns dns = TestDns.with(config("\"node_ttl\":\"11s\",\"service_ttl\":{\"web\":\"9s\"}", recursor))) {
             dns.catalog.add("web", dns.catalog.node("alias", "host.example.net"), "", 80);
-            assertThat(TestDns.answers(dns.call("alias.node.consul", Type.A)))
+            assertThat(TestDns.answers(dns.queryTcp("alias.node.consul", Type.A)))
                     .containsExactly(
                             "alias.node.consul. 11 CNAME host.example.net.", "host.example.net. 77 A 192.0.2.1");
-            assertThat(TestDns.answers(dns.call("web.service.consul", Type.AAAA)))
+            assertThat(TestDns.answers(dns.queryTcp("web.service.consul", Type.AAAA)))
                     .containsExactly(
                             "web.service.consul. 9 CNAME host.example.net.",
                             "host.example.net. 9 AAAA 2001:db8:0:0:0:0:0:1");
-            Message targets = dns.call("web.service.consul", Type.SRV);
+            Message targets = dns.queryTcp("web.service.consul", Type.SRV);
             assertThat(TestDns.answers(targets)).containsExactly("web.service.consul. 9 SRV 1 1 80 host.example.net.");
             assertThat(TestDns.records(targets, Section.ADDITIONAL)).containsExactly("host.example.net. 9 A 192.0.2.1");
             assertThat(recursor.queries)
-                    .extracting(requested -> requested.getQuestion().getType())
+                    .extracting(forwarded -> forwarded.getQuestion().getType())
                     .containsExactly(Type.A, Type.AAAA, Type.A);
         }
     }
 
     @Test
     void forwardsReverseLookupsOfUnknownAddresses() throws Exception {
-        FakeRecursor.Behaviour behavior =
+        FakeRecursor.Behavior behavior =
                 (query, tcp) -> List.of(FakeRecursor.answer(query, Rcode.NOERROR, "PTR host.example.org.")
                         .toWire());
         try (FakeRecursor recursor = new FakeRecursor(behavior);
@@ -240,17 +240,17 @@ final class RecursorsTest {
 
     @Test
     void answersOthersWhileARecursorIsSilent() throws Exception {
-        try (FakeRecursor silent = new FakeRecursor(FakeRecursor.silence());
+        try (FakeRecursor silent = new FakeRecursor(FakeRecursor.silent());
                 TestDns dns = TestDns.with(config("\"recursor_timeout\":\"1h\"", silent));
-                DatagramSocket socket = dns.client().datagrams()) {
+                DatagramSocket socket = dns.client().udpSocket()) {
             dns.catalog.node("alpha", "10.1.0.1");
-            Message ours = TestDns.query("alpha.node.consul", Type.A);
+            Message localQuery = TestDns.query("alpha.node.consul", Type.A);
             for (int i = 0; i < 100; i++) {
                 RawDns.send(socket, TestDns.query("www.example.org", Type.A).toWire());
             }
-            RawDns.send(socket, ours.toWire());
+            RawDns.send(socket, localQuery.toWire());
             assertThat(new Message(RawDns.receive(socket)).getHeader().getID())
-                    .isEqualTo(ours.getHeader().getID());
+                    .isEqualTo(localQuery.getHeader().getID());
         }
     }
 }

@@ -59,7 +59,7 @@ final class TestDns implements AutoCloseable {
                 new ConfigSources(true, Map.of(), Map.of(), List.of(), "", List.of(fragment), List.of(), "host");
         DnsConfig config =
                 ConfigLoader.load(sources, HostAddresses.ofThisMachine()).dns();
-        return DnsSettingsFactory.config(config, config, "dc1", false);
+        return DnsSettingsFactory.from(config, config, "dc1", false);
     }
 
     /** Applies new settings. */
@@ -80,7 +80,7 @@ final class TestDns implements AutoCloseable {
         return Message.newQuery(Record.newRecord(Name.fromString(name, Name.root), type, DClass.IN));
     }
 
-    Message call(String name, int type) throws IOException {
+    Message queryTcp(String name, int type) throws IOException {
         return new Message(client.overTcp(query(name, type).toWire()));
     }
 

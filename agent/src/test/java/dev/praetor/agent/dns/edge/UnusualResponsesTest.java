@@ -23,7 +23,7 @@ final class UnusualResponsesTest {
             assertThat(answer.getRcode()).isEqualTo(Rcode.NOERROR);
             assertThat(answer.getSection(Section.ANSWER)).isEmpty();
             assertThat(answer.getHeader().getFlag(Flags.TC)).isTrue();
-            assertThat(dns.call("alpha.node.consul", Type.A).getSection(Section.ANSWER))
+            assertThat(dns.queryTcp("alpha.node.consul", Type.A).getSection(Section.ANSWER))
                     .hasSize(1);
             assertThat(dns.queryUdp("1.0.1.10.in-addr.arpa", Type.PTR).getSection(Section.ANSWER))
                     .hasSize(1);
@@ -43,11 +43,12 @@ final class UnusualResponsesTest {
             dns.catalog.add("web", node, "", 80);
             dns.catalog.add("web", node, "", 81);
             dns.catalog.add("web", node, "", 82);
-            Message whole = dns.call("web.service.consul", Type.SRV);
-            assertThat(whole.getSection(Section.ADDITIONAL)).hasSize(6);
-            Message cut = dns.queryUdp("web.service.consul", Type.SRV);
-            assertThat(cut.getSection(Section.ANSWER)).hasSize(3);
-            assertThat(TestDns.records(cut, Section.ADDITIONAL)).containsExactly("alpha.node.dc1.consul. 0 A 10.1.0.1");
+            Message complete = dns.queryTcp("web.service.consul", Type.SRV);
+            assertThat(complete.getSection(Section.ADDITIONAL)).hasSize(6);
+            Message truncated = dns.queryUdp("web.service.consul", Type.SRV);
+            assertThat(truncated.getSection(Section.ANSWER)).hasSize(3);
+            assertThat(TestDns.records(truncated, Section.ADDITIONAL))
+                    .containsExactly("alpha.node.dc1.consul. 0 A 10.1.0.1");
         }
     }
 
@@ -61,6 +62,6 @@ final class UnusualResponsesTest {
     }
 
     private static String authority(TestDns dns, String name) throws Exception {
-        return TestDns.records(dns.call(name, Type.A), Section.AUTHORITY).getFirst();
+        return TestDns.records(dns.queryTcp(name, Type.A), Section.AUTHORITY).getFirst();
     }
 }

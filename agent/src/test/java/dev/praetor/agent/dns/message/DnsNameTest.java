@@ -12,7 +12,7 @@ final class DnsNameTest {
     }
 
     @Test
-    void readsANameWithAndWithoutItsLastDot() {
+    void parsesANameWithAndWithoutATrailingDot() {
         assertThat(name("web.service.consul")).isEqualTo(name("web.service.consul."));
         assertThat(name("web.service.consul").toString()).isEqualTo("web.service.consul.");
         assertThat(name(".")).isEqualTo(DnsName.ROOT);
@@ -27,13 +27,13 @@ final class DnsNameTest {
         String longest = ("a".repeat(63) + ".").repeat(3) + "b".repeat(61);
         assertThat(name(longest).length()).isEqualTo(DnsName.MAX_BYTES);
         assertThat(DnsName.parse(longest + "b")).isNull();
-        assertThat(name("consul").under(longest)).isNull();
+        assertThat(name("consul").prepend(longest)).isNull();
     }
 
     @Test
     void handlesBackslashesLikeConsul() {
         assertThat(name("back\\slash.node").toString()).isEqualTo("backslash.node.");
-        assertThat(name("a\\046b").labelsAbove(DnsName.ROOT)).containsExactly("a\\.b");
+        assertThat(name("a\\046b").labelsBefore(DnsName.ROOT)).containsExactly("a\\.b");
     }
 
     @Test
@@ -44,12 +44,12 @@ final class DnsNameTest {
         assertThat(name("xconsul").isAtOrBelow(domain)).isFalse();
         assertThat(name("web.consul.com").isAtOrBelow(domain)).isFalse();
         assertThat(name("Web.Service.CONSUL").suffix(domain).toString()).isEqualTo("CONSUL.");
-        assertThat(name("a.b.consul").labelsAbove(domain)).containsExactly("a", "b");
+        assertThat(name("a.b.consul").labelsBefore(domain)).containsExactly("a", "b");
     }
 
     @Test
     void distinguishesDotsAndSpacesInsideLabels() {
         DnsName odd = DnsName.ofWire(new byte[] {5, 'w', '.', 'b', ' ', 0, 0});
-        assertThat(odd.labelsAbove(DnsName.ROOT)).containsExactly("w\\.b\\ \\000");
+        assertThat(odd.labelsBefore(DnsName.ROOT)).containsExactly("w\\.b\\ \\000");
     }
 }

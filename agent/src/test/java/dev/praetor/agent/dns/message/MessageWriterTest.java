@@ -17,10 +17,10 @@ final class MessageWriterTest {
         return Objects.requireNonNull(DnsName.parse(text));
     }
 
-    private static MessageWriter begun(boolean compress, int answers) {
+    private static MessageWriter writerWithQuestion(boolean compress, int answers) {
         MessageWriter writer = new MessageWriter(compress);
         for (int word : new int[] {7, 0x8400, 1, answers, 0, 0}) {
-            writer.word(word);
+            writer.writeShort(word);
         }
         writer.question(new DnsQuestion(name("web.service.consul"), RecordTypes.SRV, RecordTypes.CLASS_IN));
         return writer;
@@ -28,7 +28,7 @@ final class MessageWriterTest {
 
     @Test
     void srvTargetIsUncompressedButCanBeReferenced() throws Exception {
-        MessageWriter writer = begun(true, 2);
+        MessageWriter writer = writerWithQuestion(true, 2);
         int start = writer.length();
         DnsName target = name("alpha.node.dc1.consul");
         writer.record(
@@ -43,7 +43,7 @@ final class MessageWriterTest {
 
     @Test
     void compressionIsCaseSensitive() throws Exception {
-        MessageWriter writer = begun(true, 1);
+        MessageWriter writer = writerWithQuestion(true, 1);
         int start = writer.length();
         writer.record(ResourceRecord.address(name("web.service.CONSUL"), 0, new byte[] {10, 0, 0, 1}));
         assertThat(writer.length() - start).isEqualTo(20 + 14);
@@ -51,7 +51,7 @@ final class MessageWriterTest {
 
     @Test
     void rejectsStringsThatAreTooLong() {
-        MessageWriter writer = begun(true, 1);
+        MessageWriter writer = writerWithQuestion(true, 1);
         assertThatThrownBy(() -> writer.record(ResourceRecord.text(name("a"), 0, new byte[256])))
                 .isInstanceOf(UnwritableException.class);
     }
@@ -63,7 +63,7 @@ final class MessageWriterTest {
         String[] labels = {"a", "b", "node", "dc1", "consul", "web", "x\\.y", "\\255\\192"};
         for (int round = 0; round < 2_000; round++) {
             int count = random.nextInt(1, 40);
-            MessageWriter writer = begun(random.nextInt(4) > 0, count);
+            MessageWriter writer = writerWithQuestion(random.nextInt(4) > 0, count);
             List<String> written = new ArrayList<>();
             for (int i = 0; i < count; i++) {
                 StringBuilder text = new StringBuilder();

@@ -43,9 +43,9 @@ public final class Packets {
     public static byte[] any(RandomGenerator random) {
         return switch (random.nextInt(6)) {
             case 0 -> noise(random);
-            case 1 -> loop(random);
+            case 1 -> pointerLoop(random);
             case 2 -> mutated(random, query(random));
-            case 3 -> cut(random, query(random));
+            case 3 -> truncated(random, query(random));
             default -> query(random);
         };
     }
@@ -60,7 +60,7 @@ public final class Packets {
     }
 
     /** A query whose name is made of pointers. */
-    private static byte[] loop(RandomGenerator random) {
+    private static byte[] pointerLoop(RandomGenerator random) {
         byte[] bytes = new byte[12 + random.nextInt(2, 100)];
         bytes[5] = 1;
         for (int i = 12; i + 1 < bytes.length; i += 2) {
@@ -77,7 +77,7 @@ public final class Packets {
         return query;
     }
 
-    private static byte[] cut(RandomGenerator random, byte[] query) {
+    private static byte[] truncated(RandomGenerator random, byte[] query) {
         return java.util.Arrays.copyOf(query, random.nextInt(query.length + 1));
     }
 

@@ -24,7 +24,7 @@ final class QueryParserTest {
 
     @Test
     void readsAQueryWithItsEdns() {
-        QueryParser.Understood result = (QueryParser.Understood) parse("1234 0110 0001 0000 0000 0001" + NAME
+        QueryParser.Parsed result = (QueryParser.Parsed) parse("1234 0110 0001 0000 0000 0001" + NAME
                 + "0021 0001 00 0029 04d0 0000 8000 000b 0008 0007 0001 18 10 010203");
         Query query = result.query();
         assertThat(query.id()).isEqualTo(0x1234);
@@ -69,9 +69,8 @@ final class QueryParserTest {
 
     @Test
     void acceptsAQuestionTruncatedAfterItsNameOrType() {
-        assertThat(parse("1234 0100 0001 0000 0000 0000" + NAME + "0001")).isInstanceOf(QueryParser.Understood.class);
-        assertThat(parse("1234 0100 0001 0000 0000 0001" + NAME + "0001 0001"))
-                .isInstanceOf(QueryParser.Understood.class);
+        assertThat(parse("1234 0100 0001 0000 0000 0000" + NAME + "0001")).isInstanceOf(QueryParser.Parsed.class);
+        assertThat(parse("1234 0100 0001 0000 0000 0001" + NAME + "0001 0001")).isInstanceOf(QueryParser.Parsed.class);
     }
 
     @Test
@@ -89,23 +88,23 @@ final class QueryParserTest {
         for (int i = 0; i < 20_000; i++) {
             byte[] packet = Packets.any(random);
             QueryParser.Result result = QueryParser.parse(packet, packet.length);
-            if (result instanceof QueryParser.Understood(Query query)
+            if (result instanceof QueryParser.Parsed(Query query)
                     && query.question().name().length() > 1) {
-                Message theirs;
+                Message reference;
                 try {
-                    theirs = new Message(packet);
+                    reference = new Message(packet);
                 } catch (Exception e) {
                     continue; // dnsjava is stricter about records that the parser ignores
                 }
-                if (theirs.getQuestion() == null) {
+                if (reference.getQuestion() == null) {
                     continue; // a truncated question, which the parser accepts as Consul does
                 }
                 assertThat(query.question().type())
                         .as("seed %d", seed)
-                        .isEqualTo(theirs.getQuestion().getType());
+                        .isEqualTo(reference.getQuestion().getType());
                 assertThat(query.question().name().length())
                         .as("seed %d", seed)
-                        .isEqualTo(theirs.getQuestion().getName().toWire().length);
+                        .isEqualTo(reference.getQuestion().getName().toWire().length);
             }
         }
     }

@@ -14,10 +14,10 @@ final class ResponseReaderTest {
     private static byte[] answer() throws UnwritableException {
         MessageWriter writer = new MessageWriter(true);
         for (int word : new int[] {99, 0x8183, 1, 2, 0, 0}) {
-            writer.word(word);
+            writer.writeShort(word);
         }
         writer.question(QUESTION);
-        DnsName other = Objects.requireNonNull(NAME.under("other"));
+        DnsName other = Objects.requireNonNull(NAME.prepend("other"));
         writer.record(ResourceRecord.pointer(/* owner= */ NAME, RecordTypes.CNAME, 30, /* name= */ other));
         writer.record(ResourceRecord.address(other, 40, new byte[] {1, 2, 3, 4}));
         return writer.toByteArray();

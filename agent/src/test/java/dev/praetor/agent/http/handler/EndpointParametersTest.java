@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EndpointParametersTest {
-    private static final String PASSED = "No path to datacenter";
+    private static final String ROUTER_ERROR = "No path to datacenter";
 
     private final HttpClient client = HttpClient.newHttpClient();
     private HttpServer server;
@@ -50,7 +50,7 @@ class EndpointParametersTest {
     private record NoPath() implements Router {
         @Override
         public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-            return Reply.failed(new RpcException(PASSED));
+            return Reply.failed(new RpcException(ROUTER_ERROR));
         }
     }
 

@@ -19,7 +19,7 @@ class ContentTypesTest {
         notes | hello | text/plain; charset=utf-8
         a.zzz | '\0a' | application/octet-stream
         """)
-    void goByNameThenByContent(String name, String content, String type) {
+    void detectsByNameThenByContent(String name, String content, String type) {
         byte[] bytes = content.getBytes(StandardCharsets.UTF_8);
         assertThat(ContentTypes.of(name, bytes)).isEqualTo(type);
     }

@@ -20,29 +20,29 @@ class DirectorySiteTest {
     Path directory;
 
     private DirectorySite site;
-    private Path folder;
+    private Path uiDirectory;
 
     @BeforeEach
     void fill() throws Exception {
         Files.writeString(directory.resolve("secret"), "secret");
-        folder = Files.createDirectories(directory.resolve("page"));
-        Files.createDirectories(folder.resolve("assets/empty"));
-        Files.createDirectories(folder.resolve("guide"));
-        Files.writeString(folder.resolve("index.html"), "document");
-        Files.writeString(folder.resolve("a b"), "file");
-        Files.writeString(folder.resolve("guide/index.html"), "guide {{.ContentPath}}");
-        Files.createSymbolicLink(folder.resolve("link"), directory.resolve("secret"));
+        uiDirectory = Files.createDirectories(directory.resolve("page"));
+        Files.createDirectories(uiDirectory.resolve("assets/empty"));
+        Files.createDirectories(uiDirectory.resolve("guide"));
+        Files.writeString(uiDirectory.resolve("index.html"), "document");
+        Files.writeString(uiDirectory.resolve("a b"), "file");
+        Files.writeString(uiDirectory.resolve("guide/index.html"), "guide {{.ContentPath}}");
+        Files.createSymbolicLink(uiDirectory.resolve("link"), directory.resolve("secret"));
         RuntimeConfig config = TestPage.config("");
-        site = new DirectorySite(folder, new IndexHtml(config, config.ui()));
+        site = new DirectorySite(uiDirectory, new IndexHtml(config, config.ui()));
     }
 
     private String find(String path) throws IOException {
         return switch (site.find(PageAddress.of(path))) {
-            case UiLookup.Whole(PageFile file, boolean lasting) ->
-                new String(file.plain().bytes(), StandardCharsets.UTF_8) + (lasting ? "!" : "");
-            case UiLookup.Folder(String name) -> "-> " + name + "/";
+            case UiLookup.InMemory(PageFile file, boolean immutable) ->
+                new String(file.plain().bytes(), StandardCharsets.UTF_8) + (immutable ? "!" : "");
+            case UiLookup.Directory(String name) -> "-> " + name + "/";
             case UiLookup.Large large -> "large";
-            case UiLookup.Nothing nothing -> "none";
+            case UiLookup.NotFound nothing -> "none";
         };
     }
 
@@ -61,8 +61,8 @@ class DirectorySiteTest {
         /../../secret/ | document
         link | secret
         """)
-    void servesFilesAndFallsBackToIndexHtml(String path, String shown) throws IOException {
-        assertThat(find(path)).isEqualTo(shown);
+    void servesFilesAndFallsBackToIndexHtml(String path, String expected) throws IOException {
+        assertThat(find(path)).isEqualTo(expected);
     }
 
     @Test
@@ -73,13 +73,13 @@ class DirectorySiteTest {
     @Test
     void reloadsAChangedFile() throws IOException {
         assertThat(find("a b")).isEqualTo("file");
-        Files.writeString(folder.resolve("a b"), "another");
+        Files.writeString(uiDirectory.resolve("a b"), "another");
         assertThat(find("a b")).isEqualTo("another");
     }
 
     @Test
     void aDirectoryWithoutIndexHtmlServesOnlyItsFiles() throws IOException {
-        Files.delete(folder.resolve("index.html"));
+        Files.delete(uiDirectory.resolve("index.html"));
         assertThat(find("a b")).isEqualTo("file");
         assertThat(find("")).isEqualTo("none");
         assertThat(find("dc1/services")).isEqualTo("none");

@@ -8,13 +8,13 @@ import org.junit.jupiter.api.Test;
 
 class IndexHtmlTest {
 
-    private static final String OURS =
+    private static final String BUNDLED_HTML =
             "<base href=\"/ui/\"><meta name=\"praetor-settings\" content=\"{}\"> {{.ContentPath}}";
 
-    private static String filled(String hcl, String html) throws Exception {
+    private static String render(String hcl, String html) throws Exception {
         RuntimeConfig config = TestPage.config(hcl);
-        byte[] filled = new IndexHtml(config, config.ui()).filled(html.getBytes(StandardCharsets.UTF_8));
-        return new String(filled, StandardCharsets.UTF_8);
+        byte[] rendered = new IndexHtml(config, config.ui()).render(html.getBytes(StandardCharsets.UTF_8));
+        return new String(rendered, StandardCharsets.UTF_8);
     }
 
     @Test
@@ -31,7 +31,7 @@ class IndexHtmlTest {
               dashboard_url_templates { service = "https://127.0.0.1/d/{{Service.Name}}" }
             }
             """;
-        assertThat(filled(hcl, OURS).replace("&quot;", "'"))
+        assertThat(render(hcl, BUNDLED_HTML).replace("&quot;", "'"))
                 .isEqualTo("<base href=\"/x/\"><meta name=\"praetor-settings\" content=\"{'datacenter':'dc1',"
                                + "'primaryDatacenter':'dc1','node':'n1','dnsDomain':'consul.','version':'1.21.4','praetorVersion':'unknown','praetorCommit':'unknown','aclsEnabled':true,"
                                + "'metricsProvider':'p','metricsProviderOptions':{'a':null,'b':[1.50]},'metricsProxy':true,"
@@ -40,10 +40,10 @@ class IndexHtmlTest {
     }
 
     @Test
-    void markupInSettingsStaysText() throws Exception {
+    void escapesMarkupInSettings() throws Exception {
         String hcl = "node_name = \"é\\\"><b>&amp;\" ui_config { dashboard_url_templates { service ="
                 + " \"http://127.0.0.1/'\\\"></script>\" } }";
-        String html = filled(hcl, OURS);
+        String html = render(hcl, BUNDLED_HTML);
         assertThat(html)
                 .contains("&quot;node&quot;:&quot;é\\&quot;\\u003e\\u003cb\\u003e\\u0026amp;&quot;")
                 .contains("http://127.0.0.1/'\\&quot;\\u003e\\u003c/script\\u003e")
@@ -53,20 +53,20 @@ class IndexHtmlTest {
     @Test
     void leavesAPageWithoutPlaceholdersUnchanged() throws Exception {
         String other = "<base href=\"/ui/\"> {{ message }} {{#if x}} é";
-        assertThat(filled("", other)).isEqualTo(other);
+        assertThat(render("", other)).isEqualTo(other);
     }
 
     @Test
-    void aPageNeedNotBeUnicode() throws Exception {
+    void supportsNonUtf8Pages() throws Exception {
         byte[] latin = "é {{.LocalDatacenter}}".getBytes(StandardCharsets.ISO_8859_1);
         RuntimeConfig config = TestPage.config("");
-        assertThat(new IndexHtml(config, config.ui()).filled(latin))
+        assertThat(new IndexHtml(config, config.ui()).render(latin))
                 .isEqualTo("é dc1".getBytes(StandardCharsets.ISO_8859_1));
     }
 
     /** Uses the template syntax of Consul's index.html; the expected output was recorded from Consul 1.21.4. */
     @Test
-    void fillsInTheTemplateOfConsulsPage() throws Exception {
+    void rendersConsulsIndexTemplate() throws Exception {
         String template = """
             <link href="{{.ContentPath}}a.css">
             {{jsonEncode .}}
@@ -80,7 +80,7 @@ class IndexHtmlTest {
               metrics_provider_files = ["p.js"]
             }
             """;
-        assertThat(filled(hcl, template)).isEqualTo("""
+        assertThat(render(hcl, template)).isEqualTo("""
             <link href="/ui/a.css">
             {
               "ACLsEnabled": true,
@@ -109,6 +109,6 @@ class IndexHtmlTest {
             acl
              <script src="/ui/assets/compiled-metrics-providers.js"></script>\s
             """);
-        assertThat(filled("", template)).doesNotContain("<script", "acl\n", "peers");
+        assertThat(render("", template)).doesNotContain("<script", "acl\n", "peers");
     }
 }

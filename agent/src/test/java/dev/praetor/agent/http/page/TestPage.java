@@ -28,34 +28,34 @@ final class TestPage implements AutoCloseable {
     private final HttpClient client = HttpClient.newHttpClient();
     private final HttpServer server;
     private final InetSocketAddress address;
-    private final RuntimeConfig started;
+    private final RuntimeConfig startupConfig;
     private volatile RuntimeConfig current;
 
     /** @param hcl settings of a development agent */
     TestPage(String hcl, Response.Header... configured) throws ConfigException, IOException {
-        started = config(hcl);
-        current = started;
-        HttpSettings plain = HttpSettings.defaults();
+        startupConfig = config(hcl);
+        current = startupConfig;
+        HttpSettings defaults = HttpSettings.defaults();
         HttpSettings settings = new HttpSettings(
                 List.of(configured),
                 List.of(),
                 List.of(),
                 0,
                 true,
-                plain.discoveryMaxStale(),
-                plain.kvMaxValueSize(),
-                plain.txnMaxRequestLength(),
+                defaults.discoveryMaxStale(),
+                defaults.kvMaxValueSize(),
+                defaults.txnMaxRequestLength(),
                 0,
-                plain.handshakeTimeout(),
+                defaults.handshakeTimeout(),
                 false,
                 true,
                 "allow",
                 false,
-                plain.queryTimes(),
+                defaults.queryTimes(),
                 null);
         Routes routes = new Routes();
         LiveSettings live = new LiveSettings(settings);
-        WebUi.register(routes, started, () -> started.ui().reloadedTo(current.ui()), live, blocking);
+        WebUi.register(routes, startupConfig, () -> startupConfig.ui().reloadedTo(current.ui()), live, blocking);
         server = new HttpServer(routes, live);
         address = server.bind(new InetSocketAddress("127.0.0.1", 0));
     }

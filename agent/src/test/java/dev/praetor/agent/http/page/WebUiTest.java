@@ -73,7 +73,7 @@ class WebUiTest {
     }
 
     @Test
-    void keepsSearchEnginesAway() throws Exception {
+    void disallowsCrawlers() throws Exception {
         try (TestPage page = new TestPage("")) {
             assertThat(text(page.get("/robots.txt"))).endsWith("User-agent: *\nDisallow: /\n");
         }
@@ -81,15 +81,15 @@ class WebUiTest {
 
     @ParameterizedTest
     @CsvSource({"index-Pr4et0r1.js,'public, max-age=31536000, immutable'", "new-icon.svg,no-cache"})
-    void marksHashedAssetsAsImmutable(String file, String kept) throws Exception {
+    void marksHashedAssetsAsImmutable(String file, String cacheControl) throws Exception {
         try (TestPage page = new TestPage("")) {
-            assertThat(header(page.get("/ui/assets/" + file), "Cache-Control")).isEqualTo(kept);
+            assertThat(header(page.get("/ui/assets/" + file), "Cache-Control")).isEqualTo(cacheControl);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/ui/assets/", "/ui/assets/none.js", "/ui/assets/compiled-metrics-providers.js"})
-    void saysThatAFileIsMissing(String path) throws Exception {
+    void returnsNotFoundForAMissingAsset(String path) throws Exception {
         try (TestPage page = new TestPage("")) {
             assertThat(page.get(path).statusCode()).isEqualTo(404);
         }
@@ -100,9 +100,9 @@ class WebUiTest {
         try (TestPage page = new TestPage("")) {
             String tag = header(page.get(SCRIPT), "ETag");
             assertThat(tag).matches("\"[A-Za-z0-9_-]+\"");
-            for (String known : List.of(tag, "W/" + tag, "\"x\", " + tag, "*")) {
-                HttpResponse<byte[]> response = page.get(SCRIPT, "If-None-Match", known);
-                assertThat(response.statusCode()).as(known).isEqualTo(304);
+            for (String etags : List.of(tag, "W/" + tag, "\"x\", " + tag, "*")) {
+                HttpResponse<byte[]> response = page.get(SCRIPT, "If-None-Match", etags);
+                assertThat(response.statusCode()).as(etags).isEqualTo(304);
                 assertThat(header(response, "ETag")).isEqualTo(tag);
                 assertThat(header(response, "Content-Length")).isEmpty();
             }
@@ -113,15 +113,15 @@ class WebUiTest {
     @Test
     void compressesWhenGzipIsAccepted() throws Exception {
         try (TestPage page = new TestPage("")) {
-            HttpResponse<byte[]> plain = page.get(SCRIPT);
+            HttpResponse<byte[]> uncompressed = page.get(SCRIPT);
             HttpResponse<byte[]> compressed = page.get(SCRIPT, "Accept-Encoding", "br, gzip");
             assertThat(header(compressed, "Content-Encoding")).isEqualTo("gzip");
             assertThat(new GZIPInputStream(new ByteArrayInputStream(compressed.body())).readAllBytes())
-                    .isEqualTo(plain.body());
-            assertThat(header(plain, "Content-Encoding")).isEmpty();
-            assertThat(header(plain, "Vary")).isEqualTo("Accept-Encoding");
+                    .isEqualTo(uncompressed.body());
+            assertThat(header(uncompressed, "Content-Encoding")).isEmpty();
+            assertThat(header(uncompressed, "Vary")).isEqualTo("Accept-Encoding");
             assertThat(header(compressed, "Vary")).isEqualTo("Accept-Encoding");
-            assertThat(header(compressed, "ETag")).isNotEqualTo(header(plain, "ETag"));
+            assertThat(header(compressed, "ETag")).isNotEqualTo(header(uncompressed, "ETag"));
         }
     }
 
@@ -139,7 +139,7 @@ class WebUiTest {
     }
 
     @Test
-    void allowsNothingButItself() throws Exception {
+    void setsRestrictiveSecurityHeaders() throws Exception {
         try (TestPage page = new TestPage("")) {
             HttpResponse<byte[]> response = page.get("/ui/");
             assertThat(header(response, "Content-Security-Policy"))
@@ -176,7 +176,7 @@ class WebUiTest {
     }
 
     @Test
-    void sendsLargeFilesAsTheyAreRead() throws Exception {
+    void streamsLargeFiles() throws Exception {
         byte[] large = new byte[9 << 20];
         large[large.length - 1] = 1;
         Files.write(directory.resolve("large"), large);

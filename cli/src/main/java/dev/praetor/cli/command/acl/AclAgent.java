@@ -45,7 +45,7 @@ public final class AclAgent {
             AgentResponse response = client.get(requests.applyScope(target, terminal));
             return response.status() == NOT_FOUND ? null : Fields.object(response.json());
         } catch (ClientException e) {
-            throw failed(failure, e);
+            throw wrap(failure, e);
         }
     }
 
@@ -67,11 +67,11 @@ public final class AclAgent {
     private @Nullable Object request(String method, Target target, @Nullable Object body, String failure)
             throws AclFailure {
         try {
-            byte[] bytes = method.equals("GET") ? new byte[0] : IndentedJson.inOneLine(body);
+            byte[] bytes = method.equals("GET") ? new byte[0] : IndentedJson.compact(body);
             return client.send(method, requests.applyScope(target, terminal), bytes)
                     .json();
         } catch (ClientException e) {
-            throw failed(failure, e);
+            throw wrap(failure, e);
         }
     }
 
@@ -80,7 +80,7 @@ public final class AclAgent {
         try {
             client.send(method, requests.applyScope(target, terminal), body).requireSuccess();
         } catch (ClientException e) {
-            throw failed(failure, e);
+            throw wrap(failure, e);
         }
     }
 
@@ -88,7 +88,7 @@ public final class AclAgent {
         command("DELETE", target, new byte[0], failure);
     }
 
-    private static AclFailure failed(String failure, ClientException reason) {
+    private static AclFailure wrap(String failure, ClientException reason) {
         return new AclFailure(failure + ": " + reason.getMessage());
     }
 }

@@ -62,7 +62,7 @@ public final class AclCommandRunner {
     }
 
     /** Builds the command's help text. */
-    public String help(String prose) {
-        return requests.help(prose);
+    public String help(String description) {
+        return requests.help(description);
     }
 }

@@ -31,23 +31,23 @@ public enum AclKind {
     }
 
     /** All objects of this kind. */
-    public List<Map<String, @Nullable Object>> all(AclAgent agent, String failure) throws AclFailure {
+    public List<Map<String, @Nullable Object>> listAll(AclAgent agent, String failure) throws AclFailure {
         return agent.list(new Target(listPath), failure);
     }
 
     /**
      * Expands an ID prefix to the full ID.
      *
-     * @param start the prefix; returned unchanged if it has the length of a full ID
+     * @param prefix the prefix; returned unchanged if it has the length of a full ID
      * @param failure the error message prefix, used if there is not exactly one match
      */
-    public String complete(AclAgent agent, String start, String failure) throws AclFailure {
-        if (start.length() == ID_LENGTH) {
-            return start;
+    public String resolveId(AclAgent agent, String prefix, String failure) throws AclFailure {
+        if (prefix.length() == ID_LENGTH) {
+            return prefix;
         }
-        List<String> found = all(agent, failure).stream()
+        List<String> found = listAll(agent, failure).stream()
                 .map(each -> Fields.text(each, idField))
-                .filter(id -> id.startsWith(start))
+                .filter(id -> id.startsWith(prefix))
                 .toList();
         if (found.size() > 1) {
             throw new AclFailure(failure + ": Partial " + noun + " ID is not unique");
@@ -55,8 +55,8 @@ public enum AclKind {
         if (found.isEmpty()) {
             throw new AclFailure(failure
                     + (this == BINDING_RULE
-                            ? ": no such rule ID with prefix: " + start + ": ACL not found"
-                            : ": No such " + noun + " ID with prefix: " + start));
+                            ? ": no such rule ID with prefix: " + prefix + ": ACL not found"
+                            : ": No such " + noun + " ID with prefix: " + prefix));
         }
         return found.getFirst();
     }

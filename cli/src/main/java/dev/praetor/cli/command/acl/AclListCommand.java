@@ -11,7 +11,7 @@ import java.util.Locale;
 public final class AclListCommand implements Command {
 
     /** The kinds of object to list, each with its description of {@code -meta}. */
-    public enum Listed {
+    public enum ListKind {
         POLICY(
                 "policies",
                 "Indicates that policy "
@@ -26,7 +26,7 @@ public final class AclListCommand implements Command {
         private final String path;
         private final String metadata;
 
-        Listed(String path, String metadata) {
+        ListKind(String path, String metadata) {
             this.path = path;
             this.metadata = metadata;
         }
@@ -36,16 +36,16 @@ public final class AclListCommand implements Command {
         }
     }
 
-    private final Listed listed;
+    private final ListKind kind;
     private final AclView view;
     private final FlagSet flags = new FlagSet();
     private final AclOutput output;
     private final AclCommandRunner runner;
 
-    public AclListCommand(Listed listed, AclView view) {
-        this.listed = listed;
+    public AclListCommand(ListKind kind, AclView view) {
+        this.kind = kind;
         this.view = view;
-        output = new AclOutput(flags, listed.metadata);
+        output = new AclOutput(flags, kind.metadata);
         runner = new AclCommandRunner(flags);
     }
 
@@ -55,13 +55,13 @@ public final class AclListCommand implements Command {
     }
 
     private void list(AclAgent agent) throws AclFailure {
-        String failure = "Failed to retrieve the " + listed.noun() + " list";
-        output.print(agent, agent.list(new Target("/v1/acl/" + listed.path), failure), view);
+        String failure = "Failed to retrieve the " + kind.noun() + " list";
+        output.print(agent, agent.list(new Target("/v1/acl/" + kind.path), failure), view);
     }
 
     @Override
     public String help() {
-        return runner.help("Usage: praetor acl " + listed.noun().replace(' ', '-') + " list [options]\n\n  Lists all "
-                + listed.path.replace('-', ' ') + ".");
+        return runner.help("Usage: praetor acl " + kind.noun().replace(' ', '-') + " list [options]\n\n  Lists all "
+                + kind.path.replace('-', ' ') + ".");
     }
 }

@@ -47,17 +47,17 @@ public final class AclOutput {
     public void print(AclAgent agent, Map<String, @Nullable Object> object, AclView view) throws AclFailure {
         requireKnownFormat();
         StringBuilder text = new StringBuilder();
-        view.text(text, object, meta.get());
-        agent.terminal().out().println(isJson() ? json(view.form().of(object)) : text.toString());
+        view.appendPretty(text, object, meta.get());
+        agent.terminal().out().println(isJson() ? json(view.jsonLayout().of(object)) : text.toString());
     }
 
     /** Prints a list. In the pretty format, an empty list prints nothing. */
     public void print(AclAgent agent, List<Map<String, @Nullable Object>> objects, AclView view) throws AclFailure {
         requireKnownFormat();
         StringBuilder text = new StringBuilder();
-        objects.forEach(object -> view.textInList(text, object, meta.get()));
+        objects.forEach(object -> view.appendPrettyListItem(text, object, meta.get()));
         if (isJson() || !text.isEmpty()) {
-            agent.terminal().out().println(isJson() ? json(view.formInList().of(objects)) : text.toString());
+            agent.terminal().out().println(isJson() ? json(view.listJsonLayout().of(objects)) : text.toString());
         }
     }
 

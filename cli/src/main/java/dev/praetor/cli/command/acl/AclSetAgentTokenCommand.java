@@ -21,14 +21,14 @@ public final class AclSetAgentTokenCommand implements Command {
         if (rest == null) {
             return 1;
         }
-        String misuse = switch (rest.size()) {
+        String usageError = switch (rest.size()) {
             case 0 -> "Missing TYPE and TOKEN arguments";
             case 1 -> "Missing TOKEN argument";
             case 2 -> "";
             default -> "Too many arguments: expected 2 got " + rest.size();
         };
-        if (!misuse.isEmpty()) {
-            terminal.error().println("Error! " + misuse);
+        if (!usageError.isEmpty()) {
+            terminal.error().println("Error! " + usageError);
             return 1;
         }
         ConsulClient client = requests.connect("Error connecting to Consul Agent: ", terminal);
@@ -48,7 +48,7 @@ public final class AclSetAgentTokenCommand implements Command {
         try {
             client.put(
                             requests.target("/v1/agent/token/" + path, terminal),
-                            IndentedJson.inOneLine(Map.of("Token", token)))
+                            IndentedJson.compact(Map.of("Token", token)))
                     .requireSuccess();
         } catch (ClientException e) {
             terminal.error().println("Failed to set ACL token \"" + type + "\": " + e.getMessage());

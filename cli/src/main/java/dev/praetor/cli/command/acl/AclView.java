@@ -8,16 +8,16 @@ import org.jspecify.annotations.Nullable;
 public interface AclView {
 
     /** The fields to print with {@code -format=json}. */
-    JsonLayout form();
+    JsonLayout jsonLayout();
 
     /** The JSON fields of a list element. */
-    default JsonLayout formInList() {
-        return form();
+    default JsonLayout listJsonLayout() {
+        return jsonLayout();
     }
 
     /** Appends the object in the pretty format. {@code meta} adds its hash and indexes. */
-    void text(StringBuilder out, Map<String, @Nullable Object> object, boolean meta);
+    void appendPretty(StringBuilder out, Map<String, @Nullable Object> object, boolean meta);
 
     /** Appends a list element in the pretty format. */
-    void textInList(StringBuilder out, Map<String, @Nullable Object> object, boolean meta);
+    void appendPrettyListItem(StringBuilder out, Map<String, @Nullable Object> object, boolean meta);
 }

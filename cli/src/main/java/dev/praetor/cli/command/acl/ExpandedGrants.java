@@ -23,18 +23,18 @@ final class ExpandedGrants {
     }
 
     void append() {
-        grants(token, "");
-        part("Templated Policies", token.get("TemplatedPolicies"), "", this::templated);
-        part("Roles", token.get("Roles"), "", this::role);
+        appendGrants(token, "");
+        appendSection("Templated Policies", token.get("TemplatedPolicies"), "", this::appendTemplatedPolicy);
+        appendSection("Roles", token.get("Roles"), "", this::appendRole);
     }
 
-    private void grants(Map<String, @Nullable Object> owner, String indentation) {
-        part("Policies", owner.get("Policies"), indentation, this::policy);
-        part("Service Identities", owner.get("ServiceIdentities"), indentation, this::service);
-        part("Node Identities", owner.get("NodeIdentities"), indentation, this::node);
+    private void appendGrants(Map<String, @Nullable Object> owner, String indentation) {
+        appendSection("Policies", owner.get("Policies"), indentation, this::appendPolicy);
+        appendSection("Service Identities", owner.get("ServiceIdentities"), indentation, this::appendServiceIdentity);
+        appendSection("Node Identities", owner.get("NodeIdentities"), indentation, this::appendNodeIdentity);
     }
 
-    private void part(
+    private void appendSection(
             String title,
             @Nullable Object items,
             String indentation,
@@ -46,65 +46,65 @@ final class ExpandedGrants {
         }
     }
 
-    private void role(Map<String, @Nullable Object> link, String indentation) {
+    private void appendRole(Map<String, @Nullable Object> link, String indentation) {
         for (Map<String, @Nullable Object> role : Fields.objects(token.get("ExpandedRoles"))) {
             if (Fields.text(role, "ID").equals(Fields.text(link, "ID"))) {
-                head("Role", role, indentation);
-                grants(role, indentation + "\t");
+                appendHeading("Role", role, indentation);
+                appendGrants(role, indentation + "\t");
             }
         }
     }
 
-    private void policy(Map<String, @Nullable Object> link, String indentation) {
+    private void appendPolicy(Map<String, @Nullable Object> link, String indentation) {
         for (Map<String, @Nullable Object> policy : policies) {
             if (Fields.text(policy, "ID").equals(Fields.text(link, "ID"))) {
-                head("Policy", policy, indentation);
-                rules("\n" + Fields.text(policy, "Rules"), indentation + "\t");
+                appendHeading("Policy", policy, indentation);
+                appendRules("\n" + Fields.text(policy, "Rules"), indentation + "\t");
             }
         }
     }
 
-    private void head(String noun, Map<String, @Nullable Object> object, String indentation) {
+    private void appendHeading(String noun, Map<String, @Nullable Object> object, String indentation) {
         out.append(indentation).append(noun).append(" Name: ").append(Fields.text(object, "Name"));
         out.append('\n').append(indentation).append("\tID: ").append(Fields.text(object, "ID"));
-        description(object, indentation);
+        appendDescription(object, indentation);
     }
 
-    private void description(Map<String, @Nullable Object> object, String indentation) {
+    private void appendDescription(Map<String, @Nullable Object> object, String indentation) {
         out.append('\n').append(indentation).append("\tDescription: ").append(Fields.text(object, "Description"));
         out.append('\n');
     }
 
-    private void rules(String rules, String indentation) {
+    private void appendRules(String rules, String indentation) {
         out.append(indentation).append("Rules:").append(rules.replace("\n", "\n" + indentation + "\t"));
         out.append("\n\n");
     }
 
-    private void service(Map<String, @Nullable Object> identity, String indentation) {
+    private void appendServiceIdentity(Map<String, @Nullable Object> identity, String indentation) {
         out.append(indentation).append("Name: ").append(Grants.service(identity));
-        generated("builtin/service", Fields.text(identity, "ServiceName"), indentation);
+        appendGeneratedPolicy("builtin/service", Fields.text(identity, "ServiceName"), indentation);
     }
 
-    private void node(Map<String, @Nullable Object> identity, String indentation) {
+    private void appendNodeIdentity(Map<String, @Nullable Object> identity, String indentation) {
         out.append(indentation).append("Name: ").append(Grants.node(identity));
-        generated("builtin/node", Fields.text(identity, "NodeName"), indentation);
+        appendGeneratedPolicy("builtin/node", Fields.text(identity, "NodeName"), indentation);
     }
 
-    private void templated(Map<String, @Nullable Object> policy, String indentation) {
+    private void appendTemplatedPolicy(Map<String, @Nullable Object> policy, String indentation) {
         out.append(indentation).append(Grants.templated(policy, indentation + "\t"));
-        generated(Fields.text(policy, "TemplateName"), Grants.templateVariable(policy), indentation);
+        appendGeneratedPolicy(Fields.text(policy, "TemplateName"), Grants.templateVariable(policy), indentation);
     }
 
     /**
      * Appends the policy that the agent generated from a template for {@code name}. The rules of most templates start
      * with a newline.
      */
-    private void generated(String template, String name, String indentation) {
+    private void appendGeneratedPolicy(String template, String name, String indentation) {
         for (Map<String, @Nullable Object> policy : policies) {
             if (Fields.text(policy, "Description").endsWith(" generated from templated policy: " + template)
                     && isFor(name, template, Fields.text(policy, "Rules"))) {
-                description(policy, indentation);
-                rules(Fields.text(policy, "Rules"), indentation + "\t");
+                appendDescription(policy, indentation);
+                appendRules(Fields.text(policy, "Rules"), indentation + "\t");
                 return;
             }
         }

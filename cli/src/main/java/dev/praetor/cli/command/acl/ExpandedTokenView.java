@@ -11,21 +11,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExpandedTokenView implements AclView {
 
-    private static final JsonLayout FORM = JsonLayout.ofStrings()
-            .list("ExpandedPolicies", new PolicyView().form())
-            .list("ExpandedRoles", new RoleView().form())
+    private static final JsonLayout LAYOUT = JsonLayout.ofStrings()
+            .list("ExpandedPolicies", new PolicyView().jsonLayout())
+            .list("ExpandedRoles", new RoleView().jsonLayout())
             .with(null, "NamespaceDefaultPolicyIDs", "NamespaceDefaultRoleIDs")
             .with("", "AgentACLDefaultPolicy", "AgentACLDownPolicy", "ResolvedByAgent")
-            .and(TokenView.FORM);
+            .and(TokenView.LAYOUT);
 
     @Override
-    public JsonLayout form() {
-        return FORM;
+    public JsonLayout jsonLayout() {
+        return LAYOUT;
     }
 
     @Override
-    public void text(StringBuilder out, Map<String, @Nullable Object> token, boolean meta) {
-        TokenView.head(out, token, meta);
+    public void appendPretty(StringBuilder out, Map<String, @Nullable Object> token, boolean meta) {
+        TokenView.appendHeader(out, token, meta);
         new ExpandedGrants(out, token).append();
         out.append("""
             === End of Authorizer Layer 0: Token ===
@@ -43,7 +43,7 @@ public final class ExpandedTokenView implements AclView {
     }
 
     @Override
-    public void textInList(StringBuilder out, Map<String, @Nullable Object> token, boolean meta) {
-        text(out, token, meta);
+    public void appendPrettyListItem(StringBuilder out, Map<String, @Nullable Object> token, boolean meta) {
+        appendPretty(out, token, meta);
     }
 }

@@ -51,8 +51,8 @@ public final class GrantFlags {
 
     /** Declares the flags that attach policies or roles to a token or role. */
     public static LinkFlags links(FlagSet flags, String subject, AclKind kind) {
-        String end = " of a " + kind.noun() + " to attach to the " + subject + ". May be repeated.";
-        return new LinkFlags(flags, kind, "", "ID" + end, "Name" + end);
+        String suffix = " of a " + kind.noun() + " to attach to the " + subject + ". May be repeated.";
+        return new LinkFlags(flags, kind, "", "ID" + suffix, "Name" + suffix);
     }
 
     /** Adds {@code -service-identity}. */
@@ -76,7 +76,7 @@ public final class GrantFlags {
     }
 
     /** Whether any of the flags is set. */
-    public boolean areGiven() {
+    public boolean anyGiven() {
         return policies.isGiven()
                 || (roles != null && roles.isGiven())
                 || services.isGiven()

@@ -13,7 +13,7 @@ public final class Grants {
     private static final JsonLayout LINK = JsonLayout.ofStrings("ID", "Name");
 
     /** The grant fields in a role's JSON output. */
-    public static final JsonLayout OF_ROLE = JsonLayout.ofStrings()
+    public static final JsonLayout ROLE_LAYOUT = JsonLayout.ofStrings()
             .optional("Policies", LINK)
             .optional("ServiceIdentities", JsonLayout.ofStrings("ServiceName").optional("Datacenters"))
             .optional("NodeIdentities", JsonLayout.ofStrings("NodeName", "Datacenter"))
@@ -24,20 +24,20 @@ public final class Grants {
                             .optional("Datacenters"));
 
     /** The grant fields in a token's JSON output. */
-    public static final JsonLayout OF_TOKEN = JsonLayout.ofStrings()
+    public static final JsonLayout TOKEN_LAYOUT = JsonLayout.ofStrings()
             .optional("Policies", LINK)
             .optional("Roles", LINK)
-            .and(OF_ROLE);
+            .and(ROLE_LAYOUT);
 
     private Grants() {}
 
     /** Appends a section for each kind of grant that the token or role has. */
-    public static void text(StringBuilder out, Map<String, @Nullable Object> object, String indentation) {
-        part(out, indentation, "Policies", object.get("Policies"), Grants::link);
-        part(out, indentation, "Roles", object.get("Roles"), Grants::link);
-        part(out, indentation, "Service Identities", object.get("ServiceIdentities"), Grants::service);
-        part(out, indentation, "Node Identities", object.get("NodeIdentities"), Grants::node);
-        part(
+    public static void append(StringBuilder out, Map<String, @Nullable Object> object, String indentation) {
+        appendSection(out, indentation, "Policies", object.get("Policies"), Grants::link);
+        appendSection(out, indentation, "Roles", object.get("Roles"), Grants::link);
+        appendSection(out, indentation, "Service Identities", object.get("ServiceIdentities"), Grants::service);
+        appendSection(out, indentation, "Node Identities", object.get("NodeIdentities"), Grants::node);
+        appendSection(
                 out,
                 indentation,
                 "Templated Policies",
@@ -45,7 +45,7 @@ public final class Grants {
                 each -> templated(each, indentation + "      "));
     }
 
-    private static void part(
+    private static void appendSection(
             StringBuilder out,
             String indentation,
             String title,

@@ -18,9 +18,9 @@ public final class Identities {
     private Identities() {}
 
     /** Parses service identities into their API representation. */
-    public static List<Map<String, @Nullable Object>> services(List<String> given) throws AclFailure {
+    public static List<Map<String, @Nullable Object>> services(List<String> input) throws AclFailure {
         List<Map<String, @Nullable Object>> identities = new ArrayList<>();
-        for (String each : given) {
+        for (String each : input) {
             String[] parts = each.split(":", -1);
             switch (parts.length) {
                 case 1 -> identities.add(Map.of("ServiceName", each));
@@ -33,9 +33,9 @@ public final class Identities {
     }
 
     /** Parses node identities into their API representation. */
-    public static List<Map<String, @Nullable Object>> nodes(List<String> given) throws AclFailure {
+    public static List<Map<String, @Nullable Object>> nodes(List<String> input) throws AclFailure {
         List<Map<String, @Nullable Object>> identities = new ArrayList<>();
-        for (String each : given) {
+        for (String each : input) {
             String[] parts = each.split(":", -1);
             if (parts.length != 2) {
                 throw malformed("node", each);
@@ -45,7 +45,7 @@ public final class Identities {
         return identities;
     }
 
-    private static AclFailure malformed(String kind, String given) {
-        return new AclFailure("Malformed -" + kind + "-identity argument: " + GoQuote.quote(given));
+    private static AclFailure malformed(String kind, String input) {
+        return new AclFailure("Malformed -" + kind + "-identity argument: " + GoQuote.quote(input));
     }
 }

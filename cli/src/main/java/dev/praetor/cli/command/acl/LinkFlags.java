@@ -36,7 +36,7 @@ public final class LinkFlags {
             links.add(Map.of("Name", name));
         }
         for (String id : ids.get()) {
-            links.add(Map.of("ID", kind.complete(agent, id, "Error resolving " + kind.noun() + " ID ")));
+            links.add(Map.of("ID", kind.resolveId(agent, id, "Error resolving " + kind.noun() + " ID ")));
         }
         return links;
     }

@@ -13,13 +13,13 @@ public final class Metadata {
     private Metadata() {}
 
     /** Appends the hash, followed by the indexes. */
-    public static void withHash(LabelledLines lines, Map<String, @Nullable Object> object) {
+    public static void appendHashAndIndexes(LabelledLines lines, Map<String, @Nullable Object> object) {
         byte[] hash = GoBase64.decode(Fields.text(object, "Hash")).bytes();
         lines.line("Hash", HexFormat.of().formatHex(hash));
-        indexes(lines, object);
+        appendIndexes(lines, object);
     }
 
-    public static void indexes(LabelledLines lines, Map<String, @Nullable Object> object) {
+    public static void appendIndexes(LabelledLines lines, Map<String, @Nullable Object> object) {
         lines.line("Create Index", Fields.number(object, "CreateIndex"));
         lines.line("Modify Index", Fields.number(object, "ModifyIndex"));
     }

@@ -14,36 +14,36 @@ public final class PolicyView implements AclView {
             JsonLayout.ofStrings().with(null, "Datacenters", "Hash").with(0, "CreateIndex", "ModifyIndex");
 
     @Override
-    public JsonLayout form() {
+    public JsonLayout jsonLayout() {
         return START.with("", "Rules").and(END);
     }
 
     @Override
-    public JsonLayout formInList() {
+    public JsonLayout listJsonLayout() {
         return START.and(END);
     }
 
     @Override
-    public void text(StringBuilder out, Map<String, @Nullable Object> policy, boolean meta) {
+    public void appendPretty(StringBuilder out, Map<String, @Nullable Object> policy, boolean meta) {
         LabelledLines lines = new LabelledLines(out, "", 14);
         lines.line("ID", Fields.text(policy, "ID")).line("Name", Fields.text(policy, "Name"));
-        rest(lines, policy, meta);
+        appendDetails(lines, policy, meta);
         out.append("Rules:\n").append(Fields.text(policy, "Rules"));
     }
 
     @Override
-    public void textInList(StringBuilder out, Map<String, @Nullable Object> policy, boolean meta) {
+    public void appendPrettyListItem(StringBuilder out, Map<String, @Nullable Object> policy, boolean meta) {
         out.append(Fields.text(policy, "Name")).append(":\n");
         LabelledLines lines = new LabelledLines(out, "   ", 14);
         lines.line("ID", Fields.text(policy, "ID"));
-        rest(lines, policy, meta);
+        appendDetails(lines, policy, meta);
     }
 
-    private static void rest(LabelledLines lines, Map<String, @Nullable Object> policy, boolean meta) {
+    private static void appendDetails(LabelledLines lines, Map<String, @Nullable Object> policy, boolean meta) {
         lines.line("Description", Fields.text(policy, "Description"));
         lines.line("Datacenters", Fields.strings(policy, "Datacenters"));
         if (meta) {
-            Metadata.withHash(lines, policy);
+            Metadata.appendHashAndIndexes(lines, policy);
         }
     }
 }

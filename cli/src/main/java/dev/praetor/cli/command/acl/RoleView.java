@@ -10,34 +10,34 @@ import org.jspecify.annotations.Nullable;
 public final class RoleView implements AclView {
 
     @Override
-    public JsonLayout form() {
+    public JsonLayout jsonLayout() {
         return JsonLayout.ofStrings("ID", "Name", "Description")
-                .and(Grants.OF_ROLE)
+                .and(Grants.ROLE_LAYOUT)
                 .with(null, "Hash")
                 .with(0, "CreateIndex", "ModifyIndex");
     }
 
     @Override
-    public void text(StringBuilder out, Map<String, @Nullable Object> role, boolean meta) {
+    public void appendPretty(StringBuilder out, Map<String, @Nullable Object> role, boolean meta) {
         LabelledLines lines = new LabelledLines(out, "", 14);
         lines.line("ID", Fields.text(role, "ID")).line("Name", Fields.text(role, "Name"));
-        rest(lines, role, meta);
-        Grants.text(out, role, "");
+        appendDetails(lines, role, meta);
+        Grants.append(out, role, "");
     }
 
     @Override
-    public void textInList(StringBuilder out, Map<String, @Nullable Object> role, boolean meta) {
+    public void appendPrettyListItem(StringBuilder out, Map<String, @Nullable Object> role, boolean meta) {
         out.append(Fields.text(role, "Name")).append(":\n");
         LabelledLines lines = new LabelledLines(out, "   ", 14);
         lines.line("ID", Fields.text(role, "ID"));
-        rest(lines, role, meta);
-        Grants.text(out, role, "   ");
+        appendDetails(lines, role, meta);
+        Grants.append(out, role, "   ");
     }
 
-    private static void rest(LabelledLines lines, Map<String, @Nullable Object> role, boolean meta) {
+    private static void appendDetails(LabelledLines lines, Map<String, @Nullable Object> role, boolean meta) {
         lines.line("Description", Fields.text(role, "Description"));
         if (meta) {
-            Metadata.withHash(lines, role);
+            Metadata.appendHashAndIndexes(lines, role);
         }
     }
 }

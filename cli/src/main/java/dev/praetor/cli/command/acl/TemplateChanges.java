@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** The flags that append to or replace the templated policies of a token or role. */
 public final class TemplateChanges {
 
-    private final Source added;
-    private final Source replacing;
+    private final Source appended;
+    private final Source replacement;
     private final Setting<List<String>> variables;
     private final String conflict;
 
@@ -37,10 +37,10 @@ public final class TemplateChanges {
             String conflict) {}
 
     public TemplateChanges(FlagSet flags, Usages usages) {
-        added = new Source(
+        appended = new Source(
                 flags.string("append-templated-policy", "", usages.append()),
                 flags.string("append-templated-policy-file", "", usages.appendFile()));
-        replacing = new Source(
+        replacement = new Source(
                 flags.string("replace-templated-policy", "", usages.replace()),
                 flags.string("replace-templated-policy-file", "", usages.replaceFile()));
         variables = GrantFlags.variables(flags, usages.variablesOf());
@@ -49,7 +49,7 @@ public final class TemplateChanges {
 
     /** Rejects a combination of append and replace flags. */
     public void check() throws AclFailure {
-        if (added.isGiven() && replacing.isGiven()) {
+        if (appended.isGiven() && replacement.isGiven()) {
             throw new AclFailure("Cannot combine the use of " + conflict + "append-templated-policy flags with"
                     + " replace-templated-policy. To set or overwrite existing templated policies, use"
                     + " -replace-templated-policy or -replace-templated-policy-file. To append to existing templated"
@@ -58,10 +58,10 @@ public final class TemplateChanges {
     }
 
     /** Applies the flags to the current templated policies and returns the new list. */
-    public List<Map<String, @Nullable Object>> apply(List<Map<String, @Nullable Object>> present, AclAgent agent)
+    public List<Map<String, @Nullable Object>> apply(List<Map<String, @Nullable Object>> current, AclAgent agent)
             throws AclFailure {
-        List<Map<String, @Nullable Object>> changed = new ArrayList<>(replacing.isGiven() ? List.of() : present);
-        for (Source source : List.of(added, replacing)) {
+        List<Map<String, @Nullable Object>> changed = new ArrayList<>(replacement.isGiven() ? List.of() : current);
+        for (Source source : List.of(appended, replacement)) {
             if (!source.template().get().isEmpty()) {
                 changed.add(TemplatedPolicies.of(source.template().get(), variables.get()));
             }

@@ -11,36 +11,36 @@ import org.jspecify.annotations.Nullable;
 /** Formats tokens, including their secrets. */
 public final class TokenView implements AclView {
 
-    private static final String NO_TIME = "0001-01-01T00:00:00Z";
+    private static final String ZERO_TIME = "0001-01-01T00:00:00Z";
 
-    static final JsonLayout FORM = JsonLayout.ofStrings()
+    static final JsonLayout LAYOUT = JsonLayout.ofStrings()
             .with(0, "CreateIndex", "ModifyIndex")
             .with("", "AccessorID", "SecretID", "Description")
-            .and(Grants.OF_TOKEN)
+            .and(Grants.TOKEN_LAYOUT)
             .with(false, "Local")
             .optional("AuthMethod", "ExpirationTTL", "ExpirationTime")
-            .with(NO_TIME, "CreateTime")
+            .with(ZERO_TIME, "CreateTime")
             .optional("Hash");
 
     @Override
-    public JsonLayout form() {
-        return FORM;
+    public JsonLayout jsonLayout() {
+        return LAYOUT;
     }
 
     @Override
-    public void text(StringBuilder out, Map<String, @Nullable Object> token, boolean meta) {
-        head(out, token, meta);
-        Grants.text(out, token, "");
+    public void appendPretty(StringBuilder out, Map<String, @Nullable Object> token, boolean meta) {
+        appendHeader(out, token, meta);
+        Grants.append(out, token, "");
     }
 
     @Override
-    public void textInList(StringBuilder out, Map<String, @Nullable Object> token, boolean meta) {
+    public void appendPrettyListItem(StringBuilder out, Map<String, @Nullable Object> token, boolean meta) {
         out.append(out.isEmpty() ? "" : "\n");
-        text(out, token, meta);
+        appendPretty(out, token, meta);
     }
 
     /** Appends the token's own fields, without its grants. */
-    static void head(StringBuilder out, Map<String, @Nullable Object> token, boolean meta) {
+    static void appendHeader(StringBuilder out, Map<String, @Nullable Object> token, boolean meta) {
         LabelledLines lines = new LabelledLines(out, "", 18);
         lines.line("AccessorID", Fields.text(token, "AccessorID"));
         lines.line("SecretID", Fields.text(token, "SecretID"));
@@ -51,7 +51,7 @@ public final class TokenView implements AclView {
         lines.line("Create Time", time(token, "CreateTime"));
         lines.lineIfAny("Expiration Time", time(token, "ExpirationTime"));
         if (meta) {
-            Metadata.withHash(lines, token);
+            Metadata.appendHashAndIndexes(lines, token);
         }
     }
 

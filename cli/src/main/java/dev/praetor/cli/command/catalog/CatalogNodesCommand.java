@@ -45,26 +45,26 @@ public final class CatalogNodesCommand implements Command {
         if (agent == null) {
             return 1;
         }
-        boolean ofService = !service.get().isEmpty();
+        boolean byService = !service.get().isEmpty();
         List<Map<String, @Nullable Object>> nodes;
         try {
-            nodes = Fields.objects(agent.get(target(ofService, terminal)).json());
+            nodes = Fields.objects(agent.get(target(byService, terminal)).json());
         } catch (ClientException e) {
-            terminal.error().println("Error listing nodes" + (ofService ? " for service: " : ": ") + e.getMessage());
+            terminal.error().println("Error listing nodes" + (byService ? " for service: " : ": ") + e.getMessage());
             return 1;
         }
         if (nodes.isEmpty()) {
             terminal.error().println("No nodes match the given query - try expanding your search.");
             return 0;
         }
-        Table table = detailed.get() ? details(nodes, ofService ? "NodeMeta" : "Meta") : table(nodes);
-        terminal.out().print(table.withCells(terminal::listed));
+        Table table = detailed.get() ? details(nodes, byService ? "NodeMeta" : "Meta") : table(nodes);
+        terminal.out().print(table.withCells(terminal::quoteForListing));
         return 0;
     }
 
-    private Target target(boolean ofService, Terminal terminal) {
-        Target target = requests.of(
-                ofService ? new Target("/v1/catalog/service/", service.get()) : new Target("/v1/catalog/nodes"),
+    private Target target(boolean byService, Terminal terminal) {
+        Target target = requests.withScopeAndMeta(
+                byService ? new Target("/v1/catalog/service/", service.get()) : new Target("/v1/catalog/nodes"),
                 nodeMeta.get(),
                 terminal);
         if (!filter.get().isEmpty()) {

@@ -38,13 +38,13 @@ final class CatalogRequests {
     }
 
     /** Adds the scope and the node metadata filter to a request. */
-    Target of(Target request, Map<String, String> nodeMeta, Terminal terminal) {
+    Target withScopeAndMeta(Target request, Map<String, String> nodeMeta, Terminal terminal) {
         Target target = requests.applyScope(request, terminal);
         nodeMeta.forEach((key, value) -> target.add("node-meta", key + ":" + value));
         return target;
     }
 
-    String help(String prose) {
-        return requests.help(prose);
+    String help(String description) {
+        return requests.help(description);
     }
 }

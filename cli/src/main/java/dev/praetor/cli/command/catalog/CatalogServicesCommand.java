@@ -35,37 +35,38 @@ public final class CatalogServicesCommand implements Command {
         if (agent == null) {
             return 1;
         }
-        boolean ofNode = !node.get().isEmpty();
-        Target target = ofNode ? new Target("/v1/catalog/node/", node.get()) : new Target("/v1/catalog/services");
+        boolean byNode = !node.get().isEmpty();
+        Target target = byNode ? new Target("/v1/catalog/node/", node.get()) : new Target("/v1/catalog/services");
         Object response;
         try {
-            response = agent.get(requests.of(target, nodeMeta.get(), terminal)).json();
+            response = agent.get(requests.withScopeAndMeta(target, nodeMeta.get(), terminal))
+                    .json();
         } catch (ClientException e) {
-            terminal.error().println("Error listing services" + (ofNode ? " for node: " : ": ") + e.getMessage());
+            terminal.error().println("Error listing services" + (byNode ? " for node: " : ": ") + e.getMessage());
             return 1;
         }
-        Map<String, List<String>> services = ofNode
+        Map<String, List<String>> services = byNode
                 ? tagsByName(Fields.object(Fields.object(response).get("Services")))
-                : tagsOfAll(Fields.object(response));
+                : tagsByService(Fields.object(response));
         if (services.isEmpty()) {
             terminal.error().println("No services match the given query - try expanding your search.");
             return 0;
         }
         if (!tags.get()) {
-            services.keySet().forEach(name -> terminal.out().println(terminal.listed(name)));
+            services.keySet().forEach(name -> terminal.out().println(terminal.quoteForListing(name)));
             return 0;
         }
         StringBuilder rows = new StringBuilder();
-        services.forEach((name, all) -> rows.append(terminal.listed(name))
+        services.forEach((name, all) -> rows.append(terminal.quoteForListing(name))
                 .append('\t')
-                .append(terminal.listed(String.join(",", all)))
+                .append(terminal.quoteForListing(String.join(",", all)))
                 .append('\n'));
-        byte[] table = TabbedText.show(rows.toString().getBytes(StandardCharsets.UTF_8));
+        byte[] table = TabbedText.expand(rows.toString().getBytes(StandardCharsets.UTF_8));
         terminal.out().println(new String(table, StandardCharsets.UTF_8).strip());
         return 0;
     }
 
-    private static Map<String, List<String>> tagsOfAll(Map<String, @Nullable Object> services) {
+    private static Map<String, List<String>> tagsByService(Map<String, @Nullable Object> services) {
         Map<String, List<String>> all = new TreeMap<>();
         services.forEach((name, tags) -> all.put(name, sorted(tags)));
         return all;

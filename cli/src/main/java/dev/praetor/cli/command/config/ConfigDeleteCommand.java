@@ -31,9 +31,9 @@ public final class ConfigDeleteCommand implements Command {
         if (requests.parse(arguments, terminal) == null) {
             return 1;
         }
-        String validate = validate();
-        if (!validate.isEmpty()) {
-            terminal.error().println(validate);
+        String usageError = validate();
+        if (!usageError.isEmpty()) {
+            terminal.error().println(usageError);
             return 1;
         }
         String path = kind.get() + "/" + name.get();

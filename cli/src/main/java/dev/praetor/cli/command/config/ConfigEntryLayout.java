@@ -50,26 +50,27 @@ final class ConfigEntryLayout {
     }
 
     static Map<String, @Nullable Object> of(Map<String, @Nullable Object> entry) {
-        Map<String, @Nullable Object> shown = new ConfigEntryLayout().object(entry, String.valueOf(entry.get("Kind")));
-        shown.remove("Hash");
-        return shown;
+        Map<String, @Nullable Object> ordered =
+                new ConfigEntryLayout().object(entry, String.valueOf(entry.get("Kind")));
+        ordered.remove("Hash");
+        return ordered;
     }
 
-    private Map<String, @Nullable Object> object(Map<String, @Nullable Object> given, String layout) {
-        Map<String, @Nullable Object> rest = new LinkedHashMap<>(given);
-        Map<String, @Nullable Object> shown = new LinkedHashMap<>();
+    private Map<String, @Nullable Object> object(Map<String, @Nullable Object> source, String layout) {
+        Map<String, @Nullable Object> rest = new LinkedHashMap<>(source);
+        Map<String, @Nullable Object> ordered = new LinkedHashMap<>();
         for (Field field : layouts.getOrDefault(layout, List.of())) {
             if (rest.containsKey(field.name())) {
                 Object value = rest.remove(field.name());
                 if (!field.optional() || !isEmpty(value)) {
-                    shown.put(field.name(), field.layout() == null ? value : nested(value, field.layout()));
+                    ordered.put(field.name(), field.layout() == null ? value : nested(value, field.layout()));
                 }
             } else if (field.absent() != null) {
-                shown.put(field.name(), JsonTree.parse(field.absent().getBytes(StandardCharsets.UTF_8)));
+                ordered.put(field.name(), JsonTree.parse(field.absent().getBytes(StandardCharsets.UTF_8)));
             }
         }
-        shown.putAll(rest);
-        return shown;
+        ordered.putAll(rest);
+        return ordered;
     }
 
     private static boolean isEmpty(@Nullable Object value) {

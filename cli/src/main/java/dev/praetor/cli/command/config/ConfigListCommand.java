@@ -47,7 +47,7 @@ public final class ConfigListCommand implements Command {
                         .println(
                                 kind.get().equals(MeshConfigEntry.KIND)
                                         ? kind.get()
-                                        : terminal.listed(Fields.text(entry, "Name")));
+                                        : terminal.quoteForListing(Fields.text(entry, "Name")));
             }
             return 0;
         } catch (ClientException e) {

@@ -77,8 +77,8 @@ public final class ConfigWriteCommand implements Command {
         return 0;
     }
 
-    private static int fail(Terminal terminal, @Nullable String text) {
-        terminal.error().println(text);
+    private static int fail(Terminal terminal, @Nullable String message) {
+        terminal.error().println(message);
         return 1;
     }
 

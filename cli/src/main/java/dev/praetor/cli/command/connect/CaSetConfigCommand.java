@@ -72,7 +72,7 @@ public final class CaSetConfigCommand implements Command {
         if (force.get()) {
             config.put("ForceWithoutCrossSigning", true);
         }
-        return IndentedJson.inOneLine(config);
+        return IndentedJson.compact(config);
     }
 
     @Override

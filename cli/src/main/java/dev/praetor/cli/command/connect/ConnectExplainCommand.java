@@ -65,12 +65,12 @@ public final class ConnectExplainCommand implements Command {
         }
         terminal.out()
                 .println("First broken link: "
-                        + terminal.listed(Fields.text(Fields.object(explanation.get("Broken")), "Detail")));
+                        + terminal.quoteForListing(Fields.text(Fields.object(explanation.get("Broken")), "Detail")));
         return BROKEN;
     }
 
     private static void printRow(Terminal terminal, String status, String name, String text) {
-        terminal.out().printf("%-7s  %-12s  %s%n", status, name, terminal.listed(text));
+        terminal.out().printf("%-7s  %-12s  %s%n", status, name, terminal.quoteForListing(text));
     }
 
     @Override

@@ -70,10 +70,10 @@ public final class ConnectProxiesCommand implements Command {
                     Fields.text(proxy, "EnvoyVersion"));
             Fields.strings(proxy, "Problems").forEach(problem -> problems.add(id + " on " + node + ": " + problem));
         }
-        terminal.out().print(table.withCells(terminal::listed));
+        terminal.out().print(table.withCells(terminal::quoteForListing));
         if (!problems.isEmpty()) {
             terminal.out().println();
-            problems.forEach(problem -> terminal.out().println(terminal.listed(problem)));
+            problems.forEach(problem -> terminal.out().println(terminal.quoteForListing(problem)));
         }
     }
 

@@ -30,7 +30,7 @@ final class Capture {
 
     private static final DateTimeFormatter DISPLAY_TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSSSSS xx zzz", Locale.ROOT);
-    static final DateTimeFormatter DIRECTORY = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH-mm-ssXX", Locale.ROOT);
+    static final DateTimeFormatter DIRECTORY_TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH-mm-ssXX", Locale.ROOT);
 
     /** The final part of the capture, in which no new profile starts and the log and metrics streams can finish. */
     private static final Duration GRACE = Duration.ofSeconds(1);
@@ -42,26 +42,26 @@ final class Capture {
     private final ConsulClient agent;
     private final CaptureDirectory directory;
     private final Terminal terminal;
-    private final CaptureClock pace;
+    private final CaptureClock clock;
     private final List<CompletableFuture<String>> streams = new ArrayList<>();
     private final List<CompletableFuture<String>> profiles = new ArrayList<>();
     private final CompletableFuture<String> failure = new CompletableFuture<>();
 
-    Capture(CapturePlan plan, ConsulClient agent, CaptureDirectory directory, Terminal terminal, CaptureClock pace) {
+    Capture(CapturePlan plan, ConsulClient agent, CaptureDirectory directory, Terminal terminal, CaptureClock clock) {
         this.plan = plan;
         this.agent = agent;
         this.directory = directory;
         this.terminal = terminal;
-        this.pace = pace;
+        this.clock = clock;
     }
 
     /** Writes the data that is captured once. If a request fails, its file contains {@code null}. */
     void writeStatic() throws IOException {
         List<String> errors = new ArrayList<>();
         directory.write("index.json", plan.index());
-        document("host", "/v1/agent/host", errors);
-        document("agent", "/v1/agent/self", errors);
-        document("members", "/v1/agent/members?wan=1", errors);
+        captureDocument("host", "/v1/agent/host", errors);
+        captureDocument("agent", "/v1/agent/self", errors);
+        captureDocument("members", "/v1/agent/members?wan=1", errors);
         if (!errors.isEmpty()) {
             String heading = errors.size() == 1 ? "1 error occurred:" : errors.size() + " errors occurred:";
             terminal.error()
@@ -69,7 +69,7 @@ final class Capture {
         }
     }
 
-    private void document(String target, String path, List<String> errors) throws IOException {
+    private void captureDocument(String target, String path, List<String> errors) throws IOException {
         if (!plan.has(target)) {
             return;
         }
@@ -90,21 +90,21 @@ final class Capture {
      */
     String writeDynamic(CompletableFuture<String> interruption) {
         PrintStream out = terminal.out();
-        Instant begin = pace.now();
-        out.println("==> Beginning capture interval " + shown(begin) + " (0)");
+        Instant begin = clock.now();
+        out.println("==> Beginning capture interval " + formatTime(begin) + " (0)");
         startStreamsAndProfiles();
         CompletableFuture<Object> end = CompletableFuture.anyOf(interruption, failure);
-        Instant last = begin.plus(plan.whole()).minus(GRACE);
+        Instant last = begin.plus(plan.totalDuration()).minus(GRACE);
         boolean ended = false;
         for (int count = 0; !ended; count++) {
-            ended = end.isDone() || !interval(count);
+            ended = end.isDone() || !captureInterval(count);
             Instant next = begin.plus(plan.interval().multipliedBy(count + 1L));
             boolean isLast = next.isAfter(last);
-            ended |= pace.pause(Duration.between(pace.now(), isLast ? last : next), end) || isLast;
+            ended |= clock.pause(Duration.between(clock.now(), isLast ? last : next), end) || isLast;
         }
         if (!end.isDone()) {
-            pace.await(GRACE, CompletableFuture.allOf(streams.toArray(CompletableFuture[]::new)));
-            pace.await(PROFILE_TIMEOUT, CompletableFuture.allOf(profiles.toArray(CompletableFuture[]::new)));
+            clock.await(GRACE, CompletableFuture.allOf(streams.toArray(CompletableFuture[]::new)));
+            clock.await(PROFILE_TIMEOUT, CompletableFuture.allOf(profiles.toArray(CompletableFuture[]::new)));
         }
         if (interruption.isDone()) {
             return "stopping collection due to shutdown signal";
@@ -115,25 +115,26 @@ final class Capture {
         return streams.stream()
                 .filter(CompletableFuture::isDone)
                 .map(CompletableFuture::join)
-                .filter(text -> !text.isEmpty())
+                .filter(error -> !error.isEmpty())
                 .findFirst()
                 .orElse("");
     }
 
     private void startStreamsAndProfiles() {
         if (plan.has("metrics")) {
-            stream("metrics", "/v1/agent/metrics/stream", "metrics.json");
+            startStream("metrics", "/v1/agent/metrics/stream", "metrics.json");
         }
         if (plan.has("logs")) {
-            stream("log", "/v1/agent/monitor?loglevel=TRACE", "consul.log");
+            startStream("log", "/v1/agent/monitor?loglevel=TRACE", "consul.log");
         }
         if (plan.has("pprof")) {
-            profile("cpu profile", "profile?seconds=" + plan.whole().toSeconds(), "profile.prof");
-            profile("trace", "trace?seconds=" + plan.interval().toSeconds(), "trace.out");
+            startProfile(
+                    "cpu profile", "profile?seconds=" + plan.totalDuration().toSeconds(), "profile.prof");
+            startProfile("trace", "trace?seconds=" + plan.interval().toSeconds(), "trace.out");
         }
     }
 
-    private void stream(String name, String path, String file) {
+    private void startStream(String name, String path, String file) {
         CompletableFuture<String> result = new CompletableFuture<>();
         streams.add(result);
         Thread.ofVirtual().name(name).start(() -> {
@@ -148,31 +149,31 @@ final class Capture {
         });
     }
 
-    private void profile(String name, String path, String file) {
+    private void startProfile(String name, String path, String file) {
         CompletableFuture<String> result = new CompletableFuture<>();
         profiles.add(result);
         Thread.ofVirtual().name(name).start(() -> {
-            String text = fetch(name, path, file);
-            result.complete(text);
-            if (!text.isEmpty()) {
-                failure.complete(text);
+            String error = fetch(name, path, file);
+            result.complete(error);
+            if (!error.isEmpty()) {
+                failure.complete(error);
             }
         });
     }
 
     /** Captures one interval's heap and thread profiles. Returns false on failure. */
-    private boolean interval(int count) {
+    private boolean captureInterval(int count) {
         if (plan.has("pprof")) {
-            String at = DIRECTORY.format(pace.now().atZone(ZoneId.systemDefault()));
+            String subdirectory = DIRECTORY_TIME.format(clock.now().atZone(ZoneId.systemDefault()));
             for (String each : new String[] {"heap", "goroutine"}) {
-                String text = fetch(each + " profile", each, at + "/" + each + ".prof");
-                if (!text.isEmpty()) {
-                    failure.complete(text);
+                String error = fetch(each + " profile", each, subdirectory + "/" + each + ".prof");
+                if (!error.isEmpty()) {
+                    failure.complete(error);
                     return false;
                 }
             }
         }
-        terminal.out().println("==> Capture successful " + shown(pace.now()) + " (" + count + ")");
+        terminal.out().println("==> Capture successful " + formatTime(clock.now()) + " (" + count + ")");
         terminal.out().flush();
         return true;
     }
@@ -211,7 +212,7 @@ final class Capture {
         return target;
     }
 
-    private static String shown(Instant time) {
+    private static String formatTime(Instant time) {
         return DISPLAY_TIME.format(ZonedDateTime.ofInstant(time, ZoneId.systemDefault()));
     }
 
@@ -227,8 +228,8 @@ final class Capture {
         }
 
         @Override
-        public void write(int single) throws IOException {
-            write(new byte[] {(byte) single}, 0, 1);
+        public void write(int b) throws IOException {
+            write(new byte[] {(byte) b}, 0, 1);
         }
 
         @Override

@@ -33,8 +33,8 @@ interface CaptureClock {
         }
 
         @Override
-        public void await(Duration longest, CompletableFuture<?> end) {
-            pause(longest, end);
+        public void await(Duration timeout, CompletableFuture<?> end) {
+            pause(timeout, end);
         }
     };
 
@@ -44,5 +44,5 @@ interface CaptureClock {
     boolean pause(Duration length, CompletableFuture<?> end);
 
     /** Waits up to {@code timeout} for a future that is expected to complete soon. */
-    void await(Duration longest, CompletableFuture<?> end);
+    void await(Duration timeout, CompletableFuture<?> end);
 }

@@ -29,9 +29,9 @@ final class CaptureDirectory {
             return;
         }
         Path file = directory.resolve(name);
-        Path folder = file.getParent();
-        if (folder != null) {
-            Files.createDirectories(folder);
+        Path parent = file.getParent();
+        if (parent != null) {
+            Files.createDirectories(parent);
         }
         Files.write(file, content);
     }

@@ -28,12 +28,12 @@ record CapturePlan(String version, Duration interval, Duration duration, List<St
     }
 
     /** Whether any target (logs, metrics or profiles) needs the full duration. The others are captured immediately. */
-    boolean takesTime() {
+    boolean hasDynamicTargets() {
         return has("metrics") || has("logs") || has("pprof");
     }
 
     /** The duration with a margin for the last interval. */
-    Duration whole() {
+    Duration totalDuration() {
         return duration.plus(MARGIN);
     }
 
@@ -43,7 +43,7 @@ record CapturePlan(String version, Duration interval, Duration duration, List<St
         index.put("Version", 1);
         index.put("AgentVersion", version);
         index.put("Interval", GoDuration.format(interval));
-        index.put("Duration", GoDuration.format(whole()));
+        index.put("Duration", GoDuration.format(totalDuration()));
         index.put("Targets", targets);
         return IndentedJson.write(index, "\t");
     }

@@ -46,14 +46,14 @@ public final class DebugCommand implements Command {
     private final Setting<String> since =
             commandFlags.string("since", "", "Not supported. Consul delegates this flag to hcdiag.");
     private final ClientFlags client = new ClientFlags();
-    private final CaptureClock pace;
+    private final CaptureClock clock;
 
     public DebugCommand() {
         this(CaptureClock.REAL);
     }
 
-    DebugCommand(CaptureClock pace) {
-        this.pace = pace;
+    DebugCommand(CaptureClock clock) {
+        this.clock = clock;
     }
 
     @Override
@@ -98,24 +98,25 @@ public final class DebugCommand implements Command {
     private void collect(CapturePlan plan, ConsulClient agent, Path directory, Path result, Terminal terminal)
             throws IOException {
         CompletableFuture<String> interruption = Interruption.of(terminal);
-        CaptureDirectory folder = new CaptureDirectory(directory);
-        Capture capture = new Capture(plan, agent, folder, terminal, pace);
+        CaptureDirectory captureDirectory = new CaptureDirectory(directory);
+        Capture capture = new Capture(plan, agent, captureDirectory, terminal, clock);
         capture.writeStatic();
-        String failure = plan.takesTime() ? capture.writeDynamic(interruption) : "";
+        String failure = plan.hasDynamicTargets() ? capture.writeDynamic(interruption) : "";
         if (!failure.isEmpty()) {
             terminal.error().println("==> Error encountered during collection: " + failure);
         }
         capture.writePeers();
-        folder.close();
+        captureDirectory.close();
         if (archive.get()) {
-            folder.pack(result);
+            captureDirectory.pack(result);
         }
     }
 
     private Path directory() {
         return Path.of(
                 output.get().isEmpty()
-                        ? "consul-debug-" + Capture.DIRECTORY.format(pace.now().atZone(ZoneId.systemDefault()))
+                        ? "consul-debug-"
+                                + Capture.DIRECTORY_TIME.format(clock.now().atZone(ZoneId.systemDefault()))
                         : output.get());
     }
 

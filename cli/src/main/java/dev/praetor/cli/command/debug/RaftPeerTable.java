@@ -24,17 +24,17 @@ final class RaftPeerTable {
         Table table = new Table()
                 .row("Node", "ID", "Address", "State", "Voter", "RaftProtocol", "Commit Index", "Trails Leader By");
         for (Map<String, @Nullable Object> server : servers) {
-            boolean leads = Boolean.TRUE.equals(server.get("Leader"));
+            boolean isLeader = Boolean.TRUE.equals(server.get("Leader"));
             long index = index(server);
             table.row(
                     Fields.text(server, "Node"),
                     Fields.text(server, "ID"),
                     Fields.text(server, "Address"),
-                    leads ? "leader" : "follower",
+                    isLeader ? "leader" : "follower",
                     String.valueOf(server.get("Voter")),
                     Fields.text(server, "ProtocolVersion"),
                     Long.toString(index),
-                    leads ? "-" : behind(leader - index));
+                    isLeader ? "-" : formatLag(leader - index));
         }
         return table.toString();
     }
@@ -43,7 +43,7 @@ final class RaftPeerTable {
         return new BigDecimal(Fields.number(server, "LastIndex")).longValue();
     }
 
-    private static String behind(long commits) {
+    private static String formatLag(long commits) {
         return commits == 1 ? "1 commit" : commits + " commits";
     }
 }

@@ -14,7 +14,7 @@ final class Tar {
 
     private static final int BLOCK = 512;
     private static final int NAME_BYTES = 100;
-    private static final int CHECKSUM_AT = 148;
+    private static final int CHECKSUM_OFFSET = 148;
 
     private Tar() {}
 
@@ -50,34 +50,34 @@ final class Tar {
             throw new IOException("file name is too long for a tar archive: " + name);
         }
         System.arraycopy(nameBytes, 0, header, 0, nameBytes.length);
-        octal(header, 100, 8, directory ? 0755 : 0644);
-        octal(header, 108, 8, 0);
-        octal(header, 116, 8, 0);
-        octal(header, 124, 12, content.length);
-        octal(header, 136, 12, Files.getLastModifiedTime(entry).toMillis() / 1000);
-        text(header, CHECKSUM_AT, "        ");
+        putOctal(header, 100, 8, directory ? 0755 : 0644);
+        putOctal(header, 108, 8, 0);
+        putOctal(header, 116, 8, 0);
+        putOctal(header, 124, 12, content.length);
+        putOctal(header, 136, 12, Files.getLastModifiedTime(entry).toMillis() / 1000);
+        putAscii(header, CHECKSUM_OFFSET, "        ");
         header[156] = (byte) (directory ? '5' : '0');
-        text(header, 257, "ustar\00000");
-        text(header, 265, "root");
-        text(header, 297, "root");
+        putAscii(header, 257, "ustar\00000");
+        putAscii(header, 265, "root");
+        putAscii(header, 297, "root");
         long sum = 0;
         for (byte b : header) {
             sum += b & 0xff;
         }
-        octal(header, CHECKSUM_AT, 7, sum);
+        putOctal(header, CHECKSUM_OFFSET, 7, sum);
         out.write(header);
         out.write(content);
         out.write(new byte[(BLOCK - content.length % BLOCK) % BLOCK]);
     }
 
     /** Writes a zero-padded, NUL-terminated octal number. */
-    private static void octal(byte[] header, int at, int length, long number) {
+    private static void putOctal(byte[] header, int offset, int length, long number) {
         String digits = Long.toOctalString(number);
-        text(header, at, "0".repeat(length - 1 - digits.length()) + digits + "\0");
+        putAscii(header, offset, "0".repeat(length - 1 - digits.length()) + digits + "\0");
     }
 
-    private static void text(byte[] header, int at, String text) {
+    private static void putAscii(byte[] header, int offset, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
-        System.arraycopy(bytes, 0, header, at, bytes.length);
+        System.arraycopy(bytes, 0, header, offset, bytes.length);
     }
 }

@@ -55,7 +55,7 @@ public final class ExecCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest =
-                CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.servers()), terminal);
+                CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.serverFlags()), terminal);
         if (rest == null) {
             return 1;
         }
@@ -70,9 +70,9 @@ public final class ExecCommand implements Command {
             terminal.error().println("Must specify a command to execute\n");
             return SHOW_HELP;
         }
-        String misuse = filter.misuse();
-        if (!misuse.isEmpty()) {
-            terminal.error().println(misuse);
+        String usageError = filter.usageError();
+        if (!usageError.isEmpty()) {
+            terminal.error().println(usageError);
             return 1;
         }
         ConsulClient agent = CommandSetup.connect(client, terminal);
@@ -102,10 +102,10 @@ public final class ExecCommand implements Command {
 
     private int runJob(ConsulClient agent, JobSpec job, Terminal terminal) throws ClientException {
         CompletableFuture<String> interruption = Interruption.of(terminal);
-        UnaryOperator<Target> place = target -> scope.applyScope(target, terminal);
-        try (RenewedSession session = session(agent, place)) {
+        UnaryOperator<Target> applyScope = target -> scope.applyScope(target, terminal);
+        try (RenewedSession session = session(agent, applyScope)) {
             progress(terminal, "Created remote execution session: " + session.id());
-            JobKeys keys = new JobKeys(agent, place, prefix.get(), session.id());
+            JobKeys keys = new JobKeys(agent, applyScope, prefix.get(), session.id());
             try {
                 keys.create(job);
                 progress(terminal, "Uploaded remote execution spec");
@@ -121,12 +121,12 @@ public final class ExecCommand implements Command {
         }
     }
 
-    private RenewedSession session(ConsulClient agent, UnaryOperator<Target> place) throws ClientException {
+    private RenewedSession session(ConsulClient agent, UnaryOperator<Target> applyScope) throws ClientException {
         try {
             if (scope.hasDatacenter()) {
-                return RenewedSession.createAt(agent, place, serverNode(agent), "Remote Exec", "delete");
+                return RenewedSession.createAt(agent, applyScope, serverNode(agent), "Remote Exec", "delete");
             }
-            return RenewedSession.create(agent, place, "Remote Exec", "delete");
+            return RenewedSession.create(agent, applyScope, "Remote Exec", "delete");
         } catch (ClientException e) {
             throw new ClientException("Failed to create session: " + e.getMessage());
         }
@@ -174,7 +174,7 @@ public final class ExecCommand implements Command {
         try {
             JobResponse response = responses.poll(wait.get().toNanos(), TimeUnit.NANOSECONDS);
             while (response != null) {
-                if (!report.take(response)) {
+                if (!report.handle(response)) {
                     return 1;
                 }
                 response = responses.poll(wait.get().toNanos(), TimeUnit.NANOSECONDS);
@@ -182,7 +182,7 @@ public final class ExecCommand implements Command {
         } finally {
             reader.interrupt();
         }
-        int code = report.end();
+        int code = report.printSummary();
         progress(
                 terminal, String.format(Locale.ROOT, "Completed in %.2f seconds", (System.nanoTime() - started) / 1e9));
         return code;
@@ -206,6 +206,6 @@ public final class ExecCommand implements Command {
               support remote execution yet.
 
                   $ praetor exec -service='^web$' uptime\
-            """, client.flags().and(scope.servers()), commandFlags);
+            """, client.flags().and(scope.serverFlags()), commandFlags);
     }
 }

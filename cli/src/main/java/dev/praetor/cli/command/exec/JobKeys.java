@@ -16,18 +16,18 @@ import java.util.function.UnaryOperator;
 final class JobKeys {
 
     private final ConsulClient agent;
-    private final UnaryOperator<Target> place;
+    private final UnaryOperator<Target> scope;
     private final String directory;
     private final String session;
 
     /**
      * Creates an instance without sending any request.
      *
-     * @param place adds the datacenter and tenant to a request
+     * @param scope adds the datacenter and tenant to a request
      */
-    JobKeys(ConsulClient agent, UnaryOperator<Target> place, String prefix, String session) {
+    JobKeys(ConsulClient agent, UnaryOperator<Target> scope, String prefix, String session) {
         this.agent = agent;
-        this.place = place;
+        this.scope = scope;
         this.directory = GoPath.join(prefix, session) + "/";
         this.session = session;
     }
@@ -88,6 +88,6 @@ final class JobKeys {
     }
 
     private Target target(String key) {
-        return place.apply(new Target("/v1/kv/" + key));
+        return scope.apply(new Target("/v1/kv/" + key));
     }
 }

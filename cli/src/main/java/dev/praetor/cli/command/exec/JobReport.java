@@ -17,7 +17,7 @@ final class JobReport {
     }
 
     /** Handles a response. Returns false if no more can follow. */
-    boolean take(JobResponse response) {
+    boolean handle(JobResponse response) {
         switch (response) {
             case JobResponse.Acknowledged ack -> {
                 acknowledged++;
@@ -25,7 +25,7 @@ final class JobReport {
                     terminal.out().println("==> " + ack.node() + ": acknowledged");
                 }
             }
-            case JobResponse.Printed printed -> print(printed.node(), printed.text());
+            case JobResponse.Output printed -> print(printed.node(), printed.text());
             case JobResponse.Finished finish -> {
                 finished++;
                 failed |= finish.code() != 0;
@@ -35,7 +35,7 @@ final class JobReport {
             case JobResponse.Interrupted interrupted -> {
                 return false;
             }
-            case JobResponse.Broken broken -> {
+            case JobResponse.Failed broken -> {
                 terminal.error().println(broken.error());
                 return false;
             }
@@ -54,7 +54,7 @@ final class JobReport {
     }
 
     /** Prints the summary and returns the exit code. */
-    int end() {
+    int printSummary() {
         terminal.out().println(finished + " / " + acknowledged + " node(s) completed / acknowledged");
         return failed ? 2 : 0;
     }

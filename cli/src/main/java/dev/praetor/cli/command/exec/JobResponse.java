@@ -7,7 +7,7 @@ sealed interface JobResponse {
     record Acknowledged(String node) implements JobResponse {}
 
     /** Output from the node's command. An empty string is a heartbeat. */
-    record Printed(String node, String text) implements JobResponse {}
+    record Output(String node, String text) implements JobResponse {}
 
     /** The node's command exited. */
     record Finished(String node, int code) implements JobResponse {}
@@ -19,5 +19,5 @@ sealed interface JobResponse {
     record Interrupted() implements JobResponse {}
 
     /** Collection failed and cannot continue. */
-    record Broken(String error) implements JobResponse {}
+    record Failed(String error) implements JobResponse {}
 }

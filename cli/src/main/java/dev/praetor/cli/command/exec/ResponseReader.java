@@ -31,7 +31,7 @@ final class ResponseReader {
                 index = names.index();
                 names.names().stream().filter(seen::add).forEach(this::dispatch);
             } catch (ClientException e) {
-                listener.accept(new JobResponse.Broken("Failed to list responses: " + e.getMessage()));
+                listener.accept(new JobResponse.Failed("Failed to list responses: " + e.getMessage()));
                 return;
             }
         }
@@ -43,7 +43,7 @@ final class ResponseReader {
         } else if (name.endsWith(EXIT)) {
             finished(name);
         } else if (name.contains(OUT)) {
-            listener.accept(new JobResponse.Printed(name.substring(0, name.lastIndexOf(OUT)), read(name)));
+            listener.accept(new JobResponse.Output(name.substring(0, name.lastIndexOf(OUT)), read(name)));
         }
     }
 

@@ -34,7 +34,7 @@ public final class IntentionCheckCommand implements Command {
         if (client == null) {
             return FAILED;
         }
-        Target target = requests.target(IntentionSelector.ALL + "/check", terminal)
+        Target target = requests.target(IntentionSelector.BASE_PATH + "/check", terminal)
                 .with("source", rest.getFirst())
                 .with("destination", rest.getLast())
                 .with("source-type", Intention.CONSUL);

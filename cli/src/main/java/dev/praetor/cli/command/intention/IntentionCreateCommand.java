@@ -19,7 +19,7 @@ import java.util.Map;
 public final class IntentionCreateCommand implements Command {
 
     /** Part of the server's error for a destination whose intentions were written by name or as a config entry. */
-    private static final String NO_IDS = "cannot use legacy intention API";
+    private static final String LEGACY_API_ERROR = "cannot use legacy intention API";
 
     private final FlagSet flags = new FlagSet();
     private final Setting<Boolean> allow = flags.bool("allow", "Allows the connection. This is the default.");
@@ -45,7 +45,7 @@ public final class IntentionCreateCommand implements Command {
         List<Intention> intentions;
         try {
             intentions = file.get()
-                    ? IntentionInput.inFiles(rest, terminal.in())
+                    ? IntentionInput.fromFiles(rest, terminal.in())
                     : List.of(IntentionInput.between(rest, deny.get() ? Intention.DENY : Intention.ALLOW, meta.get()));
         } catch (IOException failure) {
             terminal.error().println("Error: " + failure.getMessage());
@@ -66,8 +66,8 @@ public final class IntentionCreateCommand implements Command {
     private boolean create(ConsulClient client, Intention intention, Terminal terminal) {
         try {
             AgentResponse response =
-                    client.send("POST", requests.target(IntentionSelector.ALL, terminal), body(intention));
-            if (response.status() != 200 && response.text().contains(NO_IDS)) {
+                    client.send("POST", requests.target(IntentionSelector.BASE_PATH, terminal), body(intention));
+            if (response.status() != 200 && response.text().contains(LEGACY_API_ERROR)) {
                 createByName(client, intention, terminal);
             } else {
                 response.requireSuccess();
@@ -83,40 +83,42 @@ public final class IntentionCreateCommand implements Command {
 
     /** Adds a source to a destination whose intentions have no IDs. That endpoint would replace an existing intention, so this checks first. */
     private void createByName(ConsulClient client, Intention intention, Terminal terminal) throws ClientException {
-        IntentionSelector named = named(intention);
-        AgentResponse existing = client.get(named.target(requests, terminal));
+        IntentionSelector selector = selectorOf(intention);
+        AgentResponse existing = client.get(selector.target(requests, terminal));
         if (existing.status() != 404) {
             existing.requireSuccess();
-            throw new ClientException("an intention with " + named + " already exists; use -replace to replace it");
+            throw new ClientException("an intention with " + selector + " already exists; use -replace to replace it");
         }
-        client.put(named.target(requests, terminal), body(intention)).requireSuccess();
+        client.put(selector.target(requests, terminal), body(intention)).requireSuccess();
     }
 
-    private static IntentionSelector named(Intention intention) {
+    private static IntentionSelector selectorOf(Intention intention) {
         return new IntentionSelector(List.of(IntentionText.source(intention), IntentionText.destination(intention)));
     }
 
     private boolean replace(ConsulClient client, Intention intention, Terminal terminal) {
-        IntentionSelector named = named(intention);
+        IntentionSelector selector = selectorOf(intention);
         Intention existing;
         try {
-            AgentResponse response = client.get(named.target(requests, terminal));
+            AgentResponse response = client.get(selector.target(requests, terminal));
             if (response.status() == 404) {
                 return create(client, intention, terminal);
             }
-            existing = IntentionText.one(response);
+            existing = IntentionText.readIntention(response);
         } catch (ClientException e) {
             terminal.error()
-                    .println("Error looking up intention for replacement with " + named + ": " + e.getMessage());
+                    .println("Error looking up intention for replacement with " + selector + ": " + e.getMessage());
             return false;
         }
         // Only intentions created through the legacy API have an ID.
-        IntentionSelector place = existing.id().isEmpty() ? named : new IntentionSelector(List.of(existing.id()));
+        IntentionSelector updateSelector =
+                existing.id().isEmpty() ? selector : new IntentionSelector(List.of(existing.id()));
         try {
-            client.put(place.target(requests, terminal), body(intention)).requireSuccess();
+            client.put(updateSelector.target(requests, terminal), body(intention))
+                    .requireSuccess();
             return true;
         } catch (ClientException e) {
-            terminal.error().println("Error replacing intention with " + named + ": " + e.getMessage());
+            terminal.error().println("Error replacing intention with " + selector + ": " + e.getMessage());
             return false;
         }
     }

@@ -15,8 +15,8 @@ public final class IntentionDeleteCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        IntentionSelector named = IntentionSelector.read(requests, arguments, terminal);
-        if (named == null) {
+        IntentionSelector selector = IntentionSelector.read(requests, arguments, terminal);
+        if (selector == null) {
             return 1;
         }
         ConsulClient client = requests.connect(terminal);
@@ -24,7 +24,7 @@ public final class IntentionDeleteCommand implements Command {
             return 1;
         }
         try {
-            client.delete(named.target(requests, terminal)).requireSuccess();
+            client.delete(selector.target(requests, terminal)).requireSuccess();
         } catch (ClientException e) {
             terminal.error().println("Error deleting the intention: " + e.getMessage());
             return 1;

@@ -29,26 +29,26 @@ public final class IntentionGetCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        IntentionSelector named = IntentionSelector.read(requests, arguments, terminal);
-        if (named == null) {
+        IntentionSelector selector = IntentionSelector.read(requests, arguments, terminal);
+        if (selector == null) {
             return 1;
         }
         ConsulClient client = requests.connect(terminal);
-        return client == null ? 1 : get(client, named, terminal);
+        return client == null ? 1 : get(client, selector, terminal);
     }
 
-    private int get(ConsulClient client, IntentionSelector named, Terminal terminal) {
+    private int get(ConsulClient client, IntentionSelector selector, Terminal terminal) {
         try {
-            AgentResponse response = client.get(named.target(requests, terminal));
+            AgentResponse response = client.get(selector.target(requests, terminal));
             if (response.status() == 404) {
-                terminal.error().println("Intention not found with " + named);
+                terminal.error().println("Intention not found with " + selector);
                 return 1;
             }
             if (response.status() != 200) {
                 throw new ClientException("Unexpected response " + response.status() + ": "
                         + response.text().stripTrailing());
             }
-            show(IntentionText.one(response), terminal);
+            show(IntentionText.readIntention(response), terminal);
             return 0;
         } catch (ClientException e) {
             terminal.error().println("Error reading the intention: " + e.getMessage());

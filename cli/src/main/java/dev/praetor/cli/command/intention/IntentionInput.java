@@ -52,13 +52,13 @@ final class IntentionInput {
     }
 
     /** Splits a service reference into partition, namespace and name. Omitted parts are empty. */
-    private static String[] parts(String end, String text) throws IOException {
-        String[] given = text.split("/", -1);
-        if (given.length > 3) {
-            throw new IOException("Invalid intention " + end + ": input can contain at most two '/'");
+    private static String[] parts(String side, String text) throws IOException {
+        String[] segments = text.split("/", -1);
+        if (segments.length > 3) {
+            throw new IOException("Invalid intention " + side + ": input can contain at most two '/'");
         }
         String[] parts = {"", "", ""};
-        System.arraycopy(given, 0, parts, parts.length - given.length, given.length);
+        System.arraycopy(segments, 0, parts, parts.length - segments.length, segments.length);
         return parts;
     }
 
@@ -67,7 +67,7 @@ final class IntentionInput {
      *
      * @throws IOException with a user-facing message
      */
-    static List<Intention> inFiles(List<String> names, InputStream in) throws IOException {
+    static List<Intention> fromFiles(List<String> names, InputStream in) throws IOException {
         List<Intention> intentions = new ArrayList<>();
         for (String name : names) {
             Intention intention = read(
@@ -100,8 +100,9 @@ final class IntentionInput {
         try {
             JsonTree.parse(text, repeated);
         } catch (JsonSyntaxException trailing) {
-            if (ANOTHER_OBJECT.matcher(trailing.located()).lookingAt()) {
-                throw new IOException("a file must hold exactly one intention: " + trailing.located(), trailing);
+            if (ANOTHER_OBJECT.matcher(trailing.messageWithPosition()).lookingAt()) {
+                throw new IOException(
+                        "a file must hold exactly one intention: " + trailing.messageWithPosition(), trailing);
             }
         }
         EntryDocument.requireNoLoss(repeated);

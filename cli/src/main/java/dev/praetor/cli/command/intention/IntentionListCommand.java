@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code intention list}: prints all intentions as a table. */
 public final class IntentionListCommand implements Command {
 
-    private static final int NONE = 2;
+    private static final int EXIT_NO_INTENTIONS = 2;
 
     private final ScopedRequests requests = new ScopedRequests(new FlagSet(), 2);
 
@@ -30,15 +30,15 @@ public final class IntentionListCommand implements Command {
         }
         List<Map<String, @Nullable Object>> intentions;
         try {
-            intentions = Fields.objects(
-                    client.get(requests.target(IntentionSelector.ALL, terminal)).json());
+            intentions = Fields.objects(client.get(requests.target(IntentionSelector.BASE_PATH, terminal))
+                    .json());
         } catch (ClientException e) {
             terminal.error().println("Failed to retrieve the intentions list: " + e.getMessage());
             return 1;
         }
         if (intentions.isEmpty()) {
             terminal.error().println("There are no intentions.");
-            return NONE;
+            return EXIT_NO_INTENTIONS;
         }
         Table table = new Table().row("ID", "Source", "Action", "Destination", "Precedence");
         for (Map<String, @Nullable Object> intention : intentions) {
@@ -49,7 +49,7 @@ public final class IntentionListCommand implements Command {
                     Fields.text(intention, "DestinationName"),
                     Fields.number(intention, "Precedence"));
         }
-        terminal.out().print(table.withCells(terminal::listed));
+        terminal.out().print(table.withCells(terminal::quoteForListing));
         return 0;
     }
 

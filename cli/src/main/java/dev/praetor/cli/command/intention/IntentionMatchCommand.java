@@ -18,7 +18,7 @@ import java.util.Map;
 /** {@code intention match}: lists the intentions that apply to a service. */
 public final class IntentionMatchCommand implements Command {
 
-    private static final int WRONG_FLAG = 2;
+    private static final int EXIT_BAD_FLAG = 2;
 
     private final FlagSet flags = new FlagSet();
     private final Setting<Boolean> source =
@@ -31,7 +31,7 @@ public final class IntentionMatchCommand implements Command {
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
         if (rest == null) {
-            return WRONG_FLAG;
+            return EXIT_BAD_FLAG;
         }
         if (rest.size() != 1) {
             terminal.error().println("Error: command requires exactly one argument: src or dst");
@@ -46,7 +46,7 @@ public final class IntentionMatchCommand implements Command {
     }
 
     private int match(ConsulClient client, String service, Terminal terminal) {
-        Target target = requests.target(IntentionSelector.ALL + "/match", terminal)
+        Target target = requests.target(IntentionSelector.BASE_PATH + "/match", terminal)
                 .with("by", source.get() ? IntentionQueryMatch.SOURCE : IntentionQueryMatch.DESTINATION)
                 .with("name", service);
         Map<String, List<Intention>> matches;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 record IntentionSelector(List<String> names) {
 
     /** The base path of the intention endpoints. */
-    static final String ALL = "/v1/connect/intentions";
+    static final String BASE_PATH = "/v1/connect/intentions";
 
     /** Parses a command's arguments. Returns null after printing an error. */
     static @Nullable IntentionSelector read(ScopedRequests requests, List<String> arguments, Terminal terminal) {
@@ -32,8 +32,8 @@ record IntentionSelector(List<String> names) {
     /** Builds the request target for reading, writing or deleting this intention. */
     Target target(ScopedRequests requests, Terminal terminal) {
         return names.size() == 1
-                ? requests.applyScope(new Target(ALL + "/", names.getFirst()), terminal)
-                : requests.target(ALL + "/exact", terminal)
+                ? requests.applyScope(new Target(BASE_PATH + "/", names.getFirst()), terminal)
+                : requests.target(BASE_PATH + "/exact", terminal)
                         .with("source", names.getFirst())
                         .with("destination", names.getLast());
     }

@@ -15,7 +15,7 @@ final class IntentionText {
     private IntentionText() {}
 
     /** Decodes a response that contains one intention. */
-    static Intention one(AgentResponse response) throws ClientException {
+    static Intention readIntention(AgentResponse response) throws ClientException {
         return read(response, IntentionCodec.INSTANCE);
     }
 
@@ -41,14 +41,14 @@ final class IntentionText {
     }
 
     static String source(Intention intention) {
-        return named(intention.sourceNamespace(), intention.sourceName());
+        return qualifiedName(intention.sourceNamespace(), intention.sourceName());
     }
 
     static String destination(Intention intention) {
-        return named(intention.destinationNamespace(), intention.destinationName());
+        return qualifiedName(intention.destinationNamespace(), intention.destinationName());
     }
 
-    private static String named(String namespace, String name) {
+    private static String qualifiedName(String namespace, String name) {
         return namespace.isEmpty() || namespace.equals(Intention.DEFAULT_NAMESPACE) ? name : namespace + "/" + name;
     }
 }

@@ -34,7 +34,7 @@ public final class KvDeleteCommand implements Command {
         if (rest.size() > 1) {
             return fail(terminal, "Too many arguments (expected 1, got " + rest.size() + ")");
         }
-        String key = rest.isEmpty() ? "" : KvRequests.withoutSlash(rest.getFirst());
+        String key = rest.isEmpty() ? "" : KvRequests.stripLeadingSlash(rest.getFirst());
         if (key.isEmpty() && !recurse.get()) {
             return fail(terminal, "Error! Missing KEY argument");
         }
@@ -65,7 +65,7 @@ public final class KvDeleteCommand implements Command {
                 return fail(terminal, "Error! Did not delete key " + key + ": CAS failed");
             }
         } catch (ClientException e) {
-            return fail(terminal, failure(key) + ": " + e.getMessage());
+            return fail(terminal, errorPrefix(key) + ": " + e.getMessage());
         }
         terminal.out()
                 .println(recurse.get() ? "Success! Deleted keys with prefix: " + key : "Success! Deleted key: " + key);
@@ -73,15 +73,15 @@ public final class KvDeleteCommand implements Command {
     }
 
     /** The error message prefix, which depends on the kind of deletion, as in Consul. */
-    private String failure(String key) {
+    private String errorPrefix(String key) {
         if (recurse.get()) {
             return "Error! Did not delete prefix " + key;
         }
         return (cas.get() ? "Error! Did not delete key " : "Error deleting key ") + key;
     }
 
-    private static int fail(Terminal terminal, String text) {
-        terminal.error().println(text);
+    private static int fail(Terminal terminal, String message) {
+        terminal.error().println(message);
         return 1;
     }
 

@@ -26,7 +26,7 @@ public final class KvExportCommand implements Command {
             terminal.error().println("Too many arguments (expected 1, got " + rest.size() + ")");
             return 1;
         }
-        String prefix = rest.isEmpty() ? "" : KvRequests.withoutSlash(rest.getFirst());
+        String prefix = rest.isEmpty() ? "" : KvRequests.stripLeadingSlash(rest.getFirst());
         ConsulClient client = requests.connect(terminal);
         if (client == null) {
             return 1;

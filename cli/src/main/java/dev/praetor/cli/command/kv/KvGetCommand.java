@@ -51,7 +51,7 @@ public final class KvGetCommand implements Command {
             terminal.error().println("Too many arguments (expected 1, got " + rest.size() + ")");
             return 1;
         }
-        String key = rest.isEmpty() ? "" : KvRequests.withoutSlash(rest.getFirst());
+        String key = rest.isEmpty() ? "" : KvRequests.stripLeadingSlash(rest.getFirst());
         if (key.isEmpty() && !keys.get() && !recurse.get()) {
             terminal.error().println("Error! Missing KEY argument");
             return 1;
@@ -63,19 +63,19 @@ public final class KvGetCommand implements Command {
         try {
             Target target = requests.key(key, terminal);
             if (keys.get()) {
-                return names(client, target, terminal);
+                return printKeys(client, target, terminal);
             }
             if (recurse.get()) {
-                return tree(client, target, terminal);
+                return printTree(client, target, terminal);
             }
-            return single(client, target, key, terminal);
+            return printKey(client, target, key, terminal);
         } catch (ClientException e) {
             terminal.error().println("Error querying Consul agent: " + e.getMessage());
             return 1;
         }
     }
 
-    private int names(ConsulClient client, Target target, Terminal terminal) throws ClientException {
+    private int printKeys(ConsulClient client, Target target, Terminal terminal) throws ClientException {
         target.with("keys", "");
         if (!separator.get().isEmpty() && !recurse.get()) {
             target.with("separator", separator.get());
@@ -86,17 +86,17 @@ public final class KvGetCommand implements Command {
         }
         if (response.json() instanceof List<?> names) {
             for (Object name : names) {
-                terminal.out().println(terminal.listed(String.valueOf(name)));
+                terminal.out().println(terminal.quoteForListing(String.valueOf(name)));
             }
         }
         return 0;
     }
 
-    private int tree(ConsulClient client, Target target, Terminal terminal) throws ClientException {
+    private int printTree(ConsulClient client, Target target, Terminal terminal) throws ClientException {
         boolean first = true;
         for (Map<String, @Nullable Object> entry : KvRequests.entries(client, target.with("recurse", ""))) {
             if (!detailed.get()) {
-                terminal.out().print(terminal.listed(Fields.text(entry, "Key")) + ":");
+                terminal.out().print(terminal.quoteForListing(Fields.text(entry, "Key")) + ":");
                 terminal.rawOut().writeBytes(value(entry));
                 terminal.out().println();
                 continue;
@@ -104,20 +104,20 @@ public final class KvGetCommand implements Command {
             if (!first) {
                 terminal.out().println();
             }
-            details(terminal, entry);
+            printDetails(terminal, entry);
             first = false;
         }
         return 0;
     }
 
-    private int single(ConsulClient client, Target target, String key, Terminal terminal) throws ClientException {
+    private int printKey(ConsulClient client, Target target, String key, Terminal terminal) throws ClientException {
         List<Map<String, @Nullable Object>> entries = KvRequests.entries(client, target);
         if (entries.isEmpty()) {
             terminal.error().println("Error! No key exists at: " + key);
             return 1;
         }
         if (detailed.get()) {
-            details(terminal, entries.getFirst());
+            printDetails(terminal, entries.getFirst());
             return 0;
         }
         terminal.rawOut().writeBytes(value(entries.getFirst()));
@@ -125,12 +125,12 @@ public final class KvGetCommand implements Command {
         return 0;
     }
 
-    private void details(Terminal terminal, Map<String, @Nullable Object> entry) throws ClientException {
+    private void printDetails(Terminal terminal, Map<String, @Nullable Object> entry) throws ClientException {
         String session = Fields.text(entry, "Session");
         ByteArrayOutputStream rows = new ByteArrayOutputStream();
         rows.writeBytes(("CreateIndex\t" + Fields.number(entry, "CreateIndex")
                         + "\nFlags\t" + Fields.number(entry, "Flags")
-                        + "\nKey\t" + terminal.listed(Fields.text(entry, "Key"))
+                        + "\nKey\t" + terminal.quoteForListing(Fields.text(entry, "Key"))
                         + "\nLockIndex\t" + Fields.number(entry, "LockIndex")
                         + "\nModifyIndex\t" + Fields.number(entry, "ModifyIndex")
                         + "\nSession\t" + (session.isEmpty() ? "-" : session)
@@ -141,7 +141,7 @@ public final class KvGetCommand implements Command {
             rows.write('\t');
             rows.writeBytes(value);
         }
-        terminal.rawOut().writeBytes(TabbedText.show(rows.toByteArray()));
+        terminal.rawOut().writeBytes(TabbedText.expand(rows.toByteArray()));
         terminal.out().println();
     }
 

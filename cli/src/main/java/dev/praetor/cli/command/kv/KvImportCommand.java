@@ -58,7 +58,7 @@ public final class KvImportCommand implements Command {
         } catch (TextException e) {
             return fail(terminal, "Cannot unmarshal data: " + e.text());
         } catch (JsonSyntaxException e) {
-            return fail(terminal, "Cannot unmarshal data: " + e.located());
+            return fail(terminal, "Cannot unmarshal data: " + e.messageWithPosition());
         } catch (ClientException e) {
             return fail(terminal, String.valueOf(e.getMessage()));
         }
@@ -66,7 +66,7 @@ public final class KvImportCommand implements Command {
             try {
                 write(client, value, terminal);
             } catch (ClientException e) {
-                return fail(terminal, failure(value.key()) + e.getMessage());
+                return fail(terminal, errorPrefix(value.key()) + e.getMessage());
             }
         }
         return 0;
@@ -80,16 +80,16 @@ public final class KvImportCommand implements Command {
             if (!value.error().isEmpty()) {
                 throw new ClientException("Error base 64 decoding value for key " + entry.key() + ": " + value.error());
             }
-            String key = under(prefix.get(), entry.key());
+            String key = joinPath(prefix.get(), entry.key());
             if (key.startsWith("/")) {
-                throw new ClientException(failure(key) + "Invalid key. Key must not begin with a '/': " + key);
+                throw new ClientException(errorPrefix(key) + "Invalid key. Key must not begin with a '/': " + key);
             }
             values.add(new Value(key, entry.flags(), value.bytes()));
         }
         return values;
     }
 
-    private static String failure(String key) {
+    private static String errorPrefix(String key) {
         return "Error! Failed writing data for key " + key + ": ";
     }
 
@@ -103,7 +103,7 @@ public final class KvImportCommand implements Command {
     }
 
     /** Joins the prefix and key and normalizes the path, keeping a trailing slash. */
-    private static String under(String prefix, String key) {
+    private static String joinPath(String prefix, String key) {
         String joined = prefix.isEmpty() ? key : prefix + "/" + key;
         if (joined.isEmpty()) {
             return joined;
@@ -125,8 +125,8 @@ public final class KvImportCommand implements Command {
         return key.endsWith("/") && !cleaned.endsWith("/") ? cleaned + "/" : cleaned;
     }
 
-    private static int fail(Terminal terminal, String text) {
-        terminal.error().println(text);
+    private static int fail(Terminal terminal, String message) {
+        terminal.error().println(message);
         return 1;
     }
 

@@ -118,8 +118,8 @@ public final class KvPutCommand implements Command {
         return 0;
     }
 
-    private static int fail(Terminal terminal, String text) {
-        terminal.error().println("Error! " + text);
+    private static int fail(Terminal terminal, String message) {
+        terminal.error().println("Error! " + message);
         return 1;
     }
 

@@ -33,8 +33,8 @@ final class KvRequests {
         return requests.connect(terminal);
     }
 
-    String help(String prose) {
-        return requests.help(prose);
+    String help(String description) {
+        return requests.help(description);
     }
 
     Target key(String key, Terminal terminal) {
@@ -59,14 +59,14 @@ final class KvRequests {
         try {
             return response.requireSuccess().text().contains("true");
         } catch (ClientException e) {
-            throw response.status() == TOO_LARGE && terminal.showsErrors()
+            throw response.status() == TOO_LARGE && terminal.isStderrTty()
                     ? new ClientException(e.getMessage()
                             + "\nTo allow larger values, raise limits.kv_max_value_size in the agent's configuration.")
                     : e;
         }
     }
 
-    static String withoutSlash(String key) {
+    static String stripLeadingSlash(String key) {
         return key.startsWith("/") ? key.substring(1) : key;
     }
 }

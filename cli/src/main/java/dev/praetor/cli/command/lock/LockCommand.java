@@ -48,7 +48,7 @@ public final class LockCommand implements Command {
             Duration.ZERO,
             "Maximum amount of time to wait to acquire the lock, specified as a duration like \"1s\" or \"3h\". The "
                     + "default value is 0.");
-    private final Setting<Duration> attempt =
+    private final Setting<Duration> deprecatedTry =
             commandFlags.duration("try", Duration.ZERO, "DEPRECATED. Use -timeout instead.");
     private final Setting<Boolean> childExitCode = commandFlags.bool(
             "child-exit-code",
@@ -65,13 +65,13 @@ public final class LockCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest =
-                CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.servers()), terminal);
+                CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.serverFlags()), terminal);
         if (rest == null) {
             return 1;
         }
-        String misuse = misuse(rest);
-        if (!misuse.isEmpty()) {
-            terminal.error().println(misuse);
+        String error = usageError(rest);
+        if (!error.isEmpty()) {
+            terminal.error().println(error);
             return 1;
         }
         ConsulClient agent = CommandSetup.connect(client, terminal);
@@ -84,61 +84,62 @@ public final class LockCommand implements Command {
             terminal.error().println("Error querying Consul agent: " + e.getMessage());
             return 1;
         }
-        return guard(
+        return runLocked(
                 new LockStore(agent, target -> scope.applyScope(target, terminal)),
                 rest,
                 new LockProgress(terminal, verbose.get()));
     }
 
-    private int guard(LockStore store, List<String> rest, LockProgress steps) {
+    private int runLocked(LockStore store, List<String> rest, LockProgress progress) {
         List<String> child = rest.subList(1, rest.size());
-        HeldLock lock = lock(store, rest.getFirst(), child, steps);
+        HeldLock lock = createLock(store, rest.getFirst(), child, progress);
         if (lock == null) {
             return 1;
         }
-        CompletableFuture<String> interruption = Interruption.of(steps.terminal());
-        SignalForwarder signals = SignalForwarder.of(steps.terminal(), interruption);
-        steps.print("Attempting lock acquisition");
-        if (!acquire(lock, interruption, steps.terminal())) {
+        CompletableFuture<String> interruption = Interruption.of(progress.terminal());
+        SignalForwarder signals = SignalForwarder.of(progress.terminal(), interruption);
+        progress.print("Attempting lock acquisition");
+        if (!acquire(lock, interruption, progress.terminal())) {
             return 1;
         }
-        CommandProcess.Input input = passInput.get() ? new CommandProcess.Input.Own() : new CommandProcess.Input.None();
-        int code = new LockedProcess(lock, interruption, signals, steps).run(child, shell.get(), input);
-        if (!cleanUp(lock, steps)) {
+        CommandProcess.Input input =
+                passInput.get() ? new CommandProcess.Input.Inherit() : new CommandProcess.Input.None();
+        int code = new LockedProcess(lock, interruption, signals, progress).run(child, shell.get(), input);
+        if (!cleanUp(lock, progress)) {
             return 1;
         }
         return childExitCode.get() ? code : 0;
     }
 
-    private String misuse(List<String> rest) {
+    private String usageError(List<String> rest) {
         if (limit.get() <= 0) {
             return "Lock holder limit must be positive";
         }
         if (rest.size() < 2) {
             return "Key prefix and child command must be specified";
         }
-        if (timeout.get().isNegative() || attempt.get().isNegative()) {
+        if (timeout.get().isNegative() || deprecatedTry.get().isNegative()) {
             return "Timeout must be positive";
         }
         return monitorRetry.get() < 0 ? "Number for 'monitor-retry' must be >= 0" : "";
     }
 
     /** Creates the mutex or semaphore. Returns null after printing an error. */
-    private @Nullable HeldLock lock(LockStore store, String path, List<String> child, LockProgress steps) {
+    private @Nullable HeldLock createLock(LockStore store, String path, List<String> child, LockProgress progress) {
         String prefix = path.startsWith("/") ? path.substring(1) : path;
         String session = name.get().isEmpty()
                 ? "Consul lock for '" + String.join(" ", child) + "' at '" + prefix + "'"
                 : name.get();
-        Duration time = timeout.get().isZero() ? attempt.get() : timeout.get();
-        LockSettings settings = new LockSettings(session, time, monitorRetry.get());
+        Duration acquireTimeout = timeout.get().isZero() ? deprecatedTry.get() : timeout.get();
+        LockSettings settings = new LockSettings(session, acquireTimeout, monitorRetry.get());
         if (limit.get() == 1) {
             String key = GoPath.join(prefix, ".lock");
-            steps.print("Setting up lock at path: " + key);
+            progress.print("Setting up lock at path: " + key);
             return new Mutex(store, key, settings);
         }
-        steps.print("Setting up semaphore (limit " + limit.get() + ") at prefix: " + prefix);
+        progress.print("Setting up semaphore (limit " + limit.get() + ") at prefix: " + prefix);
         if (prefix.isEmpty()) {
-            steps.terminal().error().println("Lock setup failed: missing prefix");
+            progress.terminal().error().println("Lock setup failed: missing prefix");
             return null;
         }
         return new Semaphore(store, prefix, limit.get(), settings);
@@ -181,18 +182,18 @@ public final class LockCommand implements Command {
         }
     }
 
-    private static boolean cleanUp(HeldLock lock, LockProgress steps) {
+    private static boolean cleanUp(HeldLock lock, LockProgress progress) {
         try {
             lock.release();
         } catch (LockException e) {
-            steps.terminal().error().println("Lock release failed: " + e.getMessage());
+            progress.terminal().error().println("Lock release failed: " + e.getMessage());
             return false;
         }
         try {
-            steps.print(lock.destroy() ? "Cleanup succeeded" : "Cleanup aborted, lock in use");
+            progress.print(lock.destroy() ? "Cleanup succeeded" : "Cleanup aborted, lock in use");
             return true;
         } catch (LockException e) {
-            steps.terminal().error().println("Lock cleanup failed: " + e.getMessage());
+            progress.terminal().error().println("Lock cleanup failed: " + e.getMessage());
             return false;
         }
     }
@@ -212,6 +213,6 @@ public final class LockCommand implements Command {
               environment.
 
                   $ praetor lock backups/nightly ./backup --all\
-            """, client.flags().and(scope.servers()), commandFlags);
+            """, client.flags().and(scope.serverFlags()), commandFlags);
     }
 }

@@ -19,7 +19,7 @@ record LockSettings(String sessionName, Duration timeout, long monitorRetries) {
     }
 
     /** Formats a duration for the {@code wait} query parameter. */
-    static String parameter(Duration wait) {
+    static String waitParameter(Duration wait) {
         return Math.max(1, wait.toMillis()) + "ms";
     }
 }

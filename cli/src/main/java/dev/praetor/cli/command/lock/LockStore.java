@@ -14,20 +14,20 @@ import org.jspecify.annotations.Nullable;
 final class LockStore {
 
     private final ConsulClient agent;
-    private final UnaryOperator<Target> place;
+    private final UnaryOperator<Target> scope;
 
     /**
      * Creates a store.
      *
-     * @param place adds the datacenter and tenant to a request
+     * @param scope adds the datacenter and tenant to a request
      */
-    LockStore(ConsulClient agent, UnaryOperator<Target> place) {
+    LockStore(ConsulClient agent, UnaryOperator<Target> scope) {
         this.agent = agent;
-        this.place = place;
+        this.scope = scope;
     }
 
     /** Entries and the index at which they were read. */
-    record Reading(List<LockEntry> entries, String index) {
+    record QueryResult(List<LockEntry> entries, String index) {
 
         @Nullable
         LockEntry first() {
@@ -39,38 +39,38 @@ final class LockStore {
      * Blocking query options.
      *
      * @param index wait for a change after this index; empty to return immediately
-     * @param longest the maximum wait as a Go duration; empty for the agent's default
+     * @param maxWait the maximum wait as a Go duration; empty for the agent's default
      * @param consistent whether to use the consistent read mode
      */
-    record Waiting(String index, String longest, boolean consistent) {
+    record QueryOptions(String index, String maxWait, boolean consistent) {
 
-        static final Waiting NONE = new Waiting("", "", false);
+        static final QueryOptions NONE = new QueryOptions("", "", false);
     }
 
-    Reading get(String key, Waiting waiting) throws ClientException {
-        return read(new Target("/v1/kv/" + key), waiting);
+    QueryResult get(String key, QueryOptions options) throws ClientException {
+        return read(new Target("/v1/kv/" + key), options);
     }
 
-    Reading list(String prefix, Waiting waiting) throws ClientException {
-        return read(new Target("/v1/kv/" + prefix).with("recurse", ""), waiting);
+    QueryResult list(String prefix, QueryOptions options) throws ClientException {
+        return read(new Target("/v1/kv/" + prefix).with("recurse", ""), options);
     }
 
-    private Reading read(Target target, Waiting waiting) throws ClientException {
-        if (!waiting.index().isEmpty()) {
-            target.with("index", waiting.index());
+    private QueryResult read(Target target, QueryOptions options) throws ClientException {
+        if (!options.index().isEmpty()) {
+            target.with("index", options.index());
         }
-        if (!waiting.longest().isEmpty()) {
-            target.with("wait", waiting.longest());
+        if (!options.maxWait().isEmpty()) {
+            target.with("wait", options.maxWait());
         }
-        if (waiting.consistent()) {
+        if (options.consistent()) {
             target.with("consistent", "");
         }
-        AgentResponse response = agent.get(place.apply(target));
+        AgentResponse response = agent.get(scope.apply(target));
         String index = response.headers().getOrDefault("x-consul-index", "");
         if (response.status() == 404) {
-            return new Reading(List.of(), index);
+            return new QueryResult(List.of(), index);
         }
-        return new Reading(
+        return new QueryResult(
                 Fields.objects(response.json()).stream().map(LockEntry::of).toList(), index);
     }
 
@@ -84,21 +84,21 @@ final class LockStore {
     }
 
     /** Writes a key with check-and-set. Index 0 means that the key must not exist. */
-    boolean write(String key, byte[] value, String flags, String unchangedSince) throws ClientException {
-        return put(new Target("/v1/kv/" + key).with("flags", flags).with("cas", unchangedSince), value);
+    boolean write(String key, byte[] value, String flags, String casIndex) throws ClientException {
+        return put(new Target("/v1/kv/" + key).with("flags", flags).with("cas", casIndex), value);
     }
 
     private boolean put(Target target, byte[] value) throws ClientException {
-        return isTrue(agent.put(place.apply(target), value));
+        return isTrue(agent.put(scope.apply(target), value));
     }
 
-    boolean deleteUnchanged(LockEntry entry) throws ClientException {
+    boolean deleteCas(LockEntry entry) throws ClientException {
         Target target = new Target("/v1/kv/" + entry.key()).with("cas", entry.modifyIndex());
-        return isTrue(agent.delete(place.apply(target)));
+        return isTrue(agent.delete(scope.apply(target)));
     }
 
     void delete(String key) throws ClientException {
-        agent.delete(place.apply(new Target("/v1/kv/" + key))).requireSuccess();
+        agent.delete(scope.apply(new Target("/v1/kv/" + key))).requireSuccess();
     }
 
     private static boolean isTrue(AgentResponse response) throws ClientException {
@@ -108,7 +108,7 @@ final class LockStore {
     /** Creates the session that will hold the lock. */
     RenewedSession createSession(String name, String behavior) throws LockException {
         try {
-            return RenewedSession.create(agent, place, name, behavior);
+            return RenewedSession.create(agent, scope, name, behavior);
         } catch (ClientException e) {
             throw new LockException("failed to create session: " + e.getMessage());
         }

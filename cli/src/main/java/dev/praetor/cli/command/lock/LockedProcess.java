@@ -25,7 +25,7 @@ final class LockedProcess {
     private final HeldLock lock;
     private final CompletableFuture<String> interruption;
     private final SignalForwarder signals;
-    private final LockProgress steps;
+    private final LockProgress progress;
     private final Terminal terminal;
 
     /**
@@ -34,18 +34,19 @@ final class LockedProcess {
      * @param interruption completes with the name of the signal that interrupted the command
      * @param signals the signals to forward to the running child
      */
-    LockedProcess(HeldLock lock, CompletableFuture<String> interruption, SignalForwarder signals, LockProgress steps) {
+    LockedProcess(
+            HeldLock lock, CompletableFuture<String> interruption, SignalForwarder signals, LockProgress progress) {
         this.lock = lock;
         this.interruption = interruption;
         this.signals = signals;
-        this.steps = steps;
-        this.terminal = steps.terminal();
+        this.progress = progress;
+        this.terminal = progress.terminal();
     }
 
     /** Runs the child and waits for it. Returns 2 if it failed on its own or could not be started, and 0 otherwise. */
     int run(List<String> arguments, boolean shell, CommandProcess.Input input) {
         CompletableFuture<Void> loss = awaitLoss();
-        steps.print("Starting handler");
+        progress.print("Starting handler");
         CommandProcess child;
         try {
             child = signals.start(
@@ -58,11 +59,11 @@ final class LockedProcess {
         CompletableFuture.anyOf(exit, interruption, loss).join();
         if (exit.isDone()) {
             report(exit.join());
-            steps.print("Child terminated, releasing lock");
+            progress.print("Child terminated, releasing lock");
             return exit.join() == 0 ? 0 : FAILED;
         }
         String signal = interruption.getNow("");
-        steps.print(signal.isEmpty() ? "Lock lost, killing child" : "Shutdown triggered, killing child");
+        progress.print(signal.isEmpty() ? "Lock lost, killing child" : "Shutdown triggered, killing child");
         terminate(child, signal, exit);
         return 0;
     }
@@ -97,17 +98,17 @@ final class LockedProcess {
         if (!signal.isEmpty() && !signal.equals("TERM")) {
             child.signal(signal);
         }
-        steps.print("Terminating child pid " + child.id());
+        progress.print("Terminating child pid " + child.id());
         child.signal("TERM");
-        boolean ended = exitsInTime(exit);
-        if (!ended) {
-            steps.print("Child did not exit after grace period of " + GRACE_SECONDS + "s");
-            steps.print("Killing child pid " + child.id());
+        boolean exited = exitsInTime(exit);
+        if (!exited) {
+            progress.print("Child did not exit after grace period of " + GRACE_SECONDS + "s");
+            progress.print("Killing child pid " + child.id());
             child.kill();
         }
         report(exit.join());
-        if (ended) {
-            steps.print("Child terminated");
+        if (exited) {
+            progress.print("Child terminated");
         }
     }
 
@@ -115,7 +116,7 @@ final class LockedProcess {
         try {
             exit.get(GRACE_SECONDS, TimeUnit.SECONDS);
             return true;
-        } catch (TimeoutException | ExecutionException late) {
+        } catch (TimeoutException | ExecutionException timeout) {
             return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

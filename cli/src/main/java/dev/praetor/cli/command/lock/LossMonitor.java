@@ -6,18 +6,18 @@ import java.time.Duration;
 /** Monitors a held lock with consistent blocking queries, tolerating brief agent failures. Not thread-safe. */
 final class LossMonitor {
 
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     /** Reads the lock's state. */
     interface Query {
 
-        LockStore.Reading read(LockStore.Waiting waiting) throws ClientException;
+        LockStore.QueryResult read(LockStore.QueryOptions options) throws ClientException;
     }
 
     /** Decides whether a query result shows that the lock is still held. */
     interface HeldCheck {
 
-        boolean isHeld(LockStore.Reading reading) throws LockException;
+        boolean isHeld(LockStore.QueryResult result) throws LockException;
     }
 
     private final long retries;
@@ -28,24 +28,24 @@ final class LossMonitor {
 
     void awaitLoss(Query query, HeldCheck check) throws InterruptedException {
         String index = "";
-        long left = retries;
+        long retriesLeft = retries;
         while (true) {
             try {
-                LockStore.Reading reading = query.read(new LockStore.Waiting(index, "", true));
-                if (!check.isHeld(reading)) {
+                LockStore.QueryResult result = query.read(new LockStore.QueryOptions(index, "", true));
+                if (!check.isHeld(result)) {
                     return;
                 }
-                index = reading.index();
-                left = retries;
+                index = result.index();
+                retriesLeft = retries;
             } catch (LockException unreadable) {
                 return;
             } catch (ClientException failure) {
-                if (left == 0 || !isRetryable(failure)) {
+                if (retriesLeft == 0 || !isRetryable(failure)) {
                     return;
                 }
-                left--;
+                retriesLeft--;
                 index = "";
-                Thread.sleep(PAUSE);
+                Thread.sleep(RETRY_DELAY);
             }
         }
     }

@@ -14,7 +14,7 @@ final class Mutex implements HeldLock {
     static final String FLAGS = "3304740253564472344";
 
     /** How long to wait before retrying while a lock delay is in effect. */
-    private static final Duration DELAY_PAUSE = Duration.ofSeconds(5);
+    private static final Duration LOCK_DELAY_RETRY = Duration.ofSeconds(5);
 
     private final LockStore store;
     private final String key;
@@ -38,8 +38,9 @@ final class Mutex implements HeldLock {
             if (wait.isNegative()) {
                 return false;
             }
-            LockStore.Reading reading = read(new LockStore.Waiting(index, LockSettings.parameter(wait), false));
-            LockEntry entry = reading.first();
+            LockStore.QueryResult result =
+                    read(new LockStore.QueryOptions(index, LockSettings.waitParameter(wait), false));
+            LockEntry entry = result.first();
             if (entry != null && !entry.flags().equals(FLAGS)) {
                 throw new LockException("Existing key does not match lock use");
             }
@@ -47,32 +48,32 @@ final class Mutex implements HeldLock {
                 return true;
             }
             if (entry != null && !entry.session().isEmpty()) {
-                index = reading.index();
+                index = result.index();
                 continue;
             }
-            if (take(currentSession.id())) {
+            if (tryAcquire(currentSession.id())) {
                 return true;
             }
-            LockStore.Reading after = read(LockStore.Waiting.NONE);
+            LockStore.QueryResult after = read(LockStore.QueryOptions.NONE);
             LockEntry holder = after.first();
             if (holder != null && !holder.session().isEmpty()) {
                 index = after.index();
                 continue;
             }
             index = "";
-            Thread.sleep(settings.timeout().isZero() || wait.compareTo(DELAY_PAUSE) > 0 ? DELAY_PAUSE : wait);
+            Thread.sleep(settings.timeout().isZero() || wait.compareTo(LOCK_DELAY_RETRY) > 0 ? LOCK_DELAY_RETRY : wait);
         }
     }
 
-    private LockStore.Reading read(LockStore.Waiting waiting) throws LockException {
+    private LockStore.QueryResult read(LockStore.QueryOptions options) throws LockException {
         try {
-            return store.get(key, waiting);
+            return store.get(key, options);
         } catch (ClientException e) {
             throw new LockException("failed to read lock: " + e.getMessage());
         }
     }
 
-    private boolean take(String id) throws LockException {
+    private boolean tryAcquire(String id) throws LockException {
         try {
             return store.acquire(key, id, FLAGS);
         } catch (ClientException e) {
@@ -86,8 +87,8 @@ final class Mutex implements HeldLock {
         if (currentSession == null) {
             return;
         }
-        new LossMonitor(settings.monitorRetries()).awaitLoss(waiting -> store.get(key, waiting), reading -> {
-            LockEntry entry = reading.first();
+        new LossMonitor(settings.monitorRetries()).awaitLoss(options -> store.get(key, options), result -> {
+            LockEntry entry = result.first();
             return entry != null && entry.session().equals(currentSession.id());
         });
     }
@@ -109,7 +110,7 @@ final class Mutex implements HeldLock {
 
     @Override
     public boolean destroy() throws LockException {
-        LockEntry entry = read(LockStore.Waiting.NONE).first();
+        LockEntry entry = read(LockStore.QueryOptions.NONE).first();
         if (entry == null) {
             return true;
         }
@@ -120,7 +121,7 @@ final class Mutex implements HeldLock {
             return false;
         }
         try {
-            return store.deleteUnchanged(entry);
+            return store.deleteCas(entry);
         } catch (ClientException e) {
             throw new LockException("failed to remove lock: " + e.getMessage());
         }

@@ -41,17 +41,18 @@ final class Semaphore implements HeldLock {
             if (wait.isNegative()) {
                 return false;
             }
-            LockStore.Reading reading = list(new LockStore.Waiting(index, LockSettings.parameter(wait), false));
-            SemaphoreContents contents = contents(reading).alive(reading.entries());
+            LockStore.QueryResult result =
+                    list(new LockStore.QueryOptions(index, LockSettings.waitParameter(wait), false));
+            SemaphoreContents contents = contents(result).withoutDeadHolders(result.entries());
             if (contents.limit() != limit) {
                 throw new LockException(
                         "semaphore limit conflict (lock: " + contents.limit() + ", local: " + limit + ")");
             }
             if (contents.isFull()) {
-                index = reading.index();
+                index = result.index();
                 continue;
             }
-            LockEntry entry = find(reading);
+            LockEntry entry = find(result);
             if (write(contents.with(currentSession.id()), entry)) {
                 return true;
             }
@@ -71,23 +72,23 @@ final class Semaphore implements HeldLock {
         }
     }
 
-    private LockStore.Reading list(LockStore.Waiting waiting) throws LockException {
+    private LockStore.QueryResult list(LockStore.QueryOptions options) throws LockException {
         try {
-            return store.list(prefix, waiting);
+            return store.list(prefix, options);
         } catch (ClientException e) {
             throw new LockException("failed to read prefix: " + e.getMessage());
         }
     }
 
-    private @Nullable LockEntry find(LockStore.Reading reading) {
-        return reading.entries().stream()
+    private @Nullable LockEntry find(LockStore.QueryResult result) {
+        return result.entries().stream()
                 .filter(entry -> entry.key().equals(key))
                 .findFirst()
                 .orElse(null);
     }
 
-    private SemaphoreContents contents(LockStore.Reading reading) throws LockException {
-        LockEntry entry = find(reading);
+    private SemaphoreContents contents(LockStore.QueryResult result) throws LockException {
+        LockEntry entry = find(result);
         if (entry == null) {
             return SemaphoreContents.parse(new byte[0], limit);
         }
@@ -113,9 +114,9 @@ final class Semaphore implements HeldLock {
         }
         new LossMonitor(settings.monitorRetries())
                 .awaitLoss(
-                        waiting -> store.list(prefix, waiting),
-                        reading -> contents(reading)
-                                .alive(reading.entries())
+                        options -> store.list(prefix, options),
+                        result -> contents(result)
+                                .withoutDeadHolders(result.entries())
                                 .holders()
                                 .contains(currentSession.id()));
     }
@@ -127,7 +128,7 @@ final class Semaphore implements HeldLock {
             return;
         }
         try {
-            while (!leave(currentSession.id())) {
+            while (!removeHolder(currentSession.id())) {
                 // Another contender changed the key first. Retry.
             }
             store.delete(GoPath.join(prefix, currentSession.id()));
@@ -138,24 +139,24 @@ final class Semaphore implements HeldLock {
         }
     }
 
-    private boolean leave(String id) throws LockException, ClientException {
-        LockEntry entry = store.get(key, LockStore.Waiting.NONE).first();
+    private boolean removeHolder(String id) throws LockException, ClientException {
+        LockEntry entry = store.get(key, LockStore.QueryOptions.NONE).first();
         SemaphoreContents contents = SemaphoreContents.parse(entry == null ? new byte[0] : entry.value(), limit);
         return !contents.holders().contains(id) || write(contents.without(id), entry);
     }
 
     @Override
     public boolean destroy() throws LockException {
-        LockStore.Reading reading = list(LockStore.Waiting.NONE);
-        LockEntry entry = find(reading);
+        LockStore.QueryResult result = list(LockStore.QueryOptions.NONE);
+        LockEntry entry = find(result);
         if (entry == null) {
             return true;
         }
-        if (!contents(reading).alive(reading.entries()).holders().isEmpty()) {
+        if (!contents(result).withoutDeadHolders(result.entries()).holders().isEmpty()) {
             return false;
         }
         try {
-            return store.deleteUnchanged(entry);
+            return store.deleteCas(entry);
         } catch (ClientException e) {
             throw new LockException("failed to remove semaphore: " + e.getMessage());
         }

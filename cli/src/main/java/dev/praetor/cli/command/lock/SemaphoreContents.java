@@ -82,10 +82,10 @@ record SemaphoreContents(long limit, Set<String> holders) {
     }
 
     /** Returns a copy without dead holders, whose sessions no longer hold any of the keys. */
-    SemaphoreContents alive(List<LockEntry> entries) {
-        Set<String> living = new TreeSet<>(holders);
-        living.retainAll(entries.stream().map(LockEntry::session).collect(Collectors.toSet()));
-        return new SemaphoreContents(limit, living);
+    SemaphoreContents withoutDeadHolders(List<LockEntry> entries) {
+        Set<String> liveHolders = new TreeSet<>(holders);
+        liveHolders.retainAll(entries.stream().map(LockEntry::session).collect(Collectors.toSet()));
+        return new SemaphoreContents(limit, liveHolders);
     }
 
     boolean isFull() {
@@ -93,15 +93,15 @@ record SemaphoreContents(long limit, Set<String> holders) {
     }
 
     SemaphoreContents with(String holder) {
-        Set<String> more = new TreeSet<>(holders);
-        more.add(holder);
-        return new SemaphoreContents(limit, more);
+        Set<String> updated = new TreeSet<>(holders);
+        updated.add(holder);
+        return new SemaphoreContents(limit, updated);
     }
 
     SemaphoreContents without(String holder) {
-        Set<String> fewer = new TreeSet<>(holders);
-        fewer.remove(holder);
-        return new SemaphoreContents(limit, fewer);
+        Set<String> updated = new TreeSet<>(holders);
+        updated.remove(holder);
+        return new SemaphoreContents(limit, updated);
     }
 
     byte[] encode() {

@@ -62,13 +62,13 @@ final class AwsBearerToken {
         token.put("iam_request_url", base64(region.endpoint().toString().getBytes(StandardCharsets.UTF_8)));
         token.put("iam_request_body", base64(CALLER_IDENTITY_ACTION.getBytes(StandardCharsets.UTF_8)));
         token.put("iam_request_headers", base64(json(headers)));
-        return new String(IndentedJson.inOneLine(token), StandardCharsets.UTF_8);
+        return new String(IndentedJson.compact(token), StandardCharsets.UTF_8);
     }
 
     private static byte[] json(Map<String, String> headers) {
         Map<String, List<String>> lists = new TreeMap<>();
         headers.forEach((name, value) -> lists.put(name, List.of(value)));
-        return IndentedJson.inOneLine(lists);
+        return IndentedJson.compact(lists);
     }
 
     private static String base64(byte[] bytes) {

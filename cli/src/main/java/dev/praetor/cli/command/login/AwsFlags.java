@@ -9,10 +9,10 @@ import java.time.Instant;
 /** The flags for building a bearer token from AWS credentials. */
 final class AwsFlags {
 
-    private static final String ONLY = " [aws-iam only]";
+    private static final String AWS_ONLY_SUFFIX = " [aws-iam only]";
 
-    private final Setting<Boolean> createsToken;
-    private final Setting<Boolean> includesEntity;
+    private final Setting<Boolean> autoBearerToken;
+    private final Setting<Boolean> includeEntity;
     private final Setting<String> endpoint;
     private final Setting<String> region;
     private final Setting<String> serverId;
@@ -21,45 +21,45 @@ final class AwsFlags {
     private final Setting<String> sessionToken;
 
     AwsFlags(FlagSet flags) {
-        createsToken = flags.bool(
+        autoBearerToken = flags.bool(
                 "aws-auto-bearer-token",
                 "Construct a bearer token and login to the AWS IAM auth method. This requires AWS credentials. AWS"
                         + " credentials are automatically discovered from standard sources supported by the Go SDK for"
                         + " AWS. Alternatively, explicit credentials can be passed using the -aws-acesss-key-id and"
-                        + " -aws-secret-access-key flags." + ONLY);
-        includesEntity = flags.bool(
+                        + " -aws-secret-access-key flags." + AWS_ONLY_SUFFIX);
+        includeEntity = flags.bool(
                 "aws-include-entity",
-                "Include a signed request to get the IAM role or IAM user in the bearer token." + ONLY);
-        endpoint = flags.string("aws-sts-endpoint", "", "URL for AWS STS API calls." + ONLY);
+                "Include a signed request to get the IAM role or IAM user in the bearer token." + AWS_ONLY_SUFFIX);
+        endpoint = flags.string("aws-sts-endpoint", "", "URL for AWS STS API calls." + AWS_ONLY_SUFFIX);
         region = flags.string(
                 "aws-region",
                 "",
                 "Region for AWS API calls. If set, should match the region of -aws-sts-endpoint. If not provided, the"
                         + " region will be discovered from standard sources, such as the AWS_REGION environment"
-                        + " variable." + ONLY);
+                        + " variable." + AWS_ONLY_SUFFIX);
         serverId = flags.string(
                 "aws-server-id-header-value",
                 "",
                 "If set, an X-Consul-IAM-ServerID header is included in signed AWS API request(s) that form the bearer"
                         + " token. This value must match the server-side configured value for the auth method in order"
-                        + " to login. This is optional and helps protect against replay attacks." + ONLY);
+                        + " to login. This is optional and helps protect against replay attacks." + AWS_ONLY_SUFFIX);
         keyId = flags.string(
                 "aws-access-key-id",
                 "",
-                "AWS access key id to use. Requires -aws-secret-access-key if specified." + ONLY);
+                "AWS access key id to use. Requires -aws-secret-access-key if specified." + AWS_ONLY_SUFFIX);
         secretKey = flags.string(
                 "aws-secret-access-key",
                 "",
-                "AWS secret access key to use. Requires -aws-access-key-id if specified." + ONLY);
+                "AWS secret access key to use. Requires -aws-access-key-id if specified." + AWS_ONLY_SUFFIX);
         sessionToken = flags.string(
                 "aws-session-token",
                 "",
                 "AWS session token to use. Requires -aws-access-key-id and -aws-secret-access-key if specified."
-                        + ONLY);
+                        + AWS_ONLY_SUFFIX);
     }
 
-    boolean createsToken() {
-        return createsToken.get();
+    boolean autoBearerToken() {
+        return autoBearerToken.get();
     }
 
     /**
@@ -68,7 +68,7 @@ final class AwsFlags {
      * @param hasFile whether {@code -bearer-token-file} is set
      */
     void check(boolean hasFile) throws LoginException {
-        if (!createsToken.get()) {
+        if (!autoBearerToken.get()) {
             if (isAnyGiven()) {
                 throw new LoginException("Missing '-aws-auto-bearer-token' flag");
             }
@@ -89,7 +89,7 @@ final class AwsFlags {
     }
 
     private boolean isAnyGiven() {
-        return includesEntity.get()
+        return includeEntity.get()
                 || !(endpoint.get()
                                 + region.get()
                                 + serverId.get()
@@ -104,11 +104,11 @@ final class AwsFlags {
         AwsCredentials keys = keyId.get().isEmpty()
                 ? AwsCredentials.fromEnvironment(terminal)
                 : new AwsCredentials(keyId.get(), secretKey.get(), sessionToken.get());
-        AwsRegion place = AwsRegion.of(region.get(), endpoint.get(), terminal);
+        AwsRegion awsRegion = AwsRegion.of(region.get(), endpoint.get(), terminal);
         AwsSigner signer = new AwsSigner(keys, Instant.now());
-        AwsBearerToken token = new AwsBearerToken(signer, place, serverId.get());
-        return includesEntity.get()
-                ? token.signWith(AwsEntity.of(AwsIdentity.arn(signer, place, SystemCas.of(terminal.environment()))))
+        AwsBearerToken token = new AwsBearerToken(signer, awsRegion, serverId.get());
+        return includeEntity.get()
+                ? token.signWith(AwsEntity.of(AwsIdentity.arn(signer, awsRegion, SystemCas.of(terminal.environment()))))
                 : token.sign();
     }
 }

@@ -50,7 +50,7 @@ final class AwsProfile {
     /** Skips comments, and the nested settings that are indented below a line such as {@code s3 =}. */
     private static Map<String, String> parse(String file, Predicate<String> isWanted) {
         Map<String, String> settings = new HashMap<>();
-        boolean expected = false;
+        boolean inSection = false;
         int parentIndent = Integer.MAX_VALUE;
         for (String line : file.lines().toList()) {
             String text = COMMENT.split(line, 2)[0].strip();
@@ -58,9 +58,9 @@ final class AwsProfile {
             Matcher section = SECTION.matcher(line.strip());
             Matcher setting = SETTING.matcher(text);
             if (section.matches()) {
-                expected = isWanted.test(section.group(1).strip());
+                inSection = isWanted.test(section.group(1).strip());
                 parentIndent = Integer.MAX_VALUE;
-            } else if (expected && indent <= parentIndent && setting.matches()) {
+            } else if (inSection && indent <= parentIndent && setting.matches()) {
                 String value = setting.group(2).strip();
                 settings.put(setting.group(1).strip().toLowerCase(Locale.ROOT), value);
                 parentIndent = value.isEmpty() ? indent : Integer.MAX_VALUE;

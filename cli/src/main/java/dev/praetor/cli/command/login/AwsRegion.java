@@ -17,8 +17,8 @@ record AwsRegion(String name, URI endpoint) {
      *
      * @param endpoint a custom STS endpoint, or empty for the default
      */
-    static AwsRegion of(String given, String endpoint, Terminal terminal) throws LoginException {
-        String region = given;
+    static AwsRegion of(String regionFlag, String endpoint, Terminal terminal) throws LoginException {
+        String region = regionFlag;
         for (String variable : new String[] {"AWS_REGION", "AWS_DEFAULT_REGION"}) {
             region = region.isEmpty() ? terminal.variable(variable) : region;
         }
@@ -30,9 +30,9 @@ record AwsRegion(String name, URI endpoint) {
                             + "variable AWS_REGION, or region in ~/.aws/config");
         }
         boolean isGlobal = region.equals("aws-global");
-        String usual = "https://sts." + (isGlobal ? "" : region + ".") + "amazonaws.com"
+        String defaultUrl = "https://sts." + (isGlobal ? "" : region + ".") + "amazonaws.com"
                 + (region.startsWith("cn-") ? ".cn" : "");
-        String url = endpoint.isEmpty() ? usual : endpoint;
+        String url = endpoint.isEmpty() ? defaultUrl : endpoint;
         try {
             URI uri = new URI(url.endsWith("/") ? url : url + "/");
             if (uri.getHost() == null) {

@@ -25,7 +25,7 @@ final class BearerFlags {
     /** Returns the bearer token to present to the auth method. */
     String read(Terminal terminal) throws LoginException {
         aws.check(!file.get().isEmpty());
-        if (aws.createsToken()) {
+        if (aws.autoBearerToken()) {
             return aws.token(terminal);
         }
         if (file.get().isEmpty()) {

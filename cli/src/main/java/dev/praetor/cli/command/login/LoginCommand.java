@@ -63,13 +63,13 @@ public final class LoginCommand implements Command {
             throw new LoginException("Error connecting to Consul agent: " + e.getMessage());
         }
         try (TokenSink sink = TokenSink.open(sinkFile.get())) {
-            sink.keep(token(client, credential, terminal));
+            sink.commit(requestToken(client, credential, terminal));
         } catch (IOException e) {
             throw new LoginException("Error writing token to file sink: " + e.getMessage());
         }
     }
 
-    private String token(ConsulClient client, String credential, Terminal terminal) throws LoginException {
+    private String requestToken(ConsulClient client, String credential, Terminal terminal) throws LoginException {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("AuthMethod", method.get());
         body.put("BearerToken", credential);
@@ -77,7 +77,7 @@ public final class LoginCommand implements Command {
             body.put("Meta", meta.get());
         }
         try {
-            byte[] json = IndentedJson.inOneLine(body);
+            byte[] json = IndentedJson.compact(body);
             Object response = client.send("POST", requests.target("/v1/acl/login", terminal), json)
                     .json();
             String token = Fields.text(Fields.object(response), "SecretID");

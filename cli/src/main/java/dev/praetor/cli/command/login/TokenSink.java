@@ -25,12 +25,12 @@ final class TokenSink implements AutoCloseable {
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
     private final Path file;
-    private final Path written;
+    private final Path writePath;
     private final FileChannel out;
 
-    private TokenSink(Path file, Path written, FileChannel out) {
+    private TokenSink(Path file, Path writePath, FileChannel out) {
         this.file = file;
-        this.written = written;
+        this.writePath = writePath;
         this.out = out;
     }
 
@@ -79,27 +79,27 @@ final class TokenSink implements AutoCloseable {
      *
      * @throws IOException with a user-facing message
      */
-    void keep(String token) throws IOException {
+    void commit(String token) throws IOException {
         try {
             ByteBuffer bytes = ByteBuffer.wrap(token.getBytes(StandardCharsets.UTF_8));
             while (bytes.hasRemaining()) {
                 out.write(bytes);
             }
-            if (!written.equals(file)) {
+            if (!writePath.equals(file)) {
                 out.force(true);
-                Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+                Files.move(writePath, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             }
         } catch (IOException e) {
             throw new IOException("write " + file + ": " + FileErrors.reason(e), e);
         }
     }
 
-    /** Deletes the temporary file unless {@link #keep} has moved it into place. */
+    /** Deletes the temporary file unless {@link #commit} has moved it into place. */
     @Override
     public void close() throws IOException {
         out.close();
-        if (!written.equals(file)) {
-            Files.deleteIfExists(written);
+        if (!writePath.equals(file)) {
+            Files.deleteIfExists(writePath);
         }
     }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class AutopilotSetConfigCommand implements Command {
 
     private final FlagSet flags = new FlagSet();
-    private final Setting<Boolean> cleanup = flags.longBool(
+    private final Setting<Boolean> cleanup = flags.boolValue(
             "cleanup-dead-servers",
             "Controls whether Consul will automatically remove dead servers when new ones are successfully added. Must"
                     + " be one of `true|false`.");
@@ -47,7 +47,7 @@ public final class AutopilotSetConfigCommand implements Command {
             "redundancy-zone-tag",
             "(Enterprise-only) Controls the node_meta tag name used for separating servers into different redundancy"
                     + " zones.");
-    private final Setting<Boolean> migration = flags.longBool(
+    private final Setting<Boolean> migration = flags.boolValue(
             "disable-upgrade-migration",
             "(Enterprise-only) Controls whether Consul will avoid promoting new servers until it can perform a"
                     + " migration. Must be one of `true|false`.");
@@ -74,7 +74,7 @@ public final class AutopilotSetConfigCommand implements Command {
         try {
             Target target = requests.inDatacenter(AutopilotGetConfigCommand.PATH)
                     .with("cas", Fields.number(settings, "ModifyIndex"));
-            byte[] body = changed(settings).getBytes(StandardCharsets.UTF_8);
+            byte[] body = updatedJson(settings).getBytes(StandardCharsets.UTF_8);
             String response = agent.put(target, body).requireSuccess().text();
             if (!response.contains("true")) {
                 terminal.error().println("Configuration could not be atomically updated, please try again");
@@ -89,7 +89,7 @@ public final class AutopilotSetConfigCommand implements Command {
     }
 
     /** Returns the current settings as JSON, overridden by the flags that are set. */
-    private String changed(Map<String, @Nullable Object> current) {
+    private String updatedJson(Map<String, @Nullable Object> current) {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("CleanupDeadServers", flag(cleanup, current, "CleanupDeadServers"));
         fields.put("LastContactThreshold", duration(contact, current, "LastContactThreshold"));
@@ -109,20 +109,20 @@ public final class AutopilotSetConfigCommand implements Command {
         return body.append('}').toString();
     }
 
-    private static String flag(Setting<Boolean> given, Map<String, @Nullable Object> current, String name) {
-        return String.valueOf(given.isGiven() ? given.get() : Boolean.TRUE.equals(current.get(name)));
+    private static String flag(Setting<Boolean> setting, Map<String, @Nullable Object> current, String name) {
+        return String.valueOf(setting.isGiven() ? setting.get() : Boolean.TRUE.equals(current.get(name)));
     }
 
-    private static String number(Setting<Long> given, Map<String, @Nullable Object> current, String name) {
-        return given.isGiven() ? Long.toUnsignedString(given.get()) : Fields.number(current, name);
+    private static String number(Setting<Long> setting, Map<String, @Nullable Object> current, String name) {
+        return setting.isGiven() ? Long.toUnsignedString(setting.get()) : Fields.number(current, name);
     }
 
-    private static String duration(Setting<Duration> given, Map<String, @Nullable Object> current, String name) {
-        return quoted(given.isGiven() ? GoDuration.format(given.get()) : Fields.text(current, name));
+    private static String duration(Setting<Duration> setting, Map<String, @Nullable Object> current, String name) {
+        return quoted(setting.isGiven() ? GoDuration.format(setting.get()) : Fields.text(current, name));
     }
 
-    private static String text(Setting<String> given, Map<String, @Nullable Object> current, String name) {
-        return quoted(given.isGiven() ? given.get() : Fields.text(current, name));
+    private static String text(Setting<String> setting, Map<String, @Nullable Object> current, String name) {
+        return quoted(setting.isGiven() ? setting.get() : Fields.text(current, name));
     }
 
     private static String quoted(String text) {

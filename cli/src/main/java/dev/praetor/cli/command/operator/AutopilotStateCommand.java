@@ -80,10 +80,10 @@ public final class AutopilotStateCommand implements Command {
 
     private static String pretty(Map<String, @Nullable Object> state) {
         StringBuilder out = new StringBuilder();
-        out.append("Healthy:                      ").append(shown(state, "Healthy"));
-        out.append("\nFailure Tolerance:            ").append(shown(state, "FailureTolerance"));
-        out.append("\nOptimistic Failure Tolerance: ").append(shown(state, "OptimisticFailureTolerance"));
-        out.append("\nLeader:                       ").append(shown(state, "Leader"));
+        out.append("Healthy:                      ").append(formatField(state, "Healthy"));
+        out.append("\nFailure Tolerance:            ").append(formatField(state, "FailureTolerance"));
+        out.append("\nOptimistic Failure Tolerance: ").append(formatField(state, "OptimisticFailureTolerance"));
+        out.append("\nLeader:                       ").append(formatField(state, "Leader"));
         out.append("\nVoters:\n");
         if (state.get("Voters") instanceof List<?> voters) {
             voters.forEach(voter -> out.append("   ").append(voter).append('\n'));
@@ -101,7 +101,7 @@ public final class AutopilotStateCommand implements Command {
                     .append(line[0])
                     .append(':')
                     .append(" ".repeat(16 - line[0].length()))
-                    .append(shown(server, line[1]))
+                    .append(formatField(server, line[1]))
                     .append('\n');
         }
         List<String> missing = Fields.strings(server, "MissingFeatures");
@@ -122,7 +122,7 @@ public final class AutopilotStateCommand implements Command {
         }
     }
 
-    private static String shown(Map<String, @Nullable Object> object, String name) {
+    private static String formatField(Map<String, @Nullable Object> object, String name) {
         return switch (object.get(name)) {
             case String text -> text;
             case Boolean flag -> flag.toString();

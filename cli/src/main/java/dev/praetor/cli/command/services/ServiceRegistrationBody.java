@@ -46,8 +46,8 @@ final class ServiceRegistrationBody {
                     checks.stream().map(ServiceRegistrationBody::check).toList());
         }
         Map<String, @Nullable Object> weights = new LinkedHashMap<>(Map.of("Passing", 1L, "Warning", 1L));
-        if (body.get("Weights") instanceof Map<?, ?> given) {
-            given.forEach((name, weight) -> weights.put(String.valueOf(name), weight));
+        if (body.get("Weights") instanceof Map<?, ?> source) {
+            source.forEach((name, weight) -> weights.put(String.valueOf(name), weight));
         }
         body.put("Weights", weights);
         return json(body);
@@ -60,32 +60,32 @@ final class ServiceRegistrationBody {
     }
 
     private static Map<String, @Nullable Object> check(Map<String, Object> check) {
-        Map<String, @Nullable Object> changed = struct(check);
-        if (changed.containsKey("ID")) {
-            changed.put("CheckID", changed.remove("ID"));
+        Map<String, @Nullable Object> converted = struct(check);
+        if (converted.containsKey("ID")) {
+            converted.put("CheckID", converted.remove("ID"));
         }
-        return changed;
+        return converted;
     }
 
     private static Map<String, @Nullable Object> struct(Map<?, ?> tree) {
-        Map<String, @Nullable Object> changed = new LinkedHashMap<>();
+        Map<String, @Nullable Object> converted = new LinkedHashMap<>();
         tree.forEach((key, value) -> {
             String name = String.valueOf(key);
             if (!FILE_ONLY.contains(name)) {
-                changed.put(goName(name), convertValue(name, value));
+                converted.put(goName(name), convertValue(name, value));
             }
         });
-        return changed;
+        return converted;
     }
 
     private static @Nullable Object convertValue(String key, @Nullable Object value) {
         if (OPAQUE.contains(key)) {
-            return plain(value);
+            return convertOpaque(value);
         }
         if (key.equals("tagged_addresses") && value instanceof Map<?, ?> addresses) {
-            Map<String, @Nullable Object> changed = new LinkedHashMap<>();
-            addresses.forEach((name, address) -> changed.put(String.valueOf(name), convertValue("", address)));
-            return changed;
+            Map<String, @Nullable Object> converted = new LinkedHashMap<>();
+            addresses.forEach((name, address) -> converted.put(String.valueOf(name), convertValue("", address)));
+            return converted;
         }
         if (key.equals("sidecar_service") && value instanceof Map<?, ?> sidecar) {
             return sidecar(sidecar);
@@ -98,17 +98,17 @@ final class ServiceRegistrationBody {
     }
 
     /** Converts a value without renaming its keys. */
-    private static @Nullable Object plain(@Nullable Object value) {
+    private static @Nullable Object convertOpaque(@Nullable Object value) {
         return switch (value) {
             case Map<?, ?> map -> {
-                Map<String, @Nullable Object> changed = new LinkedHashMap<>();
-                map.forEach((name, item) -> changed.put(String.valueOf(name), plain(item)));
-                yield changed;
+                Map<String, @Nullable Object> converted = new LinkedHashMap<>();
+                map.forEach((name, item) -> converted.put(String.valueOf(name), convertOpaque(item)));
+                yield converted;
             }
             case List<?> list -> {
-                List<@Nullable Object> changed = new ArrayList<>();
-                list.forEach(item -> changed.add(plain(item)));
-                yield changed;
+                List<@Nullable Object> converted = new ArrayList<>();
+                list.forEach(item -> converted.add(convertOpaque(item)));
+                yield converted;
             }
             case JsonNumber number -> Double.valueOf(number.text());
             case null, default -> value;
@@ -116,24 +116,24 @@ final class ServiceRegistrationBody {
     }
 
     private static Map<String, @Nullable Object> sidecar(Map<?, ?> sidecar) {
-        Map<String, Object> given = new LinkedHashMap<>();
-        sidecar.forEach((key, value) -> given.put(String.valueOf(key), value));
-        List<Map<String, Object>> checks = ConfiguredDefinitions.checksOf(given);
-        given.remove("check");
-        given.remove("checks");
-        Map<String, @Nullable Object> changed = struct(given);
+        Map<String, Object> source = new LinkedHashMap<>();
+        sidecar.forEach((key, value) -> source.put(String.valueOf(key), value));
+        List<Map<String, Object>> checks = ConfiguredDefinitions.checksOf(source);
+        source.remove("check");
+        source.remove("checks");
+        Map<String, @Nullable Object> converted = struct(source);
         if (!checks.isEmpty()) {
-            changed.put(
+            converted.put(
                     "Checks",
                     checks.stream().map(ServiceRegistrationBody::check).toList());
         }
-        return changed;
+        return converted;
     }
 
     private static List<@Nullable Object> list(List<?> list) {
-        List<@Nullable Object> changed = new ArrayList<>();
-        list.forEach(item -> changed.add(convertValue("", item)));
-        return changed;
+        List<@Nullable Object> converted = new ArrayList<>();
+        list.forEach(item -> converted.add(convertValue("", item)));
+        return converted;
     }
 
     private static String goName(String key) {

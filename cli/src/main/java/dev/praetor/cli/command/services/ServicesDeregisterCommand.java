@@ -32,12 +32,12 @@ public final class ServicesDeregisterCommand implements Command {
         if (files == null) {
             return 1;
         }
-        boolean named = !id.get().isEmpty();
-        if (files.isEmpty() && !named) {
+        boolean hasId = !id.get().isEmpty();
+        if (files.isEmpty() && !hasId) {
             terminal.error().println("Service deregistration requires at least one argument or -id.");
             return 1;
         }
-        if (!files.isEmpty() && named) {
+        if (!files.isEmpty() && hasId) {
             terminal.error().println("Service deregistration requires arguments or -id, not both.");
             return 1;
         }
@@ -46,7 +46,7 @@ public final class ServicesDeregisterCommand implements Command {
         }
         List<Map<String, Object>> services;
         try {
-            services = named ? List.of(Map.of("id", id.get())) : ServiceFiles.read(files, terminal);
+            services = hasId ? List.of(Map.of("id", id.get())) : ServiceFiles.read(files, terminal);
         } catch (ConfigException e) {
             terminal.error().println("Error: " + e.text());
             return 1;
@@ -85,8 +85,8 @@ public final class ServicesDeregisterCommand implements Command {
     private int deregister(ConsulClient agent, List<Map<String, Object>> services, Terminal terminal) {
         for (Map<String, Object> service : services) {
             String name = ServiceFiles.text(service, "name");
-            String given = ServiceFiles.text(service, "id");
-            String serviceId = given.isEmpty() ? name : given;
+            String explicitId = ServiceFiles.text(service, "id");
+            String serviceId = explicitId.isEmpty() ? name : explicitId;
             if (serviceId.isEmpty()) {
                 continue;
             }

@@ -55,18 +55,18 @@ public final class ServicesRegisterCommand implements Command {
         if (files == null) {
             return 1;
         }
-        boolean described = !name.get().isEmpty();
-        if (files.isEmpty() && !described) {
+        boolean hasName = !name.get().isEmpty();
+        if (files.isEmpty() && !hasName) {
             terminal.error().println("Service registration requires at least one argument or flags.");
             return 1;
         }
-        if (!files.isEmpty() && described) {
+        if (!files.isEmpty() && hasName) {
             terminal.error().println("Service registration requires arguments or -id, not both.");
             return 1;
         }
         List<Body> bodies;
         try {
-            bodies = described
+            bodies = hasName
                     ? List.of(new Body(name.get(), ServiceRegistrationBody.json(fromFlags())))
                     : ServiceFiles.read(files, terminal).stream()
                             .map(each -> new Body(ServiceFiles.text(each, "name"), ServiceRegistrationBody.body(each)))
@@ -98,21 +98,21 @@ public final class ServicesRegisterCommand implements Command {
 
     private Map<String, @Nullable Object> fromFlags() {
         Map<String, @Nullable Object> body = new LinkedHashMap<>();
-        text(body, "Kind", kind);
-        text(body, "ID", id);
-        text(body, "Name", name);
+        putIfSet(body, "Kind", kind);
+        putIfSet(body, "ID", id);
+        putIfSet(body, "Name", name);
         if (!tags.get().isEmpty()) {
             body.put("Tags", tags.get());
         }
         if (port.get() != 0) {
             body.put("Port", port.get());
         }
-        text(body, "Address", address);
-        text(body, "SocketPath", socket);
+        putIfSet(body, "Address", address);
+        putIfSet(body, "SocketPath", socket);
         if (!taggedAddresses.get().isEmpty()) {
             Map<String, Object> all = new TreeMap<>();
-            taggedAddresses.get().forEach((tag, given) -> {
-                TaggedAddress parsed = TaggedAddress.parse(given);
+            taggedAddresses.get().forEach((tag, value) -> {
+                TaggedAddress parsed = TaggedAddress.parse(value);
                 all.put(tag, Map.of("Address", parsed.host(), "Port", (long) parsed.port()));
             });
             body.put("TaggedAddresses", all);
@@ -123,7 +123,7 @@ public final class ServicesRegisterCommand implements Command {
         return body;
     }
 
-    private static void text(Map<String, @Nullable Object> body, String key, Setting<String> setting) {
+    private static void putIfSet(Map<String, @Nullable Object> body, String key, Setting<String> setting) {
         if (!setting.get().isEmpty()) {
             body.put(key, setting.get());
         }

@@ -14,11 +14,11 @@ final class InspectReport {
     private static final String[] UNITS = {"KB", "MB", "GB", "TB"};
 
     private final SnapshotMeta meta;
-    private final SnapshotStats state;
+    private final SnapshotStats stats;
 
-    InspectReport(SnapshotMeta meta, SnapshotStats state) {
+    InspectReport(SnapshotMeta meta, SnapshotStats stats) {
         this.meta = meta;
-        this.state = state;
+        this.stats = stats;
     }
 
     String pretty() {
@@ -28,9 +28,9 @@ final class InspectReport {
         line(out, "Index", Long.toUnsignedString(meta.index()));
         line(out, "Term", Long.toUnsignedString(meta.term()));
         line(out, "Version", Long.toString(meta.version()));
-        table(out, "Type", state.types(), state.total());
-        if (!state.keys().isEmpty()) {
-            table(out, "Key Name", state.keys(), state.keyTotal());
+        table(out, "Type", stats.types(), stats.total());
+        if (!stats.keys().isEmpty()) {
+            table(out, "Key Name", stats.keys(), stats.keyTotal());
         }
         return out.toString();
     }
@@ -43,28 +43,28 @@ final class InspectReport {
     }
 
     private static void table(StringBuilder out, String title, List<SnapshotStats.Row> rows, long total) {
-        int first = Math.max(title.length(), "Total".length());
-        int second = "Count".length();
+        int nameWidth = Math.max(title.length(), "Total".length());
+        int countWidth = "Count".length();
         for (SnapshotStats.Row row : rows) {
-            first = Math.max(first, width(row.name().utf8()));
-            second = Math.max(second, Long.toString(row.count()).length());
+            nameWidth = Math.max(nameWidth, width(row.name().utf8()));
+            countWidth = Math.max(countWidth, Long.toString(row.count()).length());
         }
-        first += PADDING;
-        second += PADDING;
+        nameWidth += PADDING;
+        countWidth += PADDING;
         out.append('\n');
-        row(out, first, second, title, "Count", "Size");
-        row(out, first, second, "----", "----", "----");
+        row(out, nameWidth, countWidth, title, "Count", "Size");
+        row(out, nameWidth, countWidth, "----", "----", "----");
         for (SnapshotStats.Row row : rows) {
-            row(out, first, second, row.name().utf8(), Long.toString(row.count()), size(row.sum()));
+            row(out, nameWidth, countWidth, row.name().utf8(), Long.toString(row.count()), size(row.sum()));
         }
-        row(out, first, second, "----", "----", "----");
-        row(out, first, second, "Total", "", size(total));
+        row(out, nameWidth, countWidth, "----", "----", "----");
+        row(out, nameWidth, countWidth, "Total", "", size(total));
     }
 
-    private static void row(StringBuilder out, int first, int second, String name, String count, String size) {
+    private static void row(StringBuilder out, int nameWidth, int countWidth, String name, String count, String size) {
         out.append(' ')
-                .append(padded(name, first))
-                .append(padded(count, second))
+                .append(padded(name, nameWidth))
+                .append(padded(count, countWidth))
                 .append(size)
                 .append('\n');
     }
@@ -100,17 +100,17 @@ final class InspectReport {
         out.append(",\n      \"Index\": ").append(Long.toUnsignedString(meta.index()));
         out.append(",\n      \"Term\": ").append(Long.toUnsignedString(meta.term()));
         out.append(",\n      \"Version\": ").append(meta.version()).append("\n   },\n   \"Stats\": ");
-        rows(out, state.types(), "[]");
+        rows(out, stats.types(), "[]");
         out.append(",\n   \"StatsKV\": ");
-        rows(out, state.keys(), "null");
-        out.append(",\n   \"TotalSize\": ").append(state.total());
-        out.append(",\n   \"TotalSizeKV\": ").append(state.keyTotal());
+        rows(out, stats.keys(), "null");
+        out.append(",\n   \"TotalSize\": ").append(stats.total());
+        out.append(",\n   \"TotalSizeKV\": ").append(stats.keyTotal());
         return out.append("\n}\n").toString();
     }
 
-    private static void rows(StringBuilder out, List<SnapshotStats.Row> rows, String none) {
+    private static void rows(StringBuilder out, List<SnapshotStats.Row> rows, String emptyValue) {
         if (rows.isEmpty()) {
-            out.append(none);
+            out.append(emptyValue);
             return;
         }
         String separator = "[";

@@ -30,9 +30,9 @@ final class RecordJson {
             JsonWriter out = new JsonWriter();
             write(record, new MsgpackReader(record, 1, record.length), out);
             return out.toByteArray();
-        } catch (MsgpackException damaged) {
+        } catch (MsgpackException malformed) {
             throw new StateException("failed to decode msg type " + RecordNames.of(record[0] & 0xff) + ", error "
-                    + damaged.getMessage());
+                    + malformed.getMessage());
         }
     }
 

@@ -29,7 +29,7 @@ final class RecordNames {
 
     static String of(int number) {
         try {
-            return RecordType.of(number).shownName();
+            return RecordType.of(number).displayName();
         } catch (StateException unknown) {
             return LOG_ONLY.getOrDefault(number, "Unknown(" + number + ")");
         }

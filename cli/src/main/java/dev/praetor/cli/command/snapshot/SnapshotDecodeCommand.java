@@ -28,7 +28,7 @@ public final class SnapshotDecodeCommand implements Command {
         try (InputStream first = SnapshotInputFile.open(file);
                 InputStream second = SnapshotInputFile.open(file)) {
             verified.read(first, (_, state) -> {});
-            if (verified.problem().isEmpty()) {
+            if (verified.error().isEmpty()) {
                 line(terminal, "SnapshotHeader", JsonWriter.encode(verified.meta(), SnapshotMetaCodec.INSTANCE));
                 printed.read(second, SnapshotDecodeCommand::print);
             }
@@ -36,7 +36,7 @@ public final class SnapshotDecodeCommand implements Command {
             terminal.error().println("Error opening snapshot file: " + missing.getMessage());
             return 1;
         }
-        String problem = verified.problem() + printed.problem();
+        String problem = verified.error() + printed.error();
         if (!problem.isEmpty()) {
             terminal.error().println(problem);
             return 1;

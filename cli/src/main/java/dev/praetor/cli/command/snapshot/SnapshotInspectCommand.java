@@ -37,8 +37,8 @@ public final class SnapshotInspectCommand implements Command {
             terminal.error().println("Error opening snapshot file: " + missing.getMessage());
             return 1;
         }
-        if (!read.problem().isEmpty()) {
-            terminal.error().println(read.problem());
+        if (!read.error().isEmpty()) {
+            terminal.error().println(read.error());
             return 1;
         }
         InspectReport report = new InspectReport(read.meta(), read.result());

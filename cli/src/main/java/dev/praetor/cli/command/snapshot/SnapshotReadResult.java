@@ -19,7 +19,7 @@ final class SnapshotReadResult<T> {
 
     private final T result;
     private SnapshotMeta meta = SnapshotMetaCodec.INSTANCE.zero();
-    private String problem = "";
+    private String error = "";
 
     SnapshotReadResult(T result) {
         this.result = result;
@@ -27,40 +27,40 @@ final class SnapshotReadResult<T> {
 
     /** Reads a state stream into the result. */
     @FunctionalInterface
-    interface Reading<T> {
+    interface StateReader<T> {
 
         void read(T result, InputStream state) throws IOException;
     }
 
-    /** Reads a snapshot. Errors are available from {@link #problem}. */
-    void read(InputStream archive, Reading<T> reading) {
+    /** Reads a snapshot. Errors are available from {@link #error}. */
+    void read(InputStream archive, StateReader<T> reader) {
         try {
             meta = ArchiveReader.read(archive, state -> {
                         try {
-                            reading.read(result, state);
-                        } catch (ArchiveException damaged) {
-                            throw damaged;
+                            reader.read(result, state);
+                        } catch (ArchiveException corrupt) {
+                            throw corrupt;
                         } catch (IOException unknown) {
-                            problem = "Error extracting snapshot data: " + unknown.getMessage();
+                            error = "Error extracting snapshot data: " + unknown.getMessage();
                         }
                     })
                     .meta();
-        } catch (IOException damaged) {
-            String text = String.valueOf(damaged.getMessage());
+        } catch (IOException corrupt) {
+            String text = String.valueOf(corrupt.getMessage());
             boolean directory = text.toLowerCase(Locale.ROOT).endsWith(": is a directory");
-            problem = "Error reading snapshot: " + (directory ? "failed to decompress snapshot: " : "") + text;
-            if (damaged instanceof ArchiveException archived
-                    && !archived.stream().isEmpty()) {
-                problem = LogLine.now("ERROR", "Failed to close snapshot decompressor", archived.stream())
+            error = "Error reading snapshot: " + (directory ? "failed to decompress snapshot: " : "") + text;
+            if (corrupt instanceof ArchiveException archiveError
+                    && !archiveError.streamError().isEmpty()) {
+                error = LogLine.now("ERROR", "Failed to close snapshot decompressor", archiveError.streamError())
                         + System.lineSeparator()
-                        + problem;
+                        + error;
             }
         }
     }
 
     /** A user-facing error message, or an empty string on success. */
-    String problem() {
-        return problem;
+    String error() {
+        return error;
     }
 
     T result() {

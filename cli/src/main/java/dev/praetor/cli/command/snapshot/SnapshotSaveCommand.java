@@ -46,7 +46,7 @@ public final class SnapshotSaveCommand implements Command {
     private int save(ConsulClient client, String file, Terminal terminal) {
         String name;
         try {
-            name = append.get().isEmpty() ? file : named(client, file);
+            name = append.get().isEmpty() ? file : appendToFileName(client, file);
         } catch (ClientException unknown) {
             return fail(
                     terminal,
@@ -54,26 +54,26 @@ public final class SnapshotSaveCommand implements Command {
         }
         try (UnverifiedFile unverified = new UnverifiedFile(name)) {
             try {
-                unverified.rest(client.get(requests.read(PATH, terminal), unverified)
+                unverified.writeBuffered(client.get(requests.read(PATH, terminal), unverified)
                         .requireSuccess()
                         .body());
             } catch (ClientException e) {
                 return fail(
                         terminal,
-                        unverified.problem().isEmpty()
+                        unverified.error().isEmpty()
                                 ? "Error saving snapshot: " + e.getMessage()
-                                : "Error writing unverified snapshot file: " + unverified.problem());
+                                : "Error writing unverified snapshot file: " + unverified.error());
             } catch (IOException notWritten) {
                 return fail(terminal, "Error writing unverified snapshot file: " + notWritten.getMessage());
             }
             long index;
             try (InputStream archive = SnapshotInputFile.open(unverified.finish())) {
                 index = ArchiveReader.read(archive, state -> {}).meta().index();
-            } catch (IOException damaged) {
-                return fail(terminal, "Error verifying snapshot file: " + damaged.getMessage());
+            } catch (IOException corrupt) {
+                return fail(terminal, "Error verifying snapshot file: " + corrupt.getMessage());
             }
             try {
-                unverified.keep();
+                unverified.commit();
             } catch (IOException cause) {
                 return fail(
                         terminal,
@@ -84,24 +84,24 @@ public final class SnapshotSaveCommand implements Command {
         }
     }
 
-    private static int fail(Terminal terminal, String text) {
-        terminal.error().println(text);
+    private static int fail(Terminal terminal, String message) {
+        terminal.error().println(message);
         return 1;
     }
 
     /** Returns the file name with the {@code -append-filename} values inserted before the extension. */
-    private String named(ConsulClient client, String file) throws ClientException {
+    private String appendToFileName(ConsulClient client, String file) throws ClientException {
         Map<String, @Nullable Object> self =
                 Fields.object(client.get(new Target("/v1/agent/self")).json());
         Map<String, @Nullable Object> config = Fields.object(self.get("Config"));
         List<String> parts = List.of(append.get().split(",", -1));
-        String added = (parts.contains("version") ? "-" + Fields.text(config, "Version") : "")
+        String suffix = (parts.contains("version") ? "-" + Fields.text(config, "Version") : "")
                 + (parts.contains("dc") ? "-" + Fields.text(config, "Datacenter") : "");
         Path last = Path.of(file).getFileName();
         String base = last == null ? "" : last.toString();
         int dot = base.lastIndexOf('.');
         int cut = dot < 0 ? file.length() : file.length() - (base.length() - dot);
-        return file.substring(0, cut) + added + file.substring(cut);
+        return file.substring(0, cut) + suffix + file.substring(cut);
     }
 
     @Override

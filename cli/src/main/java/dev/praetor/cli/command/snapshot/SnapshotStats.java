@@ -58,12 +58,12 @@ final class SnapshotStats {
             add(types, Bytes.of(RecordNames.of(type)), size);
             total += size;
             if (details && type == KEYS) {
-                key(record, size);
+                countKey(record, size);
             }
         }
     }
 
-    private void key(byte[] record, long size) throws IOException {
+    private void countKey(byte[] record, long size) throws IOException {
         DirEntry entry;
         try {
             entry = DirEntryCodec.INSTANCE.readMsgpack(new MsgpackReader(record, 1, record.length));

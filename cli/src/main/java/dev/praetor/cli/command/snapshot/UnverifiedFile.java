@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A temporary file next to its target, named with an {@code .unverified} suffix. It is created on the first write and
- * is readable only by its owner. {@link #keep} renames it to the target; otherwise {@link #close} deletes it. Not
+ * is readable only by its owner. {@link #commit} renames it to the target; otherwise {@link #close} deletes it. Not
  * thread-safe.
  */
 final class UnverifiedFile extends OutputStream {
@@ -24,7 +24,7 @@ final class UnverifiedFile extends OutputStream {
     private final String target;
     private final String name;
     private @Nullable OutputStream out;
-    private String problem = "";
+    private String error = "";
 
     /**
      * Chooses the temporary name without creating the file.
@@ -37,28 +37,28 @@ final class UnverifiedFile extends OutputStream {
     }
 
     /** The error from creating or writing the file, or an empty string. */
-    String problem() {
-        return problem;
+    String error() {
+        return error;
     }
 
-    private OutputStream opened() throws IOException {
-        OutputStream present = out;
-        if (present != null) {
-            return present;
+    private OutputStream ensureOpen() throws IOException {
+        OutputStream stream = out;
+        if (stream != null) {
+            return stream;
         }
         FileAttribute<?> ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
         try {
             Files.createFile(Path.of(name), ownerOnly);
-            present = Files.newOutputStream(Path.of(name), StandardOpenOption.WRITE);
+            stream = Files.newOutputStream(Path.of(name), StandardOpenOption.WRITE);
         } catch (NoSuchFileException missing) {
-            problem = "open " + name + ": no such file or directory";
-            throw new IOException(problem, missing);
+            error = "open " + name + ": no such file or directory";
+            throw new IOException(error, missing);
         } catch (IOException cause) {
-            problem = "open " + name + ": " + FileErrors.reason(cause);
-            throw new IOException(problem, cause);
+            error = "open " + name + ": " + FileErrors.reason(cause);
+            throw new IOException(error, cause);
         }
-        out = present;
-        return present;
+        out = stream;
+        return stream;
     }
 
     @Override
@@ -68,40 +68,40 @@ final class UnverifiedFile extends OutputStream {
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-        OutputStream opened = opened();
+        OutputStream stream = ensureOpen();
         try {
-            opened.write(bytes, offset, length);
+            stream.write(bytes, offset, length);
         } catch (IOException cause) {
-            problem = "write " + name + ": " + FileErrors.reason(cause);
+            error = "write " + name + ": " + FileErrors.reason(cause);
             throw cause;
         }
     }
 
     /** Writes a response body that was not streamed. */
-    void rest(byte[] bytes) throws IOException {
+    void writeBuffered(byte[] bytes) throws IOException {
         write(bytes, 0, bytes.length);
     }
 
     /** Finishes writing and returns the temporary file's name. */
     String finish() throws IOException {
-        opened().close();
+        ensureOpen().close();
         return name;
     }
 
     /** Renames the file to its target. */
-    void keep() throws IOException {
-        String expected = "rename " + target + ".unverified " + target + ": ";
+    void commit() throws IOException {
+        String prefix = "rename " + target + ".unverified " + target + ": ";
         if (target.isEmpty()) {
-            throw new IOException(expected + "no such file or directory");
+            throw new IOException(prefix + "no such file or directory");
         }
         Path file = Path.of(target);
         if (Files.isDirectory(file)) {
-            throw new IOException(expected + "file exists");
+            throw new IOException(prefix + "file exists");
         }
         try {
             Files.move(Path.of(name), file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (FileSystemException cause) {
-            throw new IOException(expected + FileErrors.reason(cause), cause);
+            throw new IOException(prefix + FileErrors.reason(cause), cause);
         }
     }
 
@@ -114,7 +114,7 @@ final class UnverifiedFile extends OutputStream {
             Files.deleteIfExists(Path.of(name));
         } catch (IOException cause) {
             // The leftover file's name cannot be mistaken for a snapshot.
-            problem = String.valueOf(cause.getMessage());
+            error = String.valueOf(cause.getMessage());
         }
     }
 }

@@ -10,15 +10,15 @@ enum CertificateKind {
     /** For the CLI, which never acts as a server and so needs no IP address. */
     CLI("cli");
 
-    private final String word;
+    private final String label;
 
-    CertificateKind(String word) {
-        this.word = word;
+    CertificateKind(String label) {
+        this.label = label;
     }
 
     /** The kind as it appears in file and host names. */
-    String word() {
-        return word;
+    String label() {
+        return label;
     }
 
     /** The extended key usages, in Consul's order. */

@@ -49,7 +49,7 @@ public final class TlsCaCreateCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parseOrThrow(arguments, flags, terminal) == null) {
+        if (CommandSetup.parseWithRepeatedError(arguments, flags, terminal) == null) {
             return 1;
         }
         String certificateFile = domain.get() + "-agent-ca.pem";
@@ -82,12 +82,12 @@ public final class TlsCaCreateCommand implements Command {
 
     private X509Certificate sign(KeyPair keys) throws TlsException {
         BigInteger serial = CertificateAuthority.newSerial();
-        String called = commonName.get().isEmpty() ? "Consul Agent CA " + serial : commonName.get();
-        X500Principal name = new X500Principal("CN=" + Rdn.escapeValue(called) + ",O=Praetor");
+        String subjectName = commonName.get().isEmpty() ? "Consul Agent CA " + serial : commonName.get();
+        X500Principal name = new X500Principal("CN=" + Rdn.escapeValue(subjectName) + ",O=Praetor");
         Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-        long valid = days.get() == 0 ? DEFAULT_DAYS : days.get();
+        long validDays = days.get() == 0 ? DEFAULT_DAYS : days.get();
         CertificateContentBuilder content =
-                new CertificateContentBuilder(name, now, Validity.end(now, valid)).authority();
+                new CertificateContentBuilder(name, now, Validity.end(now, validDays)).authority();
         if (!cluster.get().isEmpty()) {
             content.uri("spiffe://" + escaped(cluster.get()) + "." + escaped(domain.get()));
         }

@@ -53,7 +53,7 @@ public final class TlsCertCreateCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parseOrThrow(arguments, flags, terminal) == null) {
+        if (CommandSetup.parseWithRepeatedError(arguments, flags, terminal) == null) {
             return 1;
         }
         CertificateKind kind = kind();
@@ -75,21 +75,21 @@ public final class TlsCertCreateCommand implements Command {
     }
 
     private @Nullable CertificateKind kind() {
-        List<CertificateKind> chosen = new ArrayList<>();
+        List<CertificateKind> selected = new ArrayList<>();
         if (server.get()) {
-            chosen.add(CertificateKind.SERVER);
+            selected.add(CertificateKind.SERVER);
         }
         if (client.get()) {
-            chosen.add(CertificateKind.CLIENT);
+            selected.add(CertificateKind.CLIENT);
         }
         if (cli.get()) {
-            chosen.add(CertificateKind.CLI);
+            selected.add(CertificateKind.CLI);
         }
-        return chosen.size() == 1 ? chosen.getFirst() : null;
+        return selected.size() == 1 ? selected.getFirst() : null;
     }
 
     private void create(CertificateKind kind, Terminal terminal) throws TlsException {
-        String start = freeName(datacenter.get() + "-" + kind.word() + "-" + domain.get());
+        String baseName = freeName(datacenter.get() + "-" + kind.label() + "-" + domain.get());
         String certificates = caFile.get().isEmpty() ? domain.get() + "-agent-ca.pem" : caFile.get();
         String key = caKeyFile.get().isEmpty() ? domain.get() + "-agent-ca-key.pem" : caKeyFile.get();
         byte[] certificateBytes = read(certificates, "Error reading CA: ");
@@ -116,10 +116,10 @@ public final class TlsCertCreateCommand implements Command {
         if (rejection != null) {
             throw new TlsException(rejection);
         }
-        NewFiles.writeCertificate(start + ".pem", PemText.of(certificate));
-        terminal.out().println("==> Saved " + start + ".pem");
-        NewFiles.writeKey(start + "-key.pem", PemText.ofPrivate(keys));
-        terminal.out().println("==> Saved " + start + "-key.pem");
+        NewFiles.writeCertificate(baseName + ".pem", PemText.of(certificate));
+        terminal.out().println("==> Saved " + baseName + ".pem");
+        NewFiles.writeKey(baseName + "-key.pem", PemText.ofPrivate(keys));
+        terminal.out().println("==> Saved " + baseName + "-key.pem");
     }
 
     private static String freeName(String prefix) throws TlsException {
@@ -141,7 +141,7 @@ public final class TlsCertCreateCommand implements Command {
     }
 
     private CertificateContent content(CertificateKind kind) throws TlsException {
-        String name = kind.word() + "." + datacenter.get() + "." + domain.get();
+        String name = kind.label() + "." + datacenter.get() + "." + domain.get();
         Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         X500Principal subject = new X500Principal("CN=" + Rdn.escapeValue(name));
         Instant end;

@@ -24,7 +24,7 @@ record ClientSource(ConsulClient agent, ScopeFlags scope, Terminal terminal) imp
             target.with("index", last);
         }
         try {
-            AgentResponse response = agent.get(scope.scope(target, terminal));
+            AgentResponse response = agent.get(scope.applyScopeAndStale(target, terminal));
             return new WatchResponse(
                     response.status(), response.headers().getOrDefault("x-consul-index", ""), "", response.body());
         } catch (ClientException e) {

@@ -31,13 +31,13 @@ final class ScriptSubscriber implements WatchSubscriber {
         CommandProcess child;
         try {
             child = signals.start(() -> CommandProcess.start(
-                    terminal, arguments, shell, Map.of("CONSUL_INDEX", index), new CommandProcess.Input.Given(line)));
+                    terminal, arguments, shell, Map.of("CONSUL_INDEX", index), new CommandProcess.Input.Fixed(line)));
         } catch (IOException e) {
             terminal.error().println("Error starting handler: " + e.getMessage());
             return false;
         }
         int status = child.await();
-        signals.ended();
+        signals.childExited();
         if (status != 0) {
             terminal.error().println("Error executing handler: " + GoExec.exitText(status));
         }

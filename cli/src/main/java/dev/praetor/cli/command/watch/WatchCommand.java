@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 public final class WatchCommand implements Command {
 
     private final FlagSet commandFlags = new FlagSet();
-    private final WatchFlags subject = new WatchFlags(commandFlags);
+    private final WatchFlags watchFlags = new WatchFlags(commandFlags);
     private final Setting<Boolean> shell = commandFlags.bool(
             "shell", true, "Runs the handler through the shell named by SHELL, or /bin/sh if it is not set.");
     private final ClientFlags client = new ClientFlags();
@@ -32,18 +32,18 @@ public final class WatchCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> child =
-                CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.servers()), terminal);
+                CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.serverFlags()), terminal);
         if (child == null) {
             return 1;
         }
-        if (subject.type().isEmpty()) {
+        if (watchFlags.type().isEmpty()) {
             terminal.error().println("Watch type must be specified\n");
             return SHOW_HELP;
         }
         WatchPlan plan;
         ConsulClient agent;
         try {
-            plan = subject.plan();
+            plan = watchFlags.plan();
             agent = client.connect(terminal);
         } catch (WatchException | ClientException e) {
             terminal.error().println(e.getMessage());
@@ -61,7 +61,9 @@ public final class WatchCommand implements Command {
                 ? new PrintedResult(terminal)
                 : new ScriptSubscriber(terminal, child, shell.get(), signals);
         WatchLoop loop = new WatchLoop(
-                plan, new ClientSource(agent, scope, terminal), new LoggedWatch(subject.type(), subscriber, terminal));
+                plan,
+                new ClientSource(agent, scope, terminal),
+                new LoggedWatch(watchFlags.type(), subscriber, terminal));
         CompletableFuture<Integer> interrupted = interruption.thenApply(signal -> {
             signals.forward(signal);
             return 0;
@@ -97,6 +99,6 @@ public final class WatchCommand implements Command {
 
                   $ praetor watch -type=service -service=web
                   $ praetor watch -type=keyprefix -prefix=app/ ./write-configuration\
-            """, client.flags().and(scope.servers()), commandFlags);
+            """, client.flags().and(scope.serverFlags()), commandFlags);
     }
 }

@@ -49,10 +49,10 @@ final class WatchFlags {
     /** Builds the watch plan from the flags. */
     WatchPlan plan() throws WatchException {
         WatchPlan plan = WatchPlan.parse(parameters());
-        WatchFormat form = plan.request().form();
-        if (form == WatchFormat.CONNECT_ROOTS
-                || form == WatchFormat.CONNECT_LEAF
-                || form == WatchFormat.AGENT_SERVICE) {
+        WatchFormat format = plan.request().format();
+        if (format == WatchFormat.CONNECT_ROOTS
+                || format == WatchFormat.CONNECT_LEAF
+                || format == WatchFormat.AGENT_SERVICE) {
             throw new WatchException("Type " + type.get() + " is not supported in the CLI tool");
         }
         return plan;

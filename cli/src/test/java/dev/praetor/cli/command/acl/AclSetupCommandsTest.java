@@ -3,7 +3,7 @@ package dev.praetor.cli.command.acl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.cli.FakeAgent;
-import dev.praetor.cli.FakeAgent.Ended;
+import dev.praetor.cli.FakeAgent.CommandResult;
 import dev.praetor.cli.fixture.Run;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,8 @@ class AclSetupCommandsTest {
 
     @Test
     void rejectsAnUnknownFormatBeforeBootstrapping() {
-        assertThat(agent.run("acl", "bootstrap", "-format=xml")).isEqualTo(new Ended(1, "", "Unknown format: xml\n"));
+        assertThat(agent.run("acl", "bootstrap", "-format=xml"))
+                .isEqualTo(new CommandResult(1, "", "Unknown format: xml\n"));
         assertThat(agent.requests()).isEmpty();
     }
 
@@ -44,13 +45,13 @@ class AclSetupCommandsTest {
     void setsAgentTokens() {
         agent.respond("PUT /v1/agent/token/agent_recovery", "");
         assertThat(agent.run("acl", "set-agent-token", "recovery", "secret"))
-                .isEqualTo(new Ended(0, "ACL token \"recovery\" set successfully\n", ""));
+                .isEqualTo(new CommandResult(0, "ACL token \"recovery\" set successfully\n", ""));
         assertThat(agent.lastRequest()).isEqualTo("PUT /v1/agent/token/agent_recovery {\"Token\":\"secret\"}");
-        Ended refused = agent.run("acl", "set-agent-token", "dns", "secret");
-        assertThat(refused.error()).startsWith("Failed to set ACL token \"dns\": Unexpected response code: 404 (");
-        for (String former : new String[] {"master", "agent_master", "agent_recovery", ""}) {
-            assertThat(agent.run("acl", "set-agent-token", former, "secret"))
-                    .isEqualTo(new Ended(1, "", "Unknown token type\n"));
+        CommandResult rejected = agent.run("acl", "set-agent-token", "dns", "secret");
+        assertThat(rejected.error()).startsWith("Failed to set ACL token \"dns\": Unexpected response code: 404 (");
+        for (String legacyType : new String[] {"master", "agent_master", "agent_recovery", ""}) {
+            assertThat(agent.run("acl", "set-agent-token", legacyType, "secret"))
+                    .isEqualTo(new CommandResult(1, "", "Unknown token type\n"));
         }
         assertThat(agent.run("acl", "set-agent-token", "agent").error()).isEqualTo("Error! Missing TOKEN argument\n");
     }

@@ -3,7 +3,7 @@ package dev.praetor.cli.command.acl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.cli.FakeAgent;
-import dev.praetor.cli.FakeAgent.Ended;
+import dev.praetor.cli.FakeAgent.CommandResult;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -114,7 +114,7 @@ class AuthMethodCommandsTest {
 
     @Test
     void showsRules() {
-        String shown = """
+        String expected = """
             ID:           %s
             AuthMethod:   k
             Description:\s\s
@@ -123,10 +123,10 @@ class AuthMethodCommandsTest {
             Selector:     a==b
 
             """.formatted(RULE_ID);
-        assertThat(agent.run("acl", "binding-rule", "read", "-id=43").out()).isEqualTo(shown);
+        assertThat(agent.run("acl", "binding-rule", "read", "-id=43").out()).isEqualTo(expected);
         assertThat(agent.run("acl", "binding-rule", "create", "-method=k", "-bind-name=dev")
                         .out())
-                .isEqualTo(shown);
+                .isEqualTo(expected);
         agent.run("acl", "binding-rule", "list", "-method=k");
         assertThat(agent.lastRequest()).isEqualTo("GET /v1/acl/binding-rules?authmethod=k");
     }
@@ -159,7 +159,8 @@ class AuthMethodCommandsTest {
             },
         };
         for (String[] testCase : cases) {
-            assertThat(agent.run(("acl " + testCase[0]).split(" "))).isEqualTo(new Ended(1, "", testCase[1] + "\n"));
+            assertThat(agent.run(("acl " + testCase[0]).split(" ")))
+                    .isEqualTo(new CommandResult(1, "", testCase[1] + "\n"));
         }
         assertThat(agent.run("acl", "binding-rule", "create", "-method=k").error())
                 .startsWith("Missing required '-bind-name' flag\nUsage: praetor acl binding-rule create [options]\n");

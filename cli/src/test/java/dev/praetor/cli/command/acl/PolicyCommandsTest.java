@@ -3,7 +3,7 @@ package dev.praetor.cli.command.acl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.cli.FakeAgent;
-import dev.praetor.cli.FakeAgent.Ended;
+import dev.praetor.cli.FakeAgent.CommandResult;
 import dev.praetor.cli.fixture.Run;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +44,7 @@ class PolicyCommandsTest {
         agent.respond("PUT /v1/acl/policy", POLICY);
         Path rules = Files.writeString(directory.resolve("r.hcl"), "acl = \"read\"");
         assertThat(agent.run("acl", "policy", "create", "-name=app", "-rules=@" + rules, "-valid-datacenter=dc1"))
-                .isEqualTo(new Ended(0, """
+                .isEqualTo(new CommandResult(0, """
                     ID:           %s
                     Name:         app
                     Description:  an app
@@ -65,9 +65,10 @@ class PolicyCommandsTest {
         agent.respond("PUT /v1/acl/policy", POLICY);
         agent.respond("PUT /v1/acl/policy/" + ID, POLICY);
         for (String command : new String[] {"create", "update"}) {
-            Ended ended = agent.run("acl", "policy", command, "-name=app", "-rules=keys \"a\" { policy = \"deny\" }");
-            assertThat(ended.code()).isZero();
-            assertThat(ended.error()).isEqualTo("Warning: unknown rule \"keys\" is ignored\n");
+            CommandResult result =
+                    agent.run("acl", "policy", command, "-name=app", "-rules=keys \"a\" { policy = \"deny\" }");
+            assertThat(result.code()).isZero();
+            assertThat(result.error()).isEqualTo("Warning: unknown rule \"keys\" is ignored\n");
         }
     }
 
@@ -161,7 +162,7 @@ class PolicyCommandsTest {
         stubPolicies();
         agent.respond("DELETE /v1/acl/policy/" + ID, 500, "Delete operation not permitted");
         assertThat(agent.run("acl", "policy", "delete", "-name=app"))
-                .isEqualTo(new Ended(
+                .isEqualTo(new CommandResult(
                         1,
                         "",
                         "Error deleting policy \"" + ID
@@ -175,7 +176,7 @@ class PolicyCommandsTest {
     void rejectsAnUnknownFormatBeforeWriting() {
         for (String command : new String[] {"create -name=a", "update -name=app"}) {
             assertThat(agent.run(("acl policy " + command + " -format=xml").split(" ")))
-                    .isEqualTo(new Ended(1, "", "Unknown format: xml\n"));
+                    .isEqualTo(new CommandResult(1, "", "Unknown format: xml\n"));
         }
         assertThat(agent.requests()).isEmpty();
     }
@@ -189,7 +190,7 @@ class PolicyCommandsTest {
                 .isEqualTo("Error loading rules: Failed to read file: open /none: no such file or directory\n");
         for (String command : new String[] {"read", "update", "delete"}) {
             assertThat(agent.run("acl", "policy", command))
-                    .isEqualTo(new Ended(1, "", "Must specify either the -id or -name parameters\n"));
+                    .isEqualTo(new CommandResult(1, "", "Must specify either the -id or -name parameters\n"));
         }
         assertThat(agent.requests()).isEmpty();
     }

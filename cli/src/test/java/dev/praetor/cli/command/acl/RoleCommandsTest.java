@@ -3,7 +3,7 @@ package dev.praetor.cli.command.acl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.cli.FakeAgent;
-import dev.praetor.cli.FakeAgent.Ended;
+import dev.praetor.cli.FakeAgent.CommandResult;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ class RoleCommandsTest {
 
     @Test
     void createsReadsListsAndDeletes() {
-        String shown = """
+        String expected = """
             ID:           %s
             Name:         dev
             Description:  devs
@@ -47,9 +47,9 @@ class RoleCommandsTest {
 
             """.formatted(ID);
         assertThat(agent.run("acl", "role", "create", "-name=dev", "-policy-name=app"))
-                .isEqualTo(new Ended(0, shown, ""));
-        assertThat(agent.run("acl", "role", "read", "-name=dev").out()).isEqualTo(shown);
-        assertThat(agent.run("acl", "role", "read", "-id=aa").out()).isEqualTo(shown);
+                .isEqualTo(new CommandResult(0, expected, ""));
+        assertThat(agent.run("acl", "role", "read", "-name=dev").out()).isEqualTo(expected);
+        assertThat(agent.run("acl", "role", "read", "-id=aa").out()).isEqualTo(expected);
         assertThat(agent.run("acl", "role", "list", "-meta").out()).isEqualTo("""
             dev:
                ID:           %s
@@ -81,7 +81,7 @@ class RoleCommandsTest {
     @Test
     void printsNothingForAnEmptyList() {
         agent.respond("GET /v1/acl/roles", "[]");
-        assertThat(agent.run("acl", "role", "list")).isEqualTo(new Ended(0, "", ""));
+        assertThat(agent.run("acl", "role", "list")).isEqualTo(new CommandResult(0, "", ""));
         assertThat(agent.run("acl", "role", "list", "-format=json").out()).isEqualTo("[]\n");
     }
 
@@ -104,7 +104,7 @@ class RoleCommandsTest {
         };
         for (String[] testCase : cases) {
             assertThat(agent.run(("acl role " + testCase[0]).split(" ")))
-                    .isEqualTo(new Ended(1, "", testCase[1] + "\n"));
+                    .isEqualTo(new CommandResult(1, "", testCase[1] + "\n"));
         }
     }
 }

@@ -3,7 +3,7 @@ package dev.praetor.cli.command.acl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.cli.FakeAgent;
-import dev.praetor.cli.FakeAgent.Ended;
+import dev.praetor.cli.FakeAgent.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ class TokenCommandsTest {
          "TemplatedPolicies":[{"TemplateID":"3","TemplateName":"builtin/service","TemplateVariables":{"name":"tp"}}],
          "Local":true,"AuthMethod":"jwt","CreateTime":"2026-12-23T16:20:28.5Z","Hash":"AP8=","CreateIndex":7,"ModifyIndex":8}
         """;
-    private static final String SHOWN = """
+    private static final String EXPECTED_OUTPUT = """
         AccessorID:       dddddddd-0000-4000-8000-000000000001
         SecretID:         dddddddd-0000-4000-8000-000000000002
         Description:      one
@@ -80,7 +80,7 @@ class TokenCommandsTest {
                         "-node-identity=n:dc1",
                         "-templated-policy=builtin/service",
                         "-var=name:tp"))
-                .isEqualTo(new Ended(0, SHOWN, ""));
+                .isEqualTo(new CommandResult(0, EXPECTED_OUTPUT, ""));
         assertThat(agent.lastRequest())
                 .startsWith("PUT /v1/acl/token"
                         + " {\"AccessorID\":\"a\",\"SecretID\":\"s\",\"Description\":\"one\",\"Local\":true,"
@@ -122,7 +122,7 @@ class TokenCommandsTest {
         for (String[] testCase : cases) {
             Path file = Files.writeString(directory.resolve("t.hcl"), testCase[0]);
             assertThat(agent.run("acl", "token", "create", "-templated-policy-file=" + file))
-                    .isEqualTo(new Ended(1, "", testCase[1].formatted(file) + "\n"));
+                    .isEqualTo(new CommandResult(1, "", testCase[1].formatted(file) + "\n"));
         }
         assertThat(agent.requests()).isEmpty();
     }
@@ -133,13 +133,14 @@ class TokenCommandsTest {
         agent.respond("GET /v1/acl/token/" + ID, TOKEN);
         agent.respond("GET /v1/acl/token/self", TOKEN);
         agent.respond("GET /v1/acl/token/00000000-0000-0000-0000-000000000002", TOKEN);
-        assertThat(agent.run("acl", "token", "read", "-accessor-id=dd").out()).isEqualTo(SHOWN);
-        assertThat(agent.run("acl", "token", "read", "-self").out()).isEqualTo(SHOWN);
+        assertThat(agent.run("acl", "token", "read", "-accessor-id=dd").out()).isEqualTo(EXPECTED_OUTPUT);
+        assertThat(agent.run("acl", "token", "read", "-self").out()).isEqualTo(EXPECTED_OUTPUT);
         assertThat(agent.run("acl", "token", "read", "-accessor-id=anonymous").out())
-                .isEqualTo(SHOWN);
+                .isEqualTo(EXPECTED_OUTPUT);
         assertThat(agent.run("acl", "token", "read", "-id=" + ID))
-                .isEqualTo(new Ended(0, SHOWN, "Use the -accessor-id parameter to specify token by Accessor ID\n"));
-        assertThat(agent.run("acl", "token", "list").out()).isEqualTo(SHOWN);
+                .isEqualTo(new CommandResult(
+                        0, EXPECTED_OUTPUT, "Use the -accessor-id parameter to specify token by Accessor ID\n"));
+        assertThat(agent.run("acl", "token", "list").out()).isEqualTo(EXPECTED_OUTPUT);
         assertThat(agent.run("acl", "token", "read", "-accessor-id=dd", "-meta").out())
                 .contains("UTC\nHash:             00ff\nCreate Index:     7\nModify Index:     8\nPolicies:\n");
     }
@@ -174,9 +175,9 @@ class TokenCommandsTest {
              "ExpandedRoles":[{"ID":"r1","Name":"dev","Policies":[{"ID":"p1","Name":"app"}]}],
              "AgentACLDefaultPolicy":"deny","AgentACLDownPolicy":"extend-cache","ResolvedByAgent":"n1"}
             """.formatted(description, web, description, proxy));
-        Ended ended = agent.run("acl", "token", "read", "-expanded", "-accessor-id=" + ID);
+        CommandResult result = agent.run("acl", "token", "read", "-expanded", "-accessor-id=" + ID);
         assertThat(agent.lastRequest()).isEqualTo("GET /v1/acl/token/" + ID + "?expanded=true");
-        assertThat(ended.out()).contains("""
+        assertThat(result.out()).contains("""
             Policies:
             	Policy Name: app
             		ID: p1
@@ -215,10 +216,10 @@ class TokenCommandsTest {
         agent.respond("DELETE /v1/acl/token/" + ID, "true");
         assertThat(agent.run("acl", "token", "clone", "-accessor-id=" + ID, "-description=c")
                         .out())
-                .isEqualTo(SHOWN);
+                .isEqualTo(EXPECTED_OUTPUT);
         assertThat(agent.lastRequest()).endsWith("/clone {\"Description\":\"c\"}");
         assertThat(agent.run("acl", "token", "delete", "-id=" + ID))
-                .isEqualTo(new Ended(
+                .isEqualTo(new CommandResult(
                         0,
                         "Token \"" + ID + "\" deleted successfully\n",
                         "Use the -accessor-id parameter to specify token by Accessor ID.\n"));
@@ -245,7 +246,7 @@ class TokenCommandsTest {
         };
         for (String[] testCase : cases) {
             assertThat(agent.run(("acl token " + testCase[0]).split(" ")))
-                    .isEqualTo(new Ended(1, "", testCase[1] + "\n"));
+                    .isEqualTo(new CommandResult(1, "", testCase[1] + "\n"));
         }
         assertThat(agent.requests()).isEmpty();
     }

@@ -3,7 +3,7 @@ package dev.praetor.cli.command.acl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.cli.FakeAgent;
-import dev.praetor.cli.FakeAgent.Ended;
+import dev.praetor.cli.FakeAgent.CommandResult;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -34,7 +34,7 @@ class TokenUpdateCommandTest {
         agent.close();
     }
 
-    private Ended update(String... flags) {
+    private CommandResult update(String... flags) {
         List<String> arguments =
                 new ArrayList<>(List.of("acl", "token", "update", "-accessor-id=dddddddd-0000-4000-8000-000000000001"));
         arguments.addAll(List.of(flags));
@@ -104,7 +104,7 @@ class TokenUpdateCommandTest {
             },
         };
         for (String[] testCase : cases) {
-            assertThat(update(testCase[0].split(" "))).isEqualTo(new Ended(1, "", testCase[1] + "\n"));
+            assertThat(update(testCase[0].split(" "))).isEqualTo(new CommandResult(1, "", testCase[1] + "\n"));
         }
     }
 }

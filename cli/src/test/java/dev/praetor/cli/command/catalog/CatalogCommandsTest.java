@@ -3,7 +3,7 @@ package dev.praetor.cli.command.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.cli.FakeAgent;
-import dev.praetor.cli.FakeAgent.Ended;
+import dev.praetor.cli.FakeAgent.CommandResult;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +31,7 @@ class CatalogCommandsTest {
     void printsDatacentersInResponseOrder() {
         agent.respond("GET /v1/catalog/datacenters", "[\"z\",\"a\"]");
         assertThat(agent.run("catalog", "datacenters", "-stale", "-datacenter=x"))
-                .isEqualTo(new Ended(0, "z\na\n", ""));
+                .isEqualTo(new CommandResult(0, "z\na\n", ""));
         assertThat(agent.lastRequest()).isEqualTo("GET /v1/catalog/datacenters?dc=x");
     }
 
@@ -57,7 +57,7 @@ class CatalogCommandsTest {
     @Test
     void queriesServiceInstancesWhenAServiceIsGiven() {
         agent.respond("GET /v1/catalog/service/a%20b", ODD_NODES);
-        Ended ended = agent.run(
+        CommandResult result = agent.run(
                 "catalog",
                 "nodes",
                 "-service=a b",
@@ -70,7 +70,7 @@ class CatalogCommandsTest {
                 "-node-meta=c=e=",
                 "-partition=p",
                 "-datacenter=q");
-        assertThat(ended.out()).contains("lan=1, wan=2     n=m\n");
+        assertThat(result.out()).contains("lan=1, wan=2     n=m\n");
         assertThat(agent.lastRequest())
                 .isEqualTo("GET /v1/catalog/service/a%20b"
                         + "?dc=q&filter=x&near=_agent&node-meta=a%3Ab&node-meta=c%3Ae%3D&partition=p");
@@ -102,8 +102,9 @@ class CatalogCommandsTest {
         agent.respond("GET /v1/catalog/services", "{}");
         agent.respond("GET /v1/catalog/node/gone", "null");
         assertThat(agent.run("catalog", "nodes"))
-                .isEqualTo(new Ended(0, "", "No nodes match the given query - try expanding your search.\n"));
-        Ended noServices = new Ended(0, "", "No services match the given query - try expanding your search.\n");
+                .isEqualTo(new CommandResult(0, "", "No nodes match the given query - try expanding your search.\n"));
+        CommandResult noServices =
+                new CommandResult(0, "", "No services match the given query - try expanding your search.\n");
         assertThat(agent.run("catalog", "services")).isEqualTo(noServices);
         assertThat(agent.run("catalog", "services", "-node=gone")).isEqualTo(noServices);
     }
@@ -116,7 +117,7 @@ class CatalogCommandsTest {
         agent.respond("GET /v1/catalog/node/x", "");
         agent.respond("GET /v1/catalog/datacenters", "[");
         assertThat(agent.run("catalog", "nodes"))
-                .isEqualTo(new Ended(
+                .isEqualTo(new CommandResult(
                         1, "", "Error listing nodes: invalid character 'o' in literal null (expecting 'u')\n"));
         assertThat(agent.run("catalog", "services").error())
                 .isEqualTo("Error listing services: Unexpected response code: 500 (boom)\n");
@@ -132,7 +133,7 @@ class CatalogCommandsTest {
     void rejectsArgumentsAndInvalidFlags() {
         for (String command : new String[] {"datacenters", "nodes", "services"}) {
             assertThat(agent.run("catalog", command, "a", "-x"))
-                    .isEqualTo(new Ended(1, "", "Too many arguments (expected 0, got 2)\n"));
+                    .isEqualTo(new CommandResult(1, "", "Too many arguments (expected 0, got 2)\n"));
             assertThat(agent.run("catalog", command, "-x").error())
                     .startsWith("flag provided but not defined: -x\nUsage:\n  -ca-file value\n");
         }

@@ -37,7 +37,7 @@ class EntryCommandsTest {
         return Run.withInput(agent.address(), text.replace('\'', '"').replace('^', '\n'), "config", "write", "-");
     }
 
-    private void written(String text) {
+    private void assertWritten(String text) {
         assertThat(write(text).error()).isEmpty();
     }
 
@@ -60,7 +60,7 @@ class EntryCommandsTest {
         {'Kind':'service-defaults','Name':'lost'}^{'Kind':'mesh'}                | (line 2, column 1)
         {'Kind':'service-defaults','Name':'lost','MaxInboundConnections':1e999}  | number 1e999 is out of range
         """)
-    void rejectsAFileThatWouldLoseSomething(String text, String error) {
+    void rejectsAFileThatWouldLoseData(String text, String error) {
         Run run = write(text);
 
         assertThat(run.code()).isEqualTo(1);
@@ -71,9 +71,9 @@ class EntryCommandsTest {
     }
 
     @Test
-    void keepsARouteWholeInJsonWithTrailingCommas() {
-        written("Kind='service-defaults' Name='routed' Protocol='http' Protocol='http'");
-        written(
+    void keepsRoutesIntactInJsonWithTrailingCommas() {
+        assertWritten("Kind='service-defaults' Name='routed' Protocol='http' Protocol='http'");
+        assertWritten(
                 "{'Kind':'service-router','Name':'routed','Routes':[{'Match':{'HTTP':{'PathPrefix':'/a'}},'Destination':{'NumRetries':2},},],}");
 
         assertThat(read("service-router", "routed"))
@@ -81,10 +81,10 @@ class EntryCommandsTest {
     }
 
     @Test
-    void printsEntriesInTheLayoutOfConsulsCommand() {
-        written("Kind='service-defaults' Name='shown' Meta { empty='' } UpstreamConfig { Defaults { Limits {"
+    void readMatchesConsulLayout() {
+        assertWritten("Kind='service-defaults' Name='shown' Meta { empty='' } UpstreamConfig { Defaults { Limits {"
                 + " MaxPendingRequests=5 } } }");
-        written("Kind='service-intentions' Name='shown' Sources=[{ Name='web' Action='allow' Peer='west' }]");
+        assertWritten("Kind='service-intentions' Name='shown' Sources=[{ Name='web' Action='allow' Peer='west' }]");
 
         assertThat(read("service-defaults", "shown"))
                 .startsWith(
@@ -97,11 +97,11 @@ class EntryCommandsTest {
 
     @Test
     void splitsMayShareADestinationOnlyIfTheyModifyHeaders() {
-        written("Kind='service-defaults' Name='split' Protocol='http'");
+        assertWritten("Kind='service-defaults' Name='split' Protocol='http'");
         String splitter =
                 "{'Kind':'service-splitter','Name':'split','Splits':[{'Weight':90},{'Weight':10,'ResponseHeaders':%s}]}";
 
-        written(splitter.formatted("{}"));
+        assertWritten(splitter.formatted("{}"));
         assertThat(write(splitter.formatted("null")).error()).contains("split destination occurs more than once");
     }
 
@@ -111,7 +111,7 @@ class EntryCommandsTest {
         failing    | Failover '*' { Service='failing-new' }
         """)
     void protocolErrorNamesTheResolverThatLinksTheServices(String name, String link) {
-        written("Kind='service-resolver' Name='" + name + "' " + link);
+        assertWritten("Kind='service-resolver' Name='" + name + "' " + link);
 
         for (String service : List.of(name, name + "-new")) {
             assertThat(write("Kind='service-defaults' Name='" + service + "' Protocol='grpc'")
@@ -124,7 +124,7 @@ class EntryCommandsTest {
 
     @Test
     void intentionCreateAddsToAnEntryButNeverReplaces() {
-        written("Kind='service-intentions' Name='db' Sources=[{ Name='web' Action='deny' }]");
+        assertWritten("Kind='service-intentions' Name='db' Sources=[{ Name='web' Action='deny' }]");
 
         assertThat(Run.of(agent.address(), "intention", "create", "report", "db")
                         .out())
@@ -196,7 +196,7 @@ class EntryCommandsTest {
     }
 
     @Test
-    void servicesRegisterWarnsOfAServiceThatARepeatedKeyHides(@TempDir Path directory) throws IOException {
+    void servicesRegisterWarnsAboutDuplicateServiceKeys(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(
                 directory.resolve("s.json"), "{\"service\":{\"name\":\"a\"},\"service\":{\"name\":\"b\"}}");
 

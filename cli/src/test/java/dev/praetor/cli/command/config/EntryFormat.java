@@ -38,7 +38,7 @@ enum EntryFormat {
 
     /** Renders an entry. HCL with snake_case keys uses blocks for objects; HCL with CamelCase keys uses assignments. */
     String write(Map<String, Object> entry) {
-        Object tree = snakeCase ? renamed(entry, false) : entry;
+        Object tree = snakeCase ? toSnakeCase(entry, false) : entry;
         return hcl ? members((Map<?, ?>) tree) : new String(IndentedJson.write(tree, "  "), UTF_8);
     }
 
@@ -53,9 +53,9 @@ enum EntryFormat {
                         .collect(Collectors.joining(",", "{\"config_entries\": {\"bootstrap\": [", "]}}"));
     }
 
-    private static Object renamed(Object value, boolean keepKeys) {
+    private static Object toSnakeCase(Object value, boolean keepKeys) {
         if (value instanceof List<?> list) {
-            return list.stream().map(each -> renamed(each, false)).toList();
+            return list.stream().map(each -> toSnakeCase(each, false)).toList();
         }
         if (!(value instanceof Map<?, ?> members)) {
             return value;
@@ -67,7 +67,7 @@ enum EntryFormat {
                                 ? key
                                 : key.replaceAll("(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])", "_")
                                         .toLowerCase(Locale.ROOT),
-                        FREE_FORM.contains(key) ? member : renamed(member, MAPS.contains(key))));
+                        FREE_FORM.contains(key) ? member : toSnakeCase(member, MAPS.contains(key))));
         return out;
     }
 

@@ -71,12 +71,12 @@ class EntryRoundTripTest {
     void start(@TempDir Path temporary) throws IOException {
         directory = temporary;
         TestAuthority authority = new TestAuthority(directory, "ca");
-        KeyPair pair = TestAuthority.keys("EC");
+        KeyPair pair = TestAuthority.generateKeys("EC");
         GeneratedEntries generator = new GeneratedEntries(
                 SEED,
                 Map.of(
                         "$certificate", Files.readString(Path.of(authority.issue("cert.pem", pair, "example.com"))),
-                        "$key", Files.readString(Path.of(authority.pkcs8("key.pem", pair)))));
+                        "$key", Files.readString(Path.of(authority.writePkcs8("key.pem", pair)))));
         for (String kind : generator.kinds()) {
             for (double density : DENSITIES) {
                 entries.add(generator.next(kind, density));
@@ -91,7 +91,7 @@ class EntryRoundTripTest {
     }
 
     @Test
-    void everyKindThatUsersCanWriteIsGenerated() {
+    void generatesEveryWritableKind() {
         assertThat(entries.stream().map(entry -> entry.get("Kind")).distinct())
                 .containsExactlyInAnyOrderElementsOf(EntryKind.names().stream()
                         .filter(kind ->
@@ -127,7 +127,7 @@ class EntryRoundTripTest {
                             Fields.text(entry, "Kind"),
                             "-name",
                             name(entry));
-                    take(entry);
+                    readAndDelete(entry);
 
                     assertContains(viaCommand(entry, read.out()), entry, path(entry));
                 }));
@@ -135,9 +135,9 @@ class EntryRoundTripTest {
 
     @ParameterizedTest
     @EnumSource
-    void everyFormatOfAgentConfigurationGivesTheSameBootstrapEntry(EntryFormat format) throws Exception {
+    void everyConfigFormatYieldsTheSameBootstrapEntry(EntryFormat format) throws Exception {
         for (Map<String, Object> entry : entries) {
-            ConfigEntry expected = EntryRules.checked(EntryReader.read(
+            ConfigEntry expected = EntryRules.validate(EntryReader.read(
                     JsonReader.decode(EntryFormat.JSON.write(entry).getBytes(UTF_8), Codecs.ANY, JsonMode.STRICT)));
             Path file = directory.resolve(format.isHcl() ? "agent.hcl" : "agent.json");
             Files.writeString(file, format.bootstrap(List.of(entry)));
@@ -147,7 +147,7 @@ class EntryRoundTripTest {
                             true, Map.of(), Map.of(), List.of(file.toString()), "", List.of(), List.of(), "host"),
                     HostAddresses.ofThisMachine());
 
-            assertThat(config.consensus().firstEntries())
+            assertThat(config.consensus().bootstrapEntries())
                     .as("seed %d: %s", SEED, format.write(entry))
                     .containsExactly(expected);
         }
@@ -160,11 +160,11 @@ class EntryRoundTripTest {
         Map<String, Map<String, Object>> byPath = new LinkedHashMap<>();
         // The first proxy-defaults is the complete one, which sets the protocol that other entries need.
         entries.forEach(entry -> byPath.putIfAbsent(path(entry), entry));
-        List<Map<String, Object>> listed = new ArrayList<>(byPath.values());
-        listed.add(BASE.getLast());
-        Collections.shuffle(listed, new Random(SEED));
+        List<Map<String, Object>> shuffled = new ArrayList<>(byPath.values());
+        shuffled.add(BASE.getLast());
+        Collections.shuffle(shuffled, new Random(SEED));
 
-        try (DevAgent bootstrapped = DevAgent.start(format.bootstrap(listed))) {
+        try (DevAgent bootstrapped = DevAgent.start(format.bootstrap(shuffled))) {
             for (Map<String, Object> entry : byPath.values()) {
                 await().atMost(Duration.ofMinutes(1))
                         .pollDelay(Duration.ZERO)
@@ -178,7 +178,7 @@ class EntryRoundTripTest {
 
     private Map<String, Object> viaHttp(Map<String, Object> entry, EntryFormat format) {
         put(entry, format);
-        return take(entry);
+        return readAndDelete(entry);
     }
 
     private void put(Map<String, Object> entry, EntryFormat format) {
@@ -192,7 +192,7 @@ class EntryRoundTripTest {
         prepare(entry);
         Run run = Run.withInput(agent.address(), text, "config", "write", "-");
         assertThat(run.error()).as(text).isEmpty();
-        return take(entry);
+        return readAndDelete(entry);
     }
 
     private void prepare(Map<String, Object> entry) {
@@ -205,7 +205,7 @@ class EntryRoundTripTest {
     }
 
     /** Reads the stored entry and deletes it. */
-    private Map<String, Object> take(Map<String, Object> entry) {
+    private Map<String, Object> readAndDelete(Map<String, Object> entry) {
         Map<String, Object> stored = stored(agent, entry);
         assertThat(agent.delete(path(entry))).isEqualTo("{}");
         return stored;
@@ -240,8 +240,8 @@ class EntryRoundTripTest {
                         .as(path)
                         .asInstanceOf(InstanceOfAssertFactories.LIST)
                         .hasSameSizeAs(list);
-                for (int place = 0; place < list.size(); place++) {
-                    assertContains(((List<?>) stored).get(place), list.get(place), path + "[" + place + "]");
+                for (int index = 0; index < list.size(); index++) {
+                    assertContains(((List<?>) stored).get(index), list.get(index), path + "[" + index + "]");
                 }
             }
             default -> assertThat(stored).as(path).isEqualTo(written);

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  */
 final class GeneratedEntries {
 
-    private static final List<String> PIECES = List.of(
+    private static final List<String> FRAGMENTS = List.of(
             "a", "Z", "007", " ", "é", "日本", "😀", "\"", "\\", "/", "\n", "\t", "<&>", "#", "//", "{", "}", "=", "true",
             "${a}");
 
@@ -68,20 +68,20 @@ final class GeneratedEntries {
     private Object fill(Object template, double density) {
         return switch (template) {
             case Map<?, ?> members -> {
-                Map<String, Object> kept = new LinkedHashMap<>();
+                Map<String, Object> filled = new LinkedHashMap<>();
                 Fields.object(members).forEach((key, value) -> {
                     if (key.endsWith("!") || random.nextDouble() < density) {
-                        kept.put(key.replace("!", ""), fill(value, density));
+                        filled.put(key.replace("!", ""), fill(value, density));
                     }
                 });
-                yield kept;
+                yield filled;
             }
             case List<?> list -> list.stream().map(each -> fill(each, density)).toList();
             case String text
             when text.equals("$text") ->
                 "t"
-                        + random.ints(random.nextInt(5), 0, PIECES.size())
-                                .mapToObj(PIECES::get)
+                        + random.ints(random.nextInt(5), 0, FRAGMENTS.size())
+                                .mapToObj(FRAGMENTS::get)
                                 .collect(Collectors.joining());
             case String text
             when text.equals("$number") -> new JsonNumber(Integer.toString(1 + random.nextInt(100_000)));

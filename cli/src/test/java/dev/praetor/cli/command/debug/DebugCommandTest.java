@@ -60,7 +60,7 @@ class DebugCommandTest {
         }
 
         @Override
-        public void await(Duration longest, CompletableFuture<?> end) {
+        public void await(Duration timeout, CompletableFuture<?> end) {
             end.orTimeout(30, TimeUnit.SECONDS).join();
         }
     }

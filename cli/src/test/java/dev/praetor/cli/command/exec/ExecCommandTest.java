@@ -56,7 +56,7 @@ class ExecCommandTest {
 
     @Test
     void printsNodeResponses() {
-        Run run = Run.begin(agent.address(), command("-verbose", "-wait=1500ms", "-wait-repl=0s", "uptime"));
+        Run run = Run.start(agent.address(), command("-verbose", "-wait=1500ms", "-wait-repl=0s", "uptime"));
         await().until(() -> run.out().contains("Fired remote execution event: "));
         Matcher job = JOB.matcher(agent.get("/v1/kv/_rexec?keys"));
         assertThat(job.find()).isTrue();
@@ -67,7 +67,7 @@ class ExecCommandTest {
         agent.put(path + "n7/out/00001", "");
         agent.put(path + "n8/ack", "");
         agent.put(path + "n7/exit", "3");
-        await().until(run::hasEnded);
+        await().until(run::hasExited);
         assertThat(run.out())
                 .contains("==> n7: acknowledged\n")
                 .contains("    n7: one\n    n7: two\n    n7:\n")

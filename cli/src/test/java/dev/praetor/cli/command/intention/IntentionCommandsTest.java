@@ -3,7 +3,7 @@ package dev.praetor.cli.command.intention;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.cli.FakeAgent;
-import dev.praetor.cli.FakeAgent.Ended;
+import dev.praetor.cli.FakeAgent.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,12 +30,13 @@ class IntentionCommandsTest {
     void createsFromArguments() {
         agent.respond("POST /v1/connect/intentions", "{\"ID\":\"1\"}");
         assertThat(agent.run("intention", "create", "-deny", "-meta", "a=b", "-datacenter=x", "web", "db"))
-                .isEqualTo(new Ended(0, "Created: web => db (deny)\n", ""));
+                .isEqualTo(new CommandResult(0, "Created: web => db (deny)\n", ""));
         assertThat(agent.lastRequest())
                 .startsWith("POST /v1/connect/intentions?dc=x {")
                 .contains("\"SourceName\":\"web\"", "\"Action\":\"deny\",\"Meta\":{\"a\":\"b\"}");
         assertThat(agent.run("intention", "create", "a/b/c/d", "db"))
-                .isEqualTo(new Ended(1, "", "Error: Invalid intention source: input can contain at most two '/'\n"));
+                .isEqualTo(new CommandResult(
+                        1, "", "Error: Invalid intention source: input can contain at most two '/'\n"));
     }
 
     @Test
@@ -44,14 +45,15 @@ class IntentionCommandsTest {
         Path plain = Files.writeString(
                 directory.resolve("plain"),
                 "{\"sourcename\":\"web\",\"DestinationName\":\"db\",\"Action\":\"allow\",\"Later\":1} and more");
-        Path deep = Files.writeString(directory.resolve("deep"), "{\"Permissions\":[{\"Action\":\"allow\"}]}");
+        Path withPermissions =
+                Files.writeString(directory.resolve("deep"), "{\"Permissions\":[{\"Action\":\"allow\"}]}");
         assertThat(agent.run("intention", "create", "-file", plain.toString()))
-                .isEqualTo(new Ended(0, "Created: web => db (allow)\n", ""));
-        assertThat(agent.run("intention", "create", "-file", plain.toString(), deep.toString()))
-                .isEqualTo(new Ended(
+                .isEqualTo(new CommandResult(0, "Created: web => db (allow)\n", ""));
+        assertThat(agent.run("intention", "create", "-file", plain.toString(), withPermissions.toString()))
+                .isEqualTo(new CommandResult(
                         1,
                         "",
-                        "Error: cannot create L7 intention from file \"" + deep
+                        "Error: cannot create L7 intention from file \"" + withPermissions
                                 + "\" using this CLI; use 'consul config write' instead\n"));
     }
 
@@ -59,11 +61,11 @@ class IntentionCommandsTest {
     void replacesByIdOnlyIfTheIntentionHasOne() {
         agent.respond("GET /v1/connect/intentions/exact", "{\"ID\":\"abc\",\"SourceName\":\"web\"}");
         agent.respond("PUT /v1/connect/intentions/abc", "{\"ID\":\"abc\"}");
-        assertThat(agent.run("intention", "create", "-replace", "web", "db")).isEqualTo(new Ended(0, "", ""));
+        assertThat(agent.run("intention", "create", "-replace", "web", "db")).isEqualTo(new CommandResult(0, "", ""));
         assertThat(agent.lastRequest()).startsWith("PUT /v1/connect/intentions/abc {");
         agent.respond("GET /v1/connect/intentions/exact", "{\"SourceName\":\"web\"}");
         agent.respond("PUT /v1/connect/intentions/exact", "true");
-        assertThat(agent.run("intention", "create", "-replace", "web", "db")).isEqualTo(new Ended(0, "", ""));
+        assertThat(agent.run("intention", "create", "-replace", "web", "db")).isEqualTo(new CommandResult(0, "", ""));
         assertThat(agent.lastRequest()).startsWith("PUT /v1/connect/intentions/exact?destination=db&source=web {");
     }
 
@@ -74,8 +76,8 @@ class IntentionCommandsTest {
                 "{" + TIMES + "\"SourceNS\":\"default\",\"SourceName\":\"web\",\"DestinationNS\":\"x\","
                         + "\"DestinationName\":\"db\",\"Description\":\"d\",\"Meta\":{\"b\":\"2\",\"a\":\"1\"},"
                         + "\"Permissions\":[{\"Action\":\"allow\",\"HTTP\":{\"Methods\":[\"GET\"]}}]}");
-        String shown = agent.run("intention", "get", "web", "db").out();
-        assertThat(shown.replaceAll("(?m)^Created At:.*$", "Created At:")).isEqualTo("""
+        String output = agent.run("intention", "get", "web", "db").out();
+        assertThat(output.replaceAll("(?m)^Created At:.*$", "Created At:")).isEqualTo("""
             Source:       web
             Destination:  x/db
             Description:  d
@@ -102,20 +104,20 @@ class IntentionCommandsTest {
                 "GET /v1/connect/intentions",
                 "[{\"ID\":\"1\",\"SourceName\":\"web\",\"Action\":\"deny\",\"DestinationName\":\"db\",\"Precedence\":9}]");
         assertThat(agent.run("intention", "list"))
-                .isEqualTo(new Ended(
+                .isEqualTo(new CommandResult(
                         0, "ID  Source  Action  Destination  Precedence\n1   web     deny    db           9\n", ""));
         agent.respond("GET /v1/connect/intentions", "[]");
-        assertThat(agent.run("intention", "list")).isEqualTo(new Ended(2, "", "There are no intentions.\n"));
+        assertThat(agent.run("intention", "list")).isEqualTo(new CommandResult(2, "", "There are no intentions.\n"));
     }
 
     @Test
     void checkReportsTheResultInItsExitCode() {
         agent.respond("GET /v1/connect/intentions/check", "{\"Allowed\":true}");
-        assertThat(agent.run("intention", "check", "web", "db")).isEqualTo(new Ended(0, "Allowed\n", ""));
+        assertThat(agent.run("intention", "check", "web", "db")).isEqualTo(new CommandResult(0, "Allowed\n", ""));
         assertThat(agent.lastRequest())
                 .isEqualTo("GET /v1/connect/intentions/check?destination=db&source=web&source-type=consul");
         agent.respond("GET /v1/connect/intentions/check", "{\"Allowed\":false}");
-        assertThat(agent.run("intention", "check", "web", "db")).isEqualTo(new Ended(1, "Denied\n", ""));
+        assertThat(agent.run("intention", "check", "web", "db")).isEqualTo(new CommandResult(1, "Denied\n", ""));
         assertThat(agent.run("intention", "check", "web").code()).isEqualTo(2);
         assertThat(agent.run("intention", "check", "-bogus").code()).isEqualTo(2);
     }

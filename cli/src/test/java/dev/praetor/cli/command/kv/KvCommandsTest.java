@@ -46,10 +46,10 @@ class KvCommandsTest {
     @ParameterizedTest
     @ValueSource(strings = {"not base64!", "aGFsb", "aGFsbG8=x"})
     void putWritesNothingWhenItCannotReadBase64(String text) {
-        FakeAgent.Ended ended = agent.run("kv", "put", "-base64", "k", text);
-        assertThat(ended.code()).isEqualTo(1);
-        assertThat(ended.out()).isEmpty();
-        assertThat(ended.error()).startsWith("Error! Cannot base 64 decode data: illegal base64 data at input byte ");
+        FakeAgent.CommandResult result = agent.run("kv", "put", "-base64", "k", text);
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.out()).isEmpty();
+        assertThat(result.error()).startsWith("Error! Cannot base 64 decode data: illegal base64 data at input byte ");
         assertThat(agent.requests()).isEmpty();
     }
 
@@ -61,9 +61,9 @@ class KvCommandsTest {
 
     @Test
     void putRejectsInvalidFileNames() {
-        FakeAgent.Ended ended = agent.run("kv", "put", "k", "@a\0b");
-        assertThat(ended.code()).isEqualTo(1);
-        assertThat(ended.error()).isEqualTo("Error! Invalid file name: a\0b\n");
+        FakeAgent.CommandResult result = agent.run("kv", "put", "k", "@a\0b");
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.error()).isEqualTo("Error! Invalid file name: a\0b\n");
         assertThat(agent.requests()).isEmpty();
     }
 
@@ -75,9 +75,9 @@ class KvCommandsTest {
                     .isEmpty();
             assertThat(agent.lastRequest()).isEqualTo("PUT /v1/kv/shop/%C3%B6 x");
         }
-        FakeAgent.Ended refused = agent.run("kv", "import", file(EXPORT, StandardCharsets.ISO_8859_1));
-        assertThat(refused.code()).isEqualTo(1);
-        assertThat(refused.error()).startsWith("Cannot unmarshal data: line 1, column 16: the byte 0xf6 is not UTF-8");
+        FakeAgent.CommandResult rejected = agent.run("kv", "import", file(EXPORT, StandardCharsets.ISO_8859_1));
+        assertThat(rejected.code()).isEqualTo(1);
+        assertThat(rejected.error()).startsWith("Cannot unmarshal data: line 1, column 16: the byte 0xf6 is not UTF-8");
         assertThat(agent.requests()).hasSize(2);
     }
 
@@ -91,10 +91,10 @@ class KvCommandsTest {
 
     @Test
     void importWritesAllOrNothing() {
-        FakeAgent.Ended ended = agent.run(
+        FakeAgent.CommandResult result = agent.run(
                 "kv", "import", "[{\"key\": \"k\", \"value\": \"eA==\"}, {\"key\": \"bad\", \"value\": \"***\"}]");
-        assertThat(ended.code()).isEqualTo(1);
-        assertThat(ended.error())
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.error())
                 .isEqualTo("Error base 64 decoding value for key bad: illegal base64 data at input byte 0\n");
         assertThat(agent.requests()).isEmpty();
     }

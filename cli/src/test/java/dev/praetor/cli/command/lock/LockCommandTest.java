@@ -34,7 +34,7 @@ class LockCommandTest {
     }
 
     private static Run begin(String... arguments) {
-        return Run.begin(agent.address(), command(arguments));
+        return Run.start(agent.address(), command(arguments));
     }
 
     private static String[] command(String... arguments) {
@@ -53,7 +53,7 @@ class LockCommandTest {
     }
 
     @Test
-    void runsTheProgramWhileItHoldsTheLockAndLeavesNothingBehind() {
+    void runsTheChildUnderTheLockAndCleansUp() {
         Run run = lock("-verbose", "a/one", "echo held $CONSUL_LOCK_HELD");
         assertThat(run.error()).isEmpty();
         assertThat(run.out()).isEqualTo("""
@@ -71,9 +71,9 @@ class LockCommandTest {
 
     @Test
     void propagatesChildFailureOnlyWithChildExitCode() {
-        Run kept = lock("a/code", "exit 3");
-        assertThat(kept.code()).isZero();
-        assertThat(kept.error()).isEqualTo("Error running handler: exit status 3\n");
+        Run notPropagated = lock("a/code", "exit 3");
+        assertThat(notPropagated.code()).isZero();
+        assertThat(notPropagated.error()).isEqualTo("Error running handler: exit status 3\n");
         assertThat(lock("-child-exit-code", "a/code", "exit 3").code()).isEqualTo(2);
         assertThat(lock("-child-exit-code", "a/code", "kill -9 $$").error())
                 .isEqualTo("Error running handler: signal: killed\n");
@@ -115,7 +115,7 @@ class LockCommandTest {
         Run run = begin("-verbose", "a/wait", "echo mine");
         await().until(() -> run.out().contains("Attempting"));
         agent.put("/v1/kv/a/wait/.lock?release=" + session + "&flags=" + Mutex.FLAGS, "");
-        await().until(run::hasEnded);
+        await().until(run::hasExited);
         assertThat(run.out()).contains("\nmine\n");
     }
 
@@ -139,7 +139,7 @@ class LockCommandTest {
         Matcher session = SESSION.matcher(agent.get("/v1/kv/a/lost/.lock"));
         assertThat(session.find()).isTrue();
         agent.put("/v1/session/destroy/" + session.group(1), "");
-        await().until(run::hasEnded);
+        await().until(run::hasExited);
         assertThat(run.out()).contains("Lock lost, killing child\n").endsWith("Child terminated\nCleanup succeeded\n");
         assertThat(run.error()).containsAnyOf("handler: exit status 9\n", "handler: signal: terminated\n");
         assertThat(run.code()).isZero();
@@ -154,7 +154,7 @@ class LockCommandTest {
         Run other = lock("-n=3", "s/two", "true");
         assertThat(other.error()).isEqualTo("Lock acquisition failed: semaphore limit conflict (lock: 2, local: 3)\n");
         agent.delete("/v1/kv/s/two?recurse");
-        await().until(first::hasEnded);
+        await().until(first::hasExited);
         assertThat(first.out()).contains("Lock lost, killing child\n");
     }
 

@@ -172,11 +172,12 @@ class AwsBearerTokenTest {
             aws_secret_access_key = ws==
             aws_session_token = t
             """);
-        String named = "AWS_SHARED_CREDENTIALS_FILE=" + file;
-        assertThat(AwsCredentials.fromEnvironment(terminal(named))).isEqualTo(new AwsCredentials("d", "ds", ""));
-        assertThat(AwsCredentials.fromEnvironment(terminal(named, "AWS_PROFILE=work")))
+        String credentialsVariable = "AWS_SHARED_CREDENTIALS_FILE=" + file;
+        assertThat(AwsCredentials.fromEnvironment(terminal(credentialsVariable)))
+                .isEqualTo(new AwsCredentials("d", "ds", ""));
+        assertThat(AwsCredentials.fromEnvironment(terminal(credentialsVariable, "AWS_PROFILE=work")))
                 .isEqualTo(new AwsCredentials("w", "ws==", "t"));
-        assertThatThrownBy(() -> AwsCredentials.fromEnvironment(terminal(named, "AWS_PROFILE=none")))
+        assertThatThrownBy(() -> AwsCredentials.fromEnvironment(terminal(credentialsVariable, "AWS_PROFILE=none")))
                 .hasMessageContaining("no AWS credentials")
                 .hasMessageNotContaining("ds");
         assertThat(new AwsCredentials("id", "sec", "tok")).hasToString("keys of id");

@@ -3,7 +3,7 @@ package dev.praetor.cli.command.login;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.cli.FakeAgent;
-import dev.praetor.cli.FakeAgent.Ended;
+import dev.praetor.cli.FakeAgent.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests {@code login} and {@code logout}. The expected output and requests are those of Consul 1.21.4. */
 class LoginCommandTest {
 
-    private final FakeAgent agent = new FakeAgent().variable("CONSUL_HTTP_TOKEN", "old");
+    private final FakeAgent agent = new FakeAgent().withEnv("CONSUL_HTTP_TOKEN", "old");
 
     @TempDir
     private Path directory;
@@ -38,9 +38,9 @@ class LoginCommandTest {
         agent.close();
     }
 
-    private Ended login(String... more) {
+    private CommandResult login(String... flags) {
         return agent.run(
-                Stream.concat(Stream.of("login", "-method=m"), Stream.of(more)).toArray(String[]::new));
+                Stream.concat(Stream.of("login", "-method=m"), Stream.of(flags)).toArray(String[]::new));
     }
 
     private List<String> files() throws IOException {
@@ -54,7 +54,7 @@ class LoginCommandTest {
         Files.writeString(sink, "a longer text that stood there before");
         Files.setPosixFilePermissions(sink, PosixFilePermissions.fromString("rw-r--r--"));
         assertThat(login("-bearer-token-file=" + bearer, "-token-sink-file=" + sink, "-meta=pod=p"))
-                .isEqualTo(new Ended(0, "", ""));
+                .isEqualTo(new CommandResult(0, "", ""));
         assertThat(agent.lastRequest())
                 .isEqualTo(
                         "POST /v1/acl/login {\"AuthMethod\":\"m\",\"BearerToken\":\"jwt\",\"Meta\":{\"pod\":\"p\"}}");
@@ -75,7 +75,8 @@ class LoginCommandTest {
         Files.writeString(sink, "before");
         agent.respond("POST /v1/acl/login", 403, "Permission denied");
         assertThat(login("-bearer-token-file=" + bearer, "-token-sink-file=" + sink))
-                .isEqualTo(new Ended(1, "", "Error logging in: Unexpected response code: 403 (Permission denied)\n"));
+                .isEqualTo(new CommandResult(
+                        1, "", "Error logging in: Unexpected response code: 403 (Permission denied)\n"));
         agent.respond("POST /v1/acl/login", "{}");
         assertThat(login("-bearer-token-file=" + bearer, "-token-sink-file=" + sink)
                         .error())
@@ -87,8 +88,8 @@ class LoginCommandTest {
     @Test
     void doesNotLogInWhenTheSinkIsUnwritable() {
         assertThat(login("-bearer-token-file=" + bearer, "-token-sink-file=" + directory))
-                .isEqualTo(
-                        new Ended(1, "", "Error writing token to file sink: open " + directory + ": is a directory\n"));
+                .isEqualTo(new CommandResult(
+                        1, "", "Error writing token to file sink: open " + directory + ": is a directory\n"));
         assertThat(login("-bearer-token-file=" + bearer, "-token-sink-file=" + bearer + "/x")
                         .error())
                 .startsWith("Error writing token to file sink: open " + bearer + "/x: ");
@@ -118,7 +119,7 @@ class LoginCommandTest {
         };
         for (String[] testCase : cases) {
             assertThat(login(testCase[0].isEmpty() ? new String[0] : testCase[0].split(" ")))
-                    .isEqualTo(new Ended(1, "", testCase[1] + "\n"));
+                    .isEqualTo(new CommandResult(1, "", testCase[1] + "\n"));
         }
         assertThat(agent.run("login").error()).isEqualTo("Missing required '-method' flag\n");
         assertThat(agent.requests()).isEmpty();
@@ -127,7 +128,7 @@ class LoginCommandTest {
     @Test
     void logsOut() {
         agent.respond("POST /v1/acl/logout", "true");
-        assertThat(agent.run("logout")).isEqualTo(new Ended(0, "", ""));
+        assertThat(agent.run("logout")).isEqualTo(new CommandResult(0, "", ""));
         assertThat(agent.lastHeader("X-Consul-Token")).isEqualTo("old");
         agent.respond("POST /v1/acl/logout", 403, "ACL not found");
         assertThat(agent.run("logout").error())

@@ -18,7 +18,7 @@ class TokenSinkTest {
 
     private static void write(Path file) throws IOException {
         try (TokenSink sink = TokenSink.open(file.toString())) {
-            sink.keep("secret");
+            sink.commit("secret");
         }
     }
 

@@ -3,7 +3,7 @@ package dev.praetor.cli.command.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.cli.FakeAgent;
-import dev.praetor.cli.FakeAgent.Ended;
+import dev.praetor.cli.FakeAgent.CommandResult;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +35,7 @@ class OperatorCommandsTest {
             ],"Index":1}
             """);
         assertThat(agent.run("operator", "raft", "list-peers", "-stale", "-datacenter=dc2", "ignored"))
-                .isEqualTo(new Ended(0, """
+                .isEqualTo(new CommandResult(0, """
                     Node   ID  Address        State     Voter  RaftProtocol  Commit Index  Trails Leader By
                     one    i1  10.0.0.1:8300  follower  true   3             99            1 commit
                     two    i2  10.0.0.2:8300  leader    true   3             100           -
@@ -68,11 +68,12 @@ class OperatorCommandsTest {
     @Test
     void transfersLeadership() {
         agent.respond("POST /v1/operator/raft/transfer-leader", "{\"Success\":true}");
-        assertThat(agent.run("operator", "raft", "transfer-leader", "-id=i1")).isEqualTo(new Ended(0, "Success\n", ""));
+        assertThat(agent.run("operator", "raft", "transfer-leader", "-id=i1"))
+                .isEqualTo(new CommandResult(0, "Success\n", ""));
         assertThat(agent.lastRequest()).isEqualTo("POST /v1/operator/raft/transfer-leader?id=i1");
         agent.respond("POST /v1/operator/raft/transfer-leader", 500, "cannot find peer");
         assertThat(agent.run("operator", "raft", "transfer-leader"))
-                .isEqualTo(new Ended(
+                .isEqualTo(new CommandResult(
                         1,
                         "",
                         "Error transfering leadership: Failed to transfer leadership Unexpected response code: 500"
@@ -107,7 +108,7 @@ class OperatorCommandsTest {
                         "-max-trailing-logs=18446744073709551615",
                         "-min-quorum=0x10",
                         "-redundancy-zone-tag=a\"b"))
-                .isEqualTo(new Ended(0, "Configuration updated!\n", ""));
+                .isEqualTo(new CommandResult(0, "Configuration updated!\n", ""));
         assertThat(agent.lastRequest())
                 .isEqualTo("PUT" + path + "?cas=7 {\"CleanupDeadServers\":false,\"LastContactThreshold\":\"1m5s\","
                         + "\"MaxTrailingLogs\":18446744073709551615,\"MinQuorum\":16,"
@@ -116,7 +117,8 @@ class OperatorCommandsTest {
                         + "\"ModifyIndex\":7}");
         agent.respond("PUT" + path, "false");
         assertThat(agent.run("operator", "autopilot", "set-config"))
-                .isEqualTo(new Ended(1, "", "Configuration could not be atomically updated, please try again\n"));
+                .isEqualTo(
+                        new CommandResult(1, "", "Configuration could not be atomically updated, please try again\n"));
     }
 
     @ParameterizedTest
@@ -134,9 +136,9 @@ class OperatorCommandsTest {
     void printsAFlagErrorTwice(String text) {
         int bar = text.indexOf('|');
         String message = text.substring(bar + 1);
-        Ended ended = agent.run("operator", "autopilot", "set-config", text.substring(0, bar));
-        assertThat(ended.code()).isEqualTo(1);
-        assertThat(ended.error())
+        CommandResult result = agent.run("operator", "autopilot", "set-config", text.substring(0, bar));
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.error())
                 .startsWith(message + "\nUsage:\n")
                 .contains("  -cleanup-dead-servers true|false\n")
                 .endsWith("\nFailed to parse args: " + message + "\n");
@@ -178,7 +180,7 @@ class OperatorCommandsTest {
                 .startsWith("{\n    \"Healthy\": true,\n    \"FailureTolerance\": 0,\n")
                 .endsWith("    \"Voters\": [\n        \"i1\"\n    ]\n}\n");
         assertThat(agent.run("operator", "autopilot", "state", "-format=xml"))
-                .isEqualTo(new Ended(1, "", "Unknown format: xml\n"));
+                .isEqualTo(new CommandResult(1, "", "Unknown format: xml\n"));
     }
 
     @Test

@@ -3,7 +3,7 @@ package dev.praetor.cli.command.services;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.cli.FakeAgent;
-import dev.praetor.cli.FakeAgent.Ended;
+import dev.praetor.cli.FakeAgent.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,8 @@ class ServicesCommandsTest {
 
     @Test
     void registersFromFlags() {
-        assertThat(agent.run("services", "register", "-name=x")).isEqualTo(new Ended(0, "Registered service: x\n", ""));
+        assertThat(agent.run("services", "register", "-name=x"))
+                .isEqualTo(new CommandResult(0, "Registered service: x\n", ""));
         assertThat(agent.lastRequest()).isEqualTo("PUT /v1/agent/service/register {\"Name\":\"x\"}");
         agent.run(
                 "services",
@@ -86,7 +87,7 @@ class ServicesCommandsTest {
         };
         for (String[] testCase : cases) {
             assertThat(agent.run("services", "register", "-name=x", "-tagged-address=t=" + testCase[0]))
-                    .isEqualTo(new Ended(1, "", "Invalid Tagged address: " + testCase[1] + "\n"));
+                    .isEqualTo(new CommandResult(1, "", "Invalid Tagged address: " + testCase[1] + "\n"));
         }
         assertThat(agent.requests()).isEmpty();
     }
@@ -108,25 +109,25 @@ class ServicesCommandsTest {
             """);
         String json = file("a.json", "{\"Service\":{\"Name\":\"caps\",\"Tags\":null}}");
         assertThat(agent.run("services", "register", hcl, json))
-                .isEqualTo(new Ended(
+                .isEqualTo(new CommandResult(
                         0,
                         "Registered service: s1\nRegistered service: s2\nRegistered service: db\n"
                                 + "Registered service: caps\n",
                         ""));
-        String start = "PUT /v1/agent/service/register ";
+        String prefix = "PUT /v1/agent/service/register ";
         String weights = "\"Weights\":{\"Passing\":1,\"Warning\":1}}";
         assertThat(agent.requests())
                 .containsExactly(
-                        start + "{\"Name\":\"s1\",\"Port\":1," + weights,
-                        start + "{\"Name\":\"s2\"," + weights,
-                        start + "{\"Checks\":[{\"H2PING\":\"h:1\",\"H2PINGUseTLS\":false,"
+                        prefix + "{\"Name\":\"s1\",\"Port\":1," + weights,
+                        prefix + "{\"Name\":\"s2\"," + weights,
+                        prefix + "{\"Checks\":[{\"H2PING\":\"h:1\",\"H2PINGUseTLS\":false,"
                                 + "\"Header\":{\"a_b\":[\"c\"]},\"Interval\":\"1s\"},"
                                 + "{\"Args\":[\"/bin/x\"],\"CheckID\":\"c\",\"DeregisterCriticalServiceAfter\":\"90m\","
                                 + "\"Interval\":\"10s\"}],"
                                 + "\"ID\":\"db-1\",\"Meta\":{\"Snake_Key\":\"v\"},\"Name\":\"db\","
                                 + "\"TaggedAddresses\":{\"My_Lan\":{\"Address\":\"1.2.3.4\",\"Port\":5}},"
                                 + "\"Weights\":{\"Passing\":3,\"Warning\":1}}",
-                        start + "{\"Name\":\"caps\"," + weights);
+                        prefix + "{\"Name\":\"caps\"," + weights);
     }
 
     @Test
@@ -149,7 +150,7 @@ class ServicesCommandsTest {
         file("1.json", "{}");
         file("2.json", "");
         file("3.hcl", "\n");
-        assertThat(agent.run("services", "register", directory.toString())).isEqualTo(new Ended(0, "", ""));
+        assertThat(agent.run("services", "register", directory.toString())).isEqualTo(new CommandResult(0, "", ""));
         file("4.json", "{\"service\":{\"name\":\"x\"}}");
         assertThat(agent.run("services", "register", directory.toString()).out())
                 .isEqualTo("Registered service: x\n");
@@ -178,7 +179,8 @@ class ServicesCommandsTest {
     void stopsAtTheFirstRejectedService() {
         agent.respond("PUT /v1/agent/service/register", 400, "no\n");
         assertThat(agent.run("services", "register", "-name=x"))
-                .isEqualTo(new Ended(1, "", "Error registering service \"x\": Unexpected response code: 400 (no)\n"));
+                .isEqualTo(new CommandResult(
+                        1, "", "Error registering service \"x\": Unexpected response code: 400 (no)\n"));
     }
 
     @Test
@@ -189,12 +191,12 @@ class ServicesCommandsTest {
             {"services":[{"name":"db","id":"db-1"},{"port":5},{"name":"web"},{"name":"gone"}]}\
             """);
         assertThat(agent.run("services", "deregister", "-id=db-1", "-namespace=n"))
-                .isEqualTo(new Ended(0, "Deregistered service: db-1\n", ""));
+                .isEqualTo(new CommandResult(0, "Deregistered service: db-1\n", ""));
         assertThat(agent.lastRequest()).isEqualTo("PUT /v1/agent/service/deregister/db-1?ns=n");
-        Ended ended = agent.run("services", "deregister", file);
-        assertThat(ended.out()).isEqualTo("Deregistered service: db-1\nDeregistered service: web\n");
-        assertThat(ended.error()).startsWith("Error deregistering service \"gone\": Unexpected response code: 404 (");
-        assertThat(ended.code()).isEqualTo(1);
+        CommandResult result = agent.run("services", "deregister", file);
+        assertThat(result.out()).isEqualTo("Deregistered service: db-1\nDeregistered service: web\n");
+        assertThat(result.error()).startsWith("Error deregistering service \"gone\": Unexpected response code: 404 (");
+        assertThat(result.code()).isEqualTo(1);
         assertThat(agent.run("services", "deregister", "-id=a/b c").error())
                 .startsWith("Error deregistering service \"\": ");
         assertThat(agent.lastRequest()).isEqualTo("PUT /v1/agent/service/deregister/a%2Fb%20c");
@@ -222,9 +224,9 @@ class ServicesCommandsTest {
     void deregistersAServiceFromAnotherNode() {
         agent.respond("PUT /v1/praetor/remove", "{\"Removed\":true,\"By\":\"agent\",\"Note\":\"It may come back.\"}");
         assertThat(agent.run("services", "deregister", "-node=web1", "-id=web-1"))
-                .isEqualTo(new Ended(0, "Deregistered service: web-1\n", "It may come back.\n"));
+                .isEqualTo(new CommandResult(0, "Deregistered service: web-1\n", "It may come back.\n"));
         assertThat(agent.lastRequest()).isEqualTo("PUT /v1/praetor/remove {\"Node\":\"web1\",\"ServiceID\":\"web-1\"}");
         assertThat(agent.run("services", "deregister", "-node=web1", "web.hcl"))
-                .isEqualTo(new Ended(1, "", "Service deregistration with -node requires -id.\n"));
+                .isEqualTo(new CommandResult(1, "", "Service deregistration with -node requires -id.\n"));
     }
 }

@@ -65,7 +65,7 @@ class SnapshotCommandsTest {
     }
 
     @Test
-    void inspectPrintsWhatConsulPrints() throws IOException {
+    void inspectMatchesConsulOutput() throws IOException {
         assertThat(inspect(archive)).isEqualTo(new Result(0, text("inspect.txt"), ""));
         assertThat(inspect("-format=json", "-kvdetails", archive))
                 .isEqualTo(new Result(0, text("inspect-keys.json"), ""));

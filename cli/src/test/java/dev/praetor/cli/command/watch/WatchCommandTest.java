@@ -61,18 +61,20 @@ class WatchCommandTest {
     @Test
     void runsTheHandlerInitiallyAndOnEachChangeUntilItFails(@TempDir Path directory) throws IOException {
         agent.put("/v1/kv/w/two", "1");
-        Path seen = directory.resolve("seen");
-        String program = "cat >>" + seen + "; echo index=$CONSUL_INDEX >>" + seen + "; ! grep -q Mw== " + seen;
-        Run run = Run.begin(agent.address(), command("-type=key", "-key=w/two", program));
-        await().until(() -> Files.exists(seen) && Files.readString(seen).contains("index="));
+        Path outputFile = directory.resolve("seen");
+        String script =
+                "cat >>" + outputFile + "; echo index=$CONSUL_INDEX >>" + outputFile + "; ! grep -q Mw== " + outputFile;
+        Run run = Run.start(agent.address(), command("-type=key", "-key=w/two", script));
+        await().until(() ->
+                Files.exists(outputFile) && Files.readString(outputFile).contains("index="));
         agent.put("/v1/kv/w/other", "x");
         agent.put("/v1/kv/w/two", "2");
-        await().until(() -> Files.readString(seen).contains("Mg=="));
+        await().until(() -> Files.readString(outputFile).contains("Mg=="));
         agent.put("/v1/kv/w/two", "3");
-        await().until(run::hasEnded);
+        await().until(run::hasExited);
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.error()).isEqualTo("Error executing handler: exit status 1\n");
-        assertThat(Files.readAllLines(seen))
+        assertThat(Files.readAllLines(outputFile))
                 .hasSize(6)
                 .allMatch(line -> line.matches("\\{\"Key\":\"w/two\",.*}|index=\\d+"));
     }
@@ -121,12 +123,12 @@ class WatchCommandTest {
 
     @Test
     void retriesAfterAFailedQuery() {
-        Run run = Run.begin(agent.address(), command("-type=checks", "-state=bogus"));
+        Run run = Run.start(agent.address(), command("-type=checks", "-state=bogus"));
         await().until(() -> !run.error().isEmpty());
         assertThat(run.error())
                 .matches("\\S+Z \\[ERROR] watch\\.watch: Watch errored: type=checks error=\"Unsupported state: bogus\""
                         + " retry=5s\n");
-        assertThat(run.hasEnded()).isFalse();
+        assertThat(run.hasExited()).isFalse();
     }
 
     @Test

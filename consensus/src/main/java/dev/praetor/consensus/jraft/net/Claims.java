@@ -14,12 +14,12 @@ final class Claims {
 
     static void write(ClusterIdentity.Claim claim, ByteBuf out) {
         Strings.write(claim.name(), out);
-        List<String> beginners = claim.founders();
+        List<String> bootstrapVoters = claim.bootstrapVoters();
         // A longer list is not sent, so each server must be configured with it.
-        boolean fits = beginners.size() <= MAX_BOOTSTRAP_VOTERS;
-        out.writeByte(fits ? beginners.size() : 0);
+        boolean fits = bootstrapVoters.size() <= MAX_BOOTSTRAP_VOTERS;
+        out.writeByte(fits ? bootstrapVoters.size() : 0);
         if (fits) {
-            beginners.forEach(id -> Strings.write(id, out));
+            bootstrapVoters.forEach(id -> Strings.write(id, out));
         }
     }
 
@@ -29,10 +29,10 @@ final class Claims {
             throw new MalformedFrameException("truncated handshake");
         }
         int count = in.readUnsignedByte();
-        List<String> beginners = new ArrayList<>();
+        List<String> bootstrapVoters = new ArrayList<>();
         for (int read = 0; read < count; read++) {
-            beginners.add(Strings.read(in));
+            bootstrapVoters.add(Strings.read(in));
         }
-        return new ClusterIdentity.Claim(name, beginners);
+        return new ClusterIdentity.Claim(name, bootstrapVoters);
     }
 }

@@ -12,13 +12,13 @@ import java.util.List;
  */
 final class FrameReader extends ByteToMessageDecoder {
 
-    private int maximum = HandshakeRequest.MAXIMUM_FRAME;
-    private boolean greeted;
+    private int frameLimit = HandshakeRequest.MAXIMUM_FRAME;
+    private boolean handshakeComplete;
 
     /** Switches to normal frames after the handshake. */
-    void greeted(int maximumFrame) {
-        greeted = true;
-        maximum = maximumFrame;
+    void handshakeComplete(int maximumFrame) {
+        handshakeComplete = true;
+        frameLimit = maximumFrame;
     }
 
     @Override
@@ -27,7 +27,7 @@ final class FrameReader extends ByteToMessageDecoder {
             return;
         }
         long length = in.getUnsignedInt(in.readerIndex());
-        if (length > maximum) {
+        if (length > frameLimit) {
             in.skipBytes(in.readableBytes());
             throw new MalformedFrameException("invalid frame size: " + length + " bytes");
         }
@@ -35,7 +35,7 @@ final class FrameReader extends ByteToMessageDecoder {
             return;
         }
         in.skipBytes(Frames.LENGTH);
-        if (greeted) {
+        if (handshakeComplete) {
             ByteBuf content = in.readSlice((int) length);
             out.add(Frames.read(content));
             return;

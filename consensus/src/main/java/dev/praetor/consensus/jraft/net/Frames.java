@@ -34,7 +34,7 @@ final class Frames {
     }
 
     /** Encodes a handshake frame. */
-    static ByteBuf greeting(ByteBufAllocator allocator, Consumer<ByteBuf> content) {
+    static ByteBuf handshake(ByteBufAllocator allocator, Consumer<ByteBuf> content) {
         ByteBuf out = allocator.buffer(256);
         out.writeInt(0);
         content.accept(out);

@@ -11,37 +11,37 @@ import dev.praetor.consensus.jraft.rpc.ClusterIdentity;
  */
 record Handshake(String memberId, String datacenter, ClusterIdentity cluster) {
 
-    HandshakeRequest greeting(String to, Lane lane) {
+    HandshakeRequest request(String to, Lane lane) {
         return new HandshakeRequest(HandshakeRequest.VERSION, lane, cluster.claim(), datacenter, memberId, to);
     }
 
-    HandshakeResponse response(HandshakeRequest greeting) {
+    HandshakeResponse response(HandshakeRequest request) {
         return new HandshakeResponse(
-                rejection(greeting), HandshakeRequest.VERSION, cluster.claim(), datacenter, memberId);
+                rejection(request), HandshakeRequest.VERSION, cluster.claim(), datacenter, memberId);
     }
 
-    private String rejection(HandshakeRequest greeting) {
-        if (greeting.version() != HandshakeRequest.VERSION) {
-            return otherVersion(greeting.version());
+    private String rejection(HandshakeRequest request) {
+        if (request.version() != HandshakeRequest.VERSION) {
+            return versionMismatch(request.version());
         }
-        if (!greeting.to().equals(memberId)) {
-            return "this server's ID is " + memberId + ", not " + greeting.to();
+        if (!request.to().equals(memberId)) {
+            return "this server's ID is " + memberId + ", not " + request.to();
         }
-        return rejection(greeting.datacenter(), greeting.cluster());
+        return rejection(request.datacenter(), request.cluster());
     }
 
     /** Returns the reason to reject the peer that sent this response, or an empty string to accept it. */
-    String rejection(HandshakeResponse welcome, String expectedId) {
-        if (!welcome.rejection().isEmpty()) {
-            return "rejected by peer: " + welcome.rejection();
+    String rejection(HandshakeResponse response, String expectedId) {
+        if (!response.rejection().isEmpty()) {
+            return "rejected by peer: " + response.rejection();
         }
-        if (welcome.version() != HandshakeRequest.VERSION) {
-            return otherVersion(welcome.version());
+        if (response.version() != HandshakeRequest.VERSION) {
+            return versionMismatch(response.version());
         }
-        if (!welcome.id().equals(expectedId)) {
-            return "the peer's ID is " + welcome.id() + ", not " + expectedId;
+        if (!response.id().equals(expectedId)) {
+            return "the peer's ID is " + response.id() + ", not " + expectedId;
         }
-        return rejection(welcome.datacenter(), welcome.cluster());
+        return rejection(response.datacenter(), response.cluster());
     }
 
     private String rejection(String otherDatacenter, ClusterIdentity.Claim otherCluster) {
@@ -56,7 +56,7 @@ record Handshake(String memberId, String datacenter, ClusterIdentity cluster) {
         return "";
     }
 
-    private static String otherVersion(int version) {
+    private static String versionMismatch(int version) {
         return "version " + version + " of the Raft transport protocol is not the supported version "
                 + HandshakeRequest.VERSION;
     }

@@ -23,7 +23,7 @@ import java.util.function.Function;
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel, which channelInactive sees
 final class InboundConnection extends ChannelInboundHandlerAdapter {
 
-    private static final int GREETING_SECONDS = 5;
+    private static final int HANDSHAKE_TIMEOUT_SECONDS = 5;
     /** The connection is closed when a peer leaves this many response bytes unread. */
     private static final long MAX_UNREAD_BYTES = 64L << 20;
 
@@ -34,7 +34,7 @@ final class InboundConnection extends ChannelInboundHandlerAdapter {
     private final Function<Lane, EventLoop> loops;
     private final RejectionLog rejections;
     private final Queue<Frame> responses = new ConcurrentLinkedQueue<>();
-    private final SerialLoop writing;
+    private final SerialLoop writeLoop;
     private String from = "";
 
     InboundConnection(
@@ -50,7 +50,7 @@ final class InboundConnection extends ChannelInboundHandlerAdapter {
         this.handler = handler;
         this.loops = loops;
         this.rejections = rejections;
-        writing = new SerialLoop(task -> channel.eventLoop().execute(task), this::writeResponses);
+        writeLoop = new SerialLoop(task -> channel.eventLoop().execute(task), this::writeResponses);
     }
 
     @Override
@@ -59,10 +59,10 @@ final class InboundConnection extends ChannelInboundHandlerAdapter {
                 .schedule(
                         () -> {
                             if (from.isEmpty() && channel.isOpen()) {
-                                reject("no handshake received within " + GREETING_SECONDS + " s");
+                                reject("no handshake received within " + HANDSHAKE_TIMEOUT_SECONDS + " s");
                             }
                         },
-                        GREETING_SECONDS,
+                        HANDSHAKE_TIMEOUT_SECONDS,
                         TimeUnit.SECONDS);
     }
 
@@ -73,34 +73,34 @@ final class InboundConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         try {
-            greet(HandshakeRequest.read((ByteBuf) message));
+            onHandshake(HandshakeRequest.read((ByteBuf) message));
         } finally {
             ReferenceCountUtil.release(message);
         }
     }
 
-    private void greet(HandshakeRequest greeting) {
-        HandshakeResponse welcome = handshake.response(greeting);
-        ByteBuf out = Frames.greeting(channel.alloc(), welcome::write);
-        if (!welcome.rejection().isEmpty()) {
-            rejections.log(channel, "from " + greeting.from(), welcome.rejection());
+    private void onHandshake(HandshakeRequest request) {
+        HandshakeResponse handshakeResponse = handshake.response(request);
+        ByteBuf out = Frames.handshake(channel.alloc(), handshakeResponse::write);
+        if (!handshakeResponse.rejection().isEmpty()) {
+            rejections.log(channel, "from " + request.from(), handshakeResponse.rejection());
             channel.writeAndFlush(out).addListener(ChannelFutureListener.CLOSE);
             return;
         }
-        from = greeting.from();
-        reader.greeted(greeting.lane().maximumFrame());
+        from = request.from();
+        reader.handshakeComplete(request.lane().maximumFrame());
         // The peer sends nothing until it receives the response, so no data arrives while the channel moves.
-        EventLoop target = loops.apply(greeting.lane());
+        EventLoop target = loops.apply(request.lane());
         channel.eventLoop().execute(() -> channel.deregister().addListener(left -> moveTo(target, out)));
     }
 
-    private void moveTo(EventLoop target, ByteBuf welcome) {
+    private void moveTo(EventLoop target, ByteBuf handshakeResponse) {
         target.register(channel).addListener(moved -> {
             if (moved.isSuccess() && channel.isActive()) {
-                channel.writeAndFlush(welcome, channel.voidPromise());
+                channel.writeAndFlush(handshakeResponse, channel.voidPromise());
                 return;
             }
-            welcome.release();
+            handshakeResponse.release();
             channel.close();
         });
     }
@@ -111,7 +111,7 @@ final class InboundConnection extends ChannelInboundHandlerAdapter {
         }
         handler.handle(from, request.kind(), request.payload(), response -> {
             responses.add(new Frame(true, request.kind(), request.id(), response));
-            writing.wake();
+            writeLoop.wake();
         });
     }
 

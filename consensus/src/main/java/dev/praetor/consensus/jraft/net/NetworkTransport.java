@@ -47,7 +47,7 @@ public final class NetworkTransport implements RaftTransport, AutoCloseable {
     private final AtomicBoolean closed = new AtomicBoolean();
     private final ChannelGroup accepted = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
 
-    private record Served(Handshake handshake, Handler handler, AtomicBoolean open) {}
+    private record LocalMember(Handshake handshake, Handler handler, AtomicBoolean open) {}
 
     /** Stops forwarding once the member is unregistered. */
     private record WhileOpen(Handler handler, AtomicBoolean open) implements Handler {
@@ -67,7 +67,7 @@ public final class NetworkTransport implements RaftTransport, AutoCloseable {
         }
     }
 
-    private volatile @Nullable Served served;
+    private volatile @Nullable LocalMember localMember;
 
     public NetworkTransport(String datacenter, AddressBook addresses, RaftDialer dialer) {
         this.datacenter = datacenter;
@@ -85,8 +85,8 @@ public final class NetworkTransport implements RaftTransport, AutoCloseable {
      * connection is closed immediately if no member is registered.
      */
     public void accept(Channel channel) {
-        Served now = served;
-        if (now == null || !now.open().get()) {
+        LocalMember member = localMember;
+        if (member == null || !member.open().get()) {
             channel.close();
             return;
         }
@@ -98,23 +98,25 @@ public final class NetworkTransport implements RaftTransport, AutoCloseable {
                         new InboundConnection(
                                 channel,
                                 reader,
-                                now.handshake(),
-                                new WhileOpen(now.handler(), now.open()),
+                                member.handshake(),
+                                new WhileOpen(member.handler(), member.open()),
                                 this::loop,
                                 rejections));
     }
 
     @Override
     public Registration serve(String memberId, ClusterIdentity identity, Handler handler) {
-        Served now = new Served(new Handshake(memberId, datacenter, identity), handler, new AtomicBoolean(true));
-        served = now;
+        LocalMember member =
+                new LocalMember(new Handshake(memberId, datacenter, identity), handler, new AtomicBoolean(true));
+        localMember = member;
         return () -> {
-            now.open().set(false);
+            member.open().set(false);
         };
     }
 
     @Override
-    public void send(String from, String to, RaftMessage kind, byte[] request, Duration timeout, Answer response) {
+    public void send(
+            String from, String to, RaftMessage kind, byte[] request, Duration timeout, ResponseCallback response) {
         OutboundLane lane = lane(to, Lane.of(kind));
         if (lane == null) {
             response.failed(to + ": the local member is not registered", false);
@@ -132,14 +134,14 @@ public final class NetworkTransport implements RaftTransport, AutoCloseable {
     }
 
     private @Nullable OutboundLane lane(String to, Lane lane) {
-        Served now = served;
-        if (now == null || !now.open().get()) {
+        LocalMember member = localMember;
+        if (member == null || !member.open().get()) {
             return null;
         }
         return (lane == Lane.CONTROL ? control : data)
                 .computeIfAbsent(
                         to,
-                        _ -> new OutboundLane(to, lane, loop(lane), now.handshake(), addresses, dialer, rejections));
+                        _ -> new OutboundLane(to, lane, loop(lane), member.handshake(), addresses, dialer, rejections));
     }
 
     @Override
@@ -173,7 +175,7 @@ public final class NetworkTransport implements RaftTransport, AutoCloseable {
         if (!closed.compareAndSet(false, true)) {
             return;
         }
-        served = null;
+        localMember = null;
         accepted.close();
         control.values().forEach(OutboundLane::close);
         data.values().forEach(OutboundLane::close);

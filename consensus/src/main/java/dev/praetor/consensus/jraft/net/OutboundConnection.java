@@ -22,7 +22,7 @@ final class OutboundConnection extends ChannelInboundHandlerAdapter {
     private final RejectionLog rejections;
     private final OutboundLane owner;
     private final FrameReader reader = new FrameReader();
-    private boolean greeted;
+    private boolean handshakeComplete;
 
     OutboundConnection(
             Channel channel,
@@ -43,53 +43,53 @@ final class OutboundConnection extends ChannelInboundHandlerAdapter {
         return channel;
     }
 
-    boolean greeted() {
-        return greeted;
+    boolean handshakeComplete() {
+        return handshakeComplete;
     }
 
-    void greet() {
+    void sendHandshake() {
         channel.pipeline().addLast(reader, this);
-        HandshakeRequest greeting = handshake.greeting(memberId, lane);
-        ByteBuf out = Frames.greeting(channel.alloc(), greeting::write);
+        HandshakeRequest request = handshake.request(memberId, lane);
+        ByteBuf out = Frames.handshake(channel.alloc(), request::write);
         channel.writeAndFlush(out, channel.voidPromise());
         if (!channel.isActive()) {
-            owner.broken(this, "the connection was closed");
+            owner.onConnectionFailed(this, "the connection was closed");
         }
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (message instanceof Frame frame) {
-            owner.responded(this, frame);
+            owner.onResponse(this, frame);
             return;
         }
         try {
-            onHandshakeAccepted(HandshakeResponse.read((ByteBuf) message));
+            onHandshakeResponse(HandshakeResponse.read((ByteBuf) message));
         } finally {
             ReferenceCountUtil.release(message);
         }
     }
 
-    private void onHandshakeAccepted(HandshakeResponse welcome) {
-        String rejection = handshake.rejection(welcome, memberId);
+    private void onHandshakeResponse(HandshakeResponse response) {
+        String rejection = handshake.rejection(response, memberId);
         if (!rejection.isEmpty()) {
             rejections.log(channel, "to " + memberId, rejection);
-            owner.broken(this, rejection);
+            owner.onConnectionFailed(this, rejection);
             return;
         }
-        greeted = true;
-        reader.greeted(lane.maximumFrame());
-        owner.greeted(this);
+        handshakeComplete = true;
+        reader.handshakeComplete(lane.maximumFrame());
+        owner.onHandshakeComplete(this);
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        owner.broken(this, "the connection was closed");
+        owner.onConnectionFailed(this, "the connection was closed");
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         Throwable reason = cause instanceof DecoderException && cause.getCause() != null ? cause.getCause() : cause;
-        owner.broken(this, SocketErrors.reason(reason));
+        owner.onConnectionFailed(this, SocketErrors.reason(reason));
     }
 }

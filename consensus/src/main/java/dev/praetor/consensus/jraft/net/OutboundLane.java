@@ -30,9 +30,9 @@ final class OutboundLane {
     /** The timeout for connecting, including the handshake. */
     private static final long CONNECT_NANOS = 2_000_000_000L;
     /** The backoff after a failed connection attempt. */
-    private static final long PAUSE_NANOS = 100_000_000L;
+    private static final long BACKOFF_NANOS = 100_000_000L;
     /** A connection is considered dead if it is silent for this long while a response is due. */
-    private static final long SILENCE_NANOS = 1_000_000_000L;
+    private static final long IDLE_TIMEOUT_NANOS = 1_000_000_000L;
 
     private static final long SWEEP_MILLIS = 50;
     private static final int MAX_QUEUED = 1024;
@@ -46,9 +46,9 @@ final class OutboundLane {
     private final RejectionLog rejections;
 
     private final Queue<Request> incoming = new ConcurrentLinkedQueue<>();
-    private final SerialLoop sending;
+    private final SerialLoop sendLoop;
     /** The end of the backoff, by {@link System#nanoTime}. */
-    private volatile long pausedUntil = System.nanoTime();
+    private volatile long backoffUntil = System.nanoTime();
 
     private volatile boolean up;
 
@@ -61,7 +61,7 @@ final class OutboundLane {
     private boolean sweeping;
     private boolean closed;
     private long lastContactAt;
-    private String logged = "";
+    private String lastLoggedReason = "";
 
     OutboundLane(
             String memberId,
@@ -78,16 +78,16 @@ final class OutboundLane {
         this.addresses = addresses;
         this.dialer = dialer;
         this.rejections = rejections;
-        sending = new SerialLoop(loop, this::drain);
+        sendLoop = new SerialLoop(loop, this::drain);
     }
 
     void send(Request request) {
         incoming.add(request);
-        sending.wake();
+        sendLoop.wake();
     }
 
     boolean connected() {
-        return up || System.nanoTime() - pausedUntil >= 0;
+        return up || System.nanoTime() - backoffUntil >= 0;
     }
 
     private void drain() {
@@ -105,9 +105,9 @@ final class OutboundLane {
         if (waiting.isEmpty()) {
             return;
         }
-        sweepLater();
+        scheduleSweep();
         OutboundConnection ready = connection;
-        if (ready == null || !ready.greeted()) {
+        if (ready == null || !ready.handshakeComplete()) {
             awaitConnection();
             return;
         }
@@ -150,25 +150,25 @@ final class OutboundLane {
     }
 
     private void connect() {
-        if (System.nanoTime() - pausedUntil < 0) {
+        if (System.nanoTime() - backoffUntil < 0) {
             failAll("no connection");
             return;
         }
         String address = addresses.address(memberId);
         if (address.isEmpty()) {
-            pausedUntil = System.nanoTime() + PAUSE_NANOS;
+            backoffUntil = System.nanoTime() + BACKOFF_NANOS;
             failAll("address unknown");
             return;
         }
         connecting = true;
         int attempt = ++attempts;
         Future<Channel> dialed = dial(address);
-        dialed.addListener(done -> loop.execute(() -> dialed(attempt, address, dialed)));
+        dialed.addListener(done -> loop.execute(() -> onDialed(attempt, address, dialed)));
         loop.schedule(
                 () -> {
                     if (connecting && attempt == attempts) {
-                        lost("no connection to " + address + " within " + TimeUnit.NANOSECONDS.toMillis(CONNECT_NANOS)
-                                + " ms");
+                        dropConnection("no connection to " + address + " within "
+                                + TimeUnit.NANOSECONDS.toMillis(CONNECT_NANOS) + " ms");
                     }
                 },
                 CONNECT_NANOS,
@@ -183,10 +183,10 @@ final class OutboundLane {
         }
     }
 
-    private void dialed(int attempt, String address, Future<Channel> dialed) {
+    private void onDialed(int attempt, String address, Future<Channel> dialed) {
         if (!dialed.isSuccess()) {
             if (attempt == attempts && connecting) {
-                lost("cannot connect to " + address + ": "
+                dropConnection("cannot connect to " + address + ": "
                         + (dialed.cause() == null ? "cancelled" : SocketErrors.reason(dialed.cause())));
             }
             return;
@@ -198,25 +198,25 @@ final class OutboundLane {
         }
         OutboundConnection created = new OutboundConnection(channel, handshake, memberId, lane, rejections, this);
         connection = created;
-        created.greet();
+        created.sendHandshake();
     }
 
     /** Called when the handshake succeeds. */
-    void greeted(OutboundConnection greeted) {
-        if (greeted != connection) {
+    void onHandshakeComplete(OutboundConnection established) {
+        if (established != connection) {
             return;
         }
         connecting = false;
         up = true;
-        if (!logged.isEmpty()) {
-            logged = "";
+        if (!lastLoggedReason.isEmpty()) {
+            lastLoggedReason = "";
             LOG.atInfo().addKeyValue("lane", lane).log("reconnected to {}", memberId);
         }
         flush();
     }
 
     /** Called when a response arrives. */
-    void responded(OutboundConnection from, Frame frame) {
+    void onResponse(OutboundConnection from, Frame frame) {
         if (from != connection) {
             return;
         }
@@ -233,24 +233,24 @@ final class OutboundLane {
     }
 
     /** Called when the connection fails or is rejected. */
-    void broken(OutboundConnection from, String reason) {
+    void onConnectionFailed(OutboundConnection from, String reason) {
         if (from == connection) {
-            lost(reason);
+            dropConnection(reason);
         }
     }
 
-    private void lost(String reason) {
+    private void dropConnection(String reason) {
         OutboundConnection old = connection;
         connection = null;
         connecting = false;
         up = false;
         attempts++;
-        pausedUntil = System.nanoTime() + PAUSE_NANOS;
+        backoffUntil = System.nanoTime() + BACKOFF_NANOS;
         if (old != null) {
             old.channel().close();
         }
-        if (!closed && !reason.equals(logged)) {
-            logged = reason;
+        if (!closed && !reason.equals(lastLoggedReason)) {
+            lastLoggedReason = reason;
             LOG.atInfo().addKeyValue("lane", lane).log("no connection to {}: {}", memberId, reason);
         }
         failAll(reason);
@@ -259,7 +259,7 @@ final class OutboundLane {
     void disconnect() {
         loop.execute(() -> {
             if (connection != null) {
-                lost("closed");
+                dropConnection("closed");
             }
         });
     }
@@ -267,12 +267,12 @@ final class OutboundLane {
     void close() {
         loop.execute(() -> {
             closed = true;
-            lost("closed");
+            dropConnection("closed");
             drain();
         });
     }
 
-    private void sweepLater() {
+    private void scheduleSweep() {
         if (!sweeping) {
             sweeping = true;
             loop.schedule(this::sweep, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
@@ -283,26 +283,26 @@ final class OutboundLane {
     private void sweep() {
         sweeping = false;
         long now = System.nanoTime();
-        boolean late = expire(inFlight.values().iterator(), now);
+        boolean timedOutAny = expire(inFlight.values().iterator(), now);
         expire(waiting.iterator(), now);
-        if (late && up && now - lastContactAt > SILENCE_NANOS) {
-            lost("no response for " + TimeUnit.NANOSECONDS.toMillis(now - lastContactAt) + " ms");
+        if (timedOutAny && up && now - lastContactAt > IDLE_TIMEOUT_NANOS) {
+            dropConnection("no response for " + TimeUnit.NANOSECONDS.toMillis(now - lastContactAt) + " ms");
         }
         if (!inFlight.isEmpty() || !waiting.isEmpty()) {
-            sweepLater();
+            scheduleSweep();
         }
     }
 
     private boolean expire(Iterator<Request> requests, long now) {
-        boolean late = false;
+        boolean timedOutAny = false;
         while (requests.hasNext()) {
             Request request = requests.next();
             if (request.expired(now)) {
                 requests.remove();
                 fail(request, "request timed out", true);
-                late = true;
+                timedOutAny = true;
             }
         }
-        return late;
+        return timedOutAny;
     }
 }

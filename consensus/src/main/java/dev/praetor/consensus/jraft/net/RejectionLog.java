@@ -13,10 +13,10 @@ final class RejectionLog {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.raft");
 
-    private static final long QUIET_NANOS = 10_000_000_000L;
+    private static final long LOG_INTERVAL_NANOS = 10_000_000_000L;
     private static final int MAX_REASONS = 100;
 
-    private final Map<String, Long> logged = new ConcurrentHashMap<>();
+    private final Map<String, Long> lastLogged = new ConcurrentHashMap<>();
 
     /**
      * Logs a rejection.
@@ -30,17 +30,17 @@ final class RejectionLog {
                 reason);
     }
 
-    private void log(String what, String address, String reason) {
-        String line = what + " " + reason;
+    private void log(String connection, String address, String reason) {
+        String line = connection + " " + reason;
         long now = System.nanoTime();
-        Long last = logged.get(line);
-        if (last != null && now - last < QUIET_NANOS) {
+        Long last = lastLogged.get(line);
+        if (last != null && now - last < LOG_INTERVAL_NANOS) {
             return;
         }
-        if (logged.size() >= MAX_REASONS) {
-            logged.clear();
+        if (lastLogged.size() >= MAX_REASONS) {
+            lastLogged.clear();
         }
-        logged.put(line, now);
-        LOG.atWarn().addKeyValue("address", address).log("rejected {}: {}", what, reason);
+        lastLogged.put(line, now);
+        LOG.atWarn().addKeyValue("address", address).log("rejected {}: {}", connection, reason);
     }
 }

@@ -8,7 +8,7 @@ import dev.praetor.consensus.jraft.rpc.RaftTransport;
  *
  * @param deadline when the request times out, by {@link System#nanoTime}
  */
-record Request(RaftMessage kind, byte[] payload, long deadline, RaftTransport.Answer response) {
+record Request(RaftMessage kind, byte[] payload, long deadline, RaftTransport.ResponseCallback response) {
 
     boolean expired(long now) {
         return now - deadline >= 0;

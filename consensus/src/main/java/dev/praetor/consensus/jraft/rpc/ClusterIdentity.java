@@ -20,17 +20,17 @@ public final class ClusterIdentity {
 
     private final Consumer<String> store;
     private String name;
-    private Supplier<List<String>> founders = List::of;
+    private Supplier<List<String>> bootstrapVoters = List::of;
     private Consumer<List<String>> onBootstrapVoters = _ -> {};
-    private Consumer<String> named = _ -> {};
+    private Consumer<String> nameListener = _ -> {};
 
     /**
      * The identity that members exchange in a handshake.
      *
      * @param name the cluster ID, or empty if the member belongs to no cluster
-     * @param founders the bootstrap voters; empty once there is a log
+     * @param bootstrapVoters the bootstrap voters; empty once there is a log
      */
-    public record Claim(String name, List<String> founders) {}
+    public record Claim(String name, List<String> bootstrapVoters) {}
 
     /**
      * Creates an identity.
@@ -46,18 +46,18 @@ public final class ClusterIdentity {
     /**
      * Connects this identity to its member.
      *
-     * @param known supplies the member's bootstrap voters; called from any thread
-     * @param learnt receives another member's bootstrap voters; called from any thread and must not block
+     * @param voterSupplier supplies the member's bootstrap voters; called from any thread
+     * @param voterListener receives another member's bootstrap voters; called from any thread and must not block
      */
-    public synchronized void connect(Supplier<List<String>> known, Consumer<List<String>> learnt) {
-        founders = known;
-        onBootstrapVoters = learnt;
+    public synchronized void connect(Supplier<List<String>> voterSupplier, Consumer<List<String>> voterListener) {
+        bootstrapVoters = voterSupplier;
+        onBootstrapVoters = voterListener;
     }
 
     /** Calls the listener once, as soon as the member belongs to a cluster. The listener must not block. */
     public synchronized void onName(Consumer<String> listener) {
         if (name.isEmpty()) {
-            named = named.andThen(listener);
+            nameListener = nameListener.andThen(listener);
             return;
         }
         listener.accept(name);
@@ -74,41 +74,41 @@ public final class ClusterIdentity {
     }
 
     /** Adopts the ID derived from these voters. Returns false if the member belongs to another cluster. */
-    public synchronized boolean begin(Collection<Member> voters) {
-        return joins(name(voters.stream().map(Member::id).toList()));
+    public synchronized boolean bootstrap(Collection<Member> voters) {
+        return adoptOrMatch(name(voters.stream().map(Member::id).toList()));
     }
 
     /** Returns the claim to send to another member. */
     public Claim claim() {
-        Supplier<List<String>> known;
+        Supplier<List<String>> voterSupplier;
         String ownName;
         synchronized (this) {
-            known = founders;
+            voterSupplier = bootstrapVoters;
             ownName = name;
         }
-        return new Claim(ownName, known.get());
+        return new Claim(ownName, voterSupplier.get());
     }
 
     /** Returns whether to accept a peer with this claim. Adopts the peer's cluster ID if this member has none. */
     public boolean accepts(Claim other) {
         Consumer<List<String>> listener;
         synchronized (this) {
-            if (!joins(other.name())) {
+            if (!adoptOrMatch(other.name())) {
                 return false;
             }
             listener = onBootstrapVoters;
         }
-        if (!other.founders().isEmpty() && other.name().equals(name(other.founders()))) {
-            listener.accept(other.founders());
+        if (!other.bootstrapVoters().isEmpty() && other.name().equals(name(other.bootstrapVoters()))) {
+            listener.accept(other.bootstrapVoters());
         }
         return true;
     }
 
-    private boolean joins(String other) {
+    private boolean adoptOrMatch(String other) {
         if (name.isEmpty() && !other.isEmpty()) {
             store.accept(other);
             name = other;
-            named.accept(other);
+            nameListener.accept(other);
         }
         return other.isEmpty() || name.equals(other);
     }

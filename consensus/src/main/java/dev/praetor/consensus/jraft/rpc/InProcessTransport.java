@@ -66,29 +66,30 @@ public final class InProcessTransport implements RaftTransport {
     }
 
     @Override
-    public void send(String from, String to, RaftMessage kind, byte[] request, Duration timeout, Answer answer) {
-        AtomicBoolean answered = new AtomicBoolean();
+    public void send(
+            String from, String to, RaftMessage kind, byte[] request, Duration timeout, ResponseCallback answer) {
+        AtomicBoolean completed = new AtomicBoolean();
         Timers.Timeout expiry = timers.schedule(timeout, () -> {
-            if (answered.compareAndSet(false, true)) {
+            if (completed.compareAndSet(false, true)) {
                 answer.failed("no response from " + to + " within " + timeout, true);
             }
         });
         Consumer<byte[]> receive = response -> {
-            if (reaches(to, from) && answered.compareAndSet(false, true)) {
+            if (canReach(to, from) && completed.compareAndSet(false, true)) {
                 expiry.cancel();
                 answer.received(response);
             }
         };
         Inbox inbox = inboxes.get(to);
-        if (inbox == null || !reaches(from, to) || !sameCluster(from, inbox)) {
-            reject(answered, expiry, answer, to);
+        if (inbox == null || !canReach(from, to) || !sameCluster(from, inbox)) {
+            reject(completed, expiry, answer, to);
             return;
         }
         try {
             (kind.control() ? inbox.control() : inbox.data())
                     .execute(() -> inbox.handler().handle(from, kind, request, receive));
         } catch (RejectedExecutionException stopped) {
-            reject(answered, expiry, answer, to);
+            reject(completed, expiry, answer, to);
         }
     }
 
@@ -99,20 +100,20 @@ public final class InProcessTransport implements RaftTransport {
                 && sender.identity().accepts(to.identity().claim());
     }
 
-    private static void reject(AtomicBoolean answered, Timers.Timeout expiry, Answer response, String to) {
-        if (answered.compareAndSet(false, true)) {
+    private static void reject(AtomicBoolean completed, Timers.Timeout expiry, ResponseCallback response, String to) {
+        if (completed.compareAndSet(false, true)) {
             expiry.cancel();
             response.failed("cannot reach " + to, false);
         }
     }
 
-    private boolean reaches(String from, String to) {
+    private boolean canReach(String from, String to) {
         return !isolated.contains(from) && !isolated.contains(to);
     }
 
     @Override
     public boolean connected(String from, String to) {
-        return inboxes.containsKey(to) && reaches(from, to);
+        return inboxes.containsKey(to) && canReach(from, to);
     }
 
     @Override

@@ -45,7 +45,7 @@ public final class LeadershipCheck {
         List<PeerId> others = new ArrayList<>(voters.all());
         others.remove(self);
         Round round = new Round(term, voters.ballot(), others.size());
-        round.agreed(self);
+        round.onAgreement(self);
         for (PeerId other : others) {
             transport.send(
                     Peers.memberId(self),
@@ -53,7 +53,7 @@ public final class LeadershipCheck {
                     RaftMessage.HEARTBEAT,
                     Confirmation.request(node.getGroupId(), self, other, term).toByteArray(),
                     timeout.get(),
-                    round.responseOf(other));
+                    round.callbackFor(other));
         }
         return round.result;
     }
@@ -72,7 +72,7 @@ public final class LeadershipCheck {
             this.outstanding = others;
         }
 
-        void agreed(PeerId voter) {
+        void onAgreement(PeerId voter) {
             boolean majority;
             synchronized (this) {
                 ballot.grant(voter);
@@ -83,7 +83,7 @@ public final class LeadershipCheck {
             }
         }
 
-        void heard() {
+        void onFinished() {
             boolean last;
             synchronized (this) {
                 outstanding--;
@@ -94,19 +94,19 @@ public final class LeadershipCheck {
             }
         }
 
-        RaftTransport.Answer responseOf(PeerId voter) {
-            return new RaftTransport.Answer() {
+        RaftTransport.ResponseCallback callbackFor(PeerId voter) {
+            return new RaftTransport.ResponseCallback() {
                 @Override
                 public void received(byte[] response) {
                     if (agrees(response)) {
-                        agreed(voter);
+                        onAgreement(voter);
                     }
-                    heard();
+                    onFinished();
                 }
 
                 @Override
                 public void failed(String reason, boolean timedOut) {
-                    heard();
+                    onFinished();
                 }
             };
         }

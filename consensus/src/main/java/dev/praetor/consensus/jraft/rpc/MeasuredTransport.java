@@ -21,10 +21,10 @@ public final class MeasuredTransport implements RaftTransport {
     private final RaftTransport transport;
     private final Metrics metrics;
     private final Map<String, Peer> peers = new ConcurrentHashMap<>();
-    private final Map<RaftMessage, Sample> served = new EnumMap<>(RaftMessage.class);
+    private final Map<RaftMessage, Sample> processingTimes = new EnumMap<>(RaftMessage.class);
     private final Sample contact;
     /** When this member last heard from another leader. Any leadership of its own began later. */
-    private volatile long followedNanos = System.nanoTime();
+    private volatile long lastFollowedNanos = System.nanoTime();
 
     /**
      * Each metric is emitted twice: with the peer as a label, and with the peer in the name. {@code contactNanos} is 0
@@ -37,19 +37,19 @@ public final class MeasuredTransport implements RaftTransport {
         this.transport = transport;
         this.metrics = metrics;
         contact = metrics.sample("raft.leader.lastContact");
-        served.put(RaftMessage.APPEND, metrics.sample("raft.rpc.appendEntries"));
-        served.put(RaftMessage.HEARTBEAT, metrics.sample("raft.rpc.processHeartbeat"));
-        served.put(RaftMessage.VOTE, metrics.sample("raft.rpc.requestVote"));
-        served.put(RaftMessage.INSTALL_SNAPSHOT, metrics.sample("raft.rpc.installSnapshot"));
+        processingTimes.put(RaftMessage.APPEND, metrics.sample("raft.rpc.appendEntries"));
+        processingTimes.put(RaftMessage.HEARTBEAT, metrics.sample("raft.rpc.processHeartbeat"));
+        processingTimes.put(RaftMessage.VOTE, metrics.sample("raft.rpc.requestVote"));
+        processingTimes.put(RaftMessage.INSTALL_SNAPSHOT, metrics.sample("raft.rpc.installSnapshot"));
     }
 
     private Peer peer(String id) {
         return peers.computeIfAbsent(
                 id,
                 _ -> new Peer(
-                        twice(metrics::sample, "raft.replication.appendEntries.rpc", id),
-                        twice(metrics::sample, "raft.replication.heartbeat", id),
-                        twice(metrics::counter, "raft.replication.appendEntries.logs", id),
+                        labelledAndNamed(metrics::sample, "raft.replication.appendEntries.rpc", id),
+                        labelledAndNamed(metrics::sample, "raft.replication.heartbeat", id),
+                        labelledAndNamed(metrics::counter, "raft.replication.appendEntries.logs", id),
                         new AtomicLong()));
     }
 
@@ -58,7 +58,7 @@ public final class MeasuredTransport implements RaftTransport {
         Sample of(String name, Label... labels);
     }
 
-    private static List<Sample> twice(MetricFactory factory, String name, String id) {
+    private static List<Sample> labelledAndNamed(MetricFactory factory, String name, String id) {
         return List.of(factory.of(name, new Label("peer_id", id)), factory.of(name + "." + id));
     }
 
@@ -66,17 +66,17 @@ public final class MeasuredTransport implements RaftTransport {
     public Registration serve(String memberId, ClusterIdentity identity, Handler handler) {
         return transport.serve(memberId, identity, new Handler() {
             @Override
-            public void handle(String from, RaftMessage kind, byte[] request, Consumer<byte[]> answer) {
-                Sample sample = served.get(kind);
+            public void handle(String from, RaftMessage kind, byte[] request, Consumer<byte[]> callback) {
+                Sample sample = processingTimes.get(kind);
                 long begin = System.nanoTime();
                 if (kind == RaftMessage.APPEND || kind == RaftMessage.HEARTBEAT) {
-                    followedNanos = begin;
+                    lastFollowedNanos = begin;
                 }
                 handler.handle(from, kind, request, response -> {
                     if (sample != null) {
                         sample.addSince(begin);
                     }
-                    answer.accept(response);
+                    callback.accept(response);
                 });
             }
 
@@ -93,7 +93,8 @@ public final class MeasuredTransport implements RaftTransport {
     }
 
     @Override
-    public void send(String from, String to, RaftMessage kind, byte[] request, Duration timeout, Answer response) {
+    public void send(
+            String from, String to, RaftMessage kind, byte[] request, Duration timeout, ResponseCallback response) {
         boolean timed = kind == RaftMessage.APPEND || kind == RaftMessage.HEARTBEAT;
         transport.send(from, to, kind, request, timeout, timed ? new Timed(response, peer(to), kind) : response);
     }
@@ -101,23 +102,23 @@ public final class MeasuredTransport implements RaftTransport {
     /**
      * Records the time since the last contact with a follower, ignoring contacts from before another member was leader.
      */
-    private void heard(Peer peer, boolean measured, long nowNanos) {
+    private void recordContact(Peer peer, boolean measured, long nowNanos) {
         long before = peer.contactNanos().getAndSet(nowNanos);
-        if (measured && before != 0 && before - followedNanos > 0) {
+        if (measured && before != 0 && before - lastFollowedNanos > 0) {
             contact.add((nowNanos - before) / 1e6);
         }
     }
 
     /** Times successful requests only, because the duration of a failure is not meaningful. */
-    private final class Timed implements Answer {
+    private final class Timed implements ResponseCallback {
 
-        private final Answer answer;
+        private final ResponseCallback callback;
         private final Peer peer;
         private final RaftMessage kind;
         private final long begin = System.nanoTime();
 
-        Timed(Answer response, Peer peer, RaftMessage kind) {
-            this.answer = response;
+        Timed(ResponseCallback response, Peer peer, RaftMessage kind) {
+            this.callback = response;
             this.peer = peer;
             this.kind = kind;
         }
@@ -126,13 +127,13 @@ public final class MeasuredTransport implements RaftTransport {
         public void received(byte[] response) {
             boolean heartbeat = kind == RaftMessage.HEARTBEAT;
             (heartbeat ? peer.heartbeats() : peer.requests()).forEach(sample -> sample.addSince(begin));
-            heard(peer, heartbeat, System.nanoTime());
-            answer.received(response);
+            recordContact(peer, heartbeat, System.nanoTime());
+            callback.received(response);
         }
 
         @Override
         public void failed(String reason, boolean timedOut) {
-            answer.failed(reason, timedOut);
+            callback.failed(reason, timedOut);
         }
     }
 

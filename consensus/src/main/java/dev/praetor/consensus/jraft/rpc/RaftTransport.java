@@ -28,7 +28,7 @@ public interface RaftTransport {
     }
 
     /** Receives the result of a request. Exactly one method is called, on the transport's threads. */
-    interface Answer {
+    interface ResponseCallback {
 
         void received(byte[] response);
 
@@ -51,7 +51,7 @@ public interface RaftTransport {
     Registration serve(String memberId, ClusterIdentity identity, Handler handler);
 
     /** Sends a request from a registered member to another member. */
-    void send(String from, String to, RaftMessage kind, byte[] request, Duration timeout, Answer response);
+    void send(String from, String to, RaftMessage kind, byte[] request, Duration timeout, ResponseCallback response);
 
     /** Reports the number of entries in the next request to a member, for metrics. */
     default void appending(String to, int entries) {}

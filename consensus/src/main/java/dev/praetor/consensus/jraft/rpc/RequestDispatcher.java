@@ -66,11 +66,11 @@ public final class RequestDispatcher implements RaftTransport.Handler {
         matching.handleRequest(context, request);
     }
 
-    private record Context(String from, Consumer<byte[]> answer) implements RpcContext {
+    private record Context(String from, Consumer<byte[]> responder) implements RpcContext {
 
         @Override
         public void sendResponse(Object response) {
-            answer.accept(ResponseEncoding.encode((Message) response));
+            responder.accept(ResponseEncoding.encode((Message) response));
         }
 
         /** Used only by JRaft's own AppendEntries processor, which is not installed. */

@@ -28,8 +28,8 @@ final class TransportClient implements RpcClient {
     private volatile @Nullable TransportOptions options;
 
     @Override
-    public boolean init(RpcOptions given) {
-        options = (TransportOptions) given;
+    public boolean init(RpcOptions rpcOptions) {
+        options = (TransportOptions) rpcOptions;
         return true;
     }
 
@@ -37,11 +37,11 @@ final class TransportClient implements RpcClient {
     public void shutdown() {}
 
     private TransportOptions options() {
-        TransportOptions known = options;
-        if (known == null) {
+        TransportOptions current = options;
+        if (current == null) {
             throw new IllegalStateException("not initialized");
         }
-        return known;
+        return current;
     }
 
     /**
@@ -118,7 +118,7 @@ final class TransportClient implements RpcClient {
             long timeoutMillis) {
         Message message = (Message) request;
         RaftMessage kind = RaftMessage.of(message);
-        RaftTransport.Answer answer = new RaftTransport.Answer() {
+        RaftTransport.ResponseCallback responseCallback = new RaftTransport.ResponseCallback() {
             @Override
             public void received(byte[] response) {
                 complete(callback, kind, response);
@@ -140,7 +140,7 @@ final class TransportClient implements RpcClient {
                         kind,
                         message.toByteArray(),
                         Duration.ofMillis(timeoutMillis),
-                        answer);
+                        responseCallback);
     }
 
     private static void complete(InvokeCallback callback, RaftMessage kind, byte[] response) {

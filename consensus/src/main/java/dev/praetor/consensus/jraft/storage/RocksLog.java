@@ -67,10 +67,10 @@ public final class RocksLog implements LogStorage {
         try {
             PrivateFiles.createDirectory(directory);
             WriteAheadFile.check(directory);
-            RocksDB opened = RocksDB.open(settings.options(), directory.toString());
-            database = opened;
+            RocksDB db = RocksDB.open(settings.options(), directory.toString());
+            database = db;
             PrivateFiles.restrictTree(directory);
-            check(opened);
+            check(db);
             written = getLastLogIndex() > 0;
         } catch (RocksDBException | IOException cause) {
             release();
@@ -84,8 +84,8 @@ public final class RocksLog implements LogStorage {
         }
     }
 
-    private void check(RocksDB opened) throws RocksDBException {
-        try (RocksIterator entries = opened.newIterator(settings.wholeLog())) {
+    private void check(RocksDB db) throws RocksDBException {
+        try (RocksIterator entries = db.newIterator(settings.totalOrderRead())) {
             long expected = -1;
             for (entries.seekToFirst(); entries.isValid(); entries.next()) {
                 long index = index(entries.key());
@@ -121,9 +121,9 @@ public final class RocksLog implements LogStorage {
         }
     }
 
-    private ConsensusStartException damaged(long index, String how) {
+    private ConsensusStartException damaged(long index, String reason) {
         return new ConsensusStartException(
-                "the Raft log in " + directory + " is damaged at entry " + index + ": " + how + REMEDY, null);
+                "the Raft log in " + directory + " is damaged at entry " + index + ": " + reason + REMEDY, null);
     }
 
     /** Returns whether anything was ever written to this log. Does no I/O. */
@@ -155,10 +155,10 @@ public final class RocksLog implements LogStorage {
     private void release() {
         lock.writeLock().lock();
         try {
-            RocksDB open = database;
-            if (open != null) {
+            RocksDB db = database;
+            if (db != null) {
                 database = null;
-                open.close();
+                db.close();
                 settings.close();
             }
         } finally {
@@ -167,18 +167,18 @@ public final class RocksLog implements LogStorage {
     }
 
     /** An operation on the open database. */
-    private interface Work<T> {
-        T run(RocksDB open) throws RocksDBException;
+    private interface Operation<T> {
+        T run(RocksDB db) throws RocksDBException;
     }
 
-    private <T> T with(String what, T otherwise, Work<T> work) {
+    private <T> T withDatabase(String action, T fallback, Operation<T> work) {
         lock.readLock().lock();
         try {
-            RocksDB open = database;
-            return open == null ? otherwise : work.run(open);
+            RocksDB db = database;
+            return db == null ? fallback : work.run(db);
         } catch (RocksDBException cause) {
-            fatal.fatal("cannot " + what + " the Raft log in " + directory + ": " + cause.getMessage(), cause);
-            return otherwise;
+            fatal.fatal("cannot " + action + " the Raft log in " + directory + ": " + cause.getMessage(), cause);
+            return fallback;
         } finally {
             lock.readLock().unlock();
         }
@@ -186,8 +186,8 @@ public final class RocksLog implements LogStorage {
 
     @Override
     public long getFirstLogIndex() {
-        return with("read", 1L, open -> {
-            try (RocksIterator entries = open.newIterator(settings.wholeLog())) {
+        return withDatabase("read", 1L, db -> {
+            try (RocksIterator entries = db.newIterator(settings.totalOrderRead())) {
                 entries.seekToFirst();
                 return entries.isValid() ? index(entries.key()) : 1L;
             }
@@ -196,8 +196,8 @@ public final class RocksLog implements LogStorage {
 
     @Override
     public long getLastLogIndex() {
-        return with("read", 0L, open -> {
-            try (RocksIterator entries = open.newIterator(settings.wholeLog())) {
+        return withDatabase("read", 0L, db -> {
+            try (RocksIterator entries = db.newIterator(settings.totalOrderRead())) {
                 entries.seekToLast();
                 return entries.isValid() ? index(entries.key()) : 0L;
             }
@@ -207,7 +207,7 @@ public final class RocksLog implements LogStorage {
     @Override
     @SuppressWarnings("NullAway") // JRaft expects null for a missing entry
     public LogEntry getEntry(long index) {
-        byte[] value = with("read", null, open -> open.get(key(index)));
+        byte[] value = withDatabase("read", null, db -> db.get(key(index)));
         return value == null ? null : decoder.decode(value);
     }
 
@@ -226,12 +226,12 @@ public final class RocksLog implements LogStorage {
     @Override
     public int appendEntries(List<LogEntry> added) {
         written = true;
-        return with("append to", 0, open -> {
+        return withDatabase("append to", 0, db -> {
             try (WriteBatch batch = new WriteBatch()) {
                 for (LogEntry entry : added) {
                     batch.put(key(entry.getId().getIndex()), encoder.encode(entry));
                 }
-                open.write(settings.synced(), batch);
+                db.write(settings.syncWrite(), batch);
             }
             return added.size();
         });
@@ -241,9 +241,9 @@ public final class RocksLog implements LogStorage {
     public boolean truncatePrefix(long firstIndexKept) {
         byte[] from = key(0);
         byte[] to = key(firstIndexKept);
-        return with("truncate", false, open -> {
-            open.deleteRange(from, to);
-            open.deleteFilesInRanges(open.getDefaultColumnFamily(), List.of(from, to), false);
+        return withDatabase("truncate", false, db -> {
+            db.deleteRange(from, to);
+            db.deleteFilesInRanges(db.getDefaultColumnFamily(), List.of(from, to), false);
             PrivateFiles.restrictTree(directory);
             return true;
         });
@@ -251,9 +251,9 @@ public final class RocksLog implements LogStorage {
 
     @Override
     public boolean truncateSuffix(long lastIndexKept) {
-        return with("truncate", false, open -> {
-            open.deleteRange(
-                    open.getDefaultColumnFamily(), settings.synced(), key(lastIndexKept + 1), key(Long.MAX_VALUE));
+        return withDatabase("truncate", false, db -> {
+            db.deleteRange(
+                    db.getDefaultColumnFamily(), settings.syncWrite(), key(lastIndexKept + 1), key(Long.MAX_VALUE));
             return true;
         });
     }
@@ -261,14 +261,14 @@ public final class RocksLog implements LogStorage {
     /** Restarts the log after an installed snapshot. JRaft needs an entry at the next index to find its position. */
     @Override
     public boolean reset(long nextIndex) {
-        LogEntry kept = getEntry(nextIndex);
-        LogEntry first = kept == null ? placeholder(nextIndex) : kept;
+        LogEntry existing = getEntry(nextIndex);
+        LogEntry first = existing == null ? placeholder(nextIndex) : existing;
         written = true;
-        return with("reset", false, open -> {
+        return withDatabase("reset", false, db -> {
             try (WriteBatch batch = new WriteBatch()) {
                 batch.deleteRange(key(0), key(Long.MAX_VALUE));
                 batch.put(key(nextIndex), encoder.encode(first));
-                open.write(settings.synced(), batch);
+                db.write(settings.syncWrite(), batch);
             }
             return true;
         });
@@ -276,8 +276,8 @@ public final class RocksLog implements LogStorage {
 
     /** Deletes all entries, once a snapshot covers them. */
     public void clear() {
-        with("reset", false, open -> {
-            open.deleteRange(open.getDefaultColumnFamily(), settings.synced(), key(0), key(Long.MAX_VALUE));
+        withDatabase("reset", false, db -> {
+            db.deleteRange(db.getDefaultColumnFamily(), settings.syncWrite(), key(0), key(Long.MAX_VALUE));
             return true;
         });
         configurations.clear();

@@ -20,8 +20,8 @@ final class RocksSettings implements AutoCloseable {
 
     private final LRUCache blockCache;
     private final Options options;
-    private final ReadOptions wholeLog;
-    private final WriteOptions synced;
+    private final ReadOptions totalOrderRead;
+    private final WriteOptions syncWrite;
 
     RocksSettings() {
         RocksDB.loadLibrary();
@@ -41,26 +41,26 @@ final class RocksSettings implements AutoCloseable {
                 .setKeepLogFileNum(2)
                 .setStatsDumpPeriodSec(0)
                 .setStatsPersistPeriodSec(0);
-        wholeLog = new ReadOptions().setTotalOrderSeek(true);
-        synced = new WriteOptions().setSync(true);
+        totalOrderRead = new ReadOptions().setTotalOrderSeek(true);
+        syncWrite = new WriteOptions().setSync(true);
     }
 
     Options options() {
         return options;
     }
 
-    ReadOptions wholeLog() {
-        return wholeLog;
+    ReadOptions totalOrderRead() {
+        return totalOrderRead;
     }
 
-    WriteOptions synced() {
-        return synced;
+    WriteOptions syncWrite() {
+        return syncWrite;
     }
 
     @Override
     public void close() {
-        synced.close();
-        wholeLog.close();
+        syncWrite.close();
+        totalOrderRead.close();
         options.close();
         blockCache.close();
     }

@@ -26,7 +26,7 @@ final class WriteAheadFile {
     private static final int MASK_DELTA = 0xa282ead8;
 
     /** The record types: a whole append, and its first and last fragments. */
-    private static final int WHOLE = 1;
+    private static final int FULL = 1;
 
     private static final int FIRST = 2;
     private static final int LAST = 4;
@@ -46,7 +46,7 @@ final class WriteAheadFile {
     static void check(Path directory) throws IOException {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*" + SUFFIX)) {
             for (Path file : files) {
-                long position = damage(file);
+                long position = findCorruption(file);
                 if (position >= 0) {
                     throw new DamagedException("checksum mismatch in " + file.getFileName() + " at byte " + position
                             + ", before other entries");
@@ -55,15 +55,15 @@ final class WriteAheadFile {
         }
     }
 
-    private static long damage(Path file) throws IOException {
+    private static long findCorruption(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             ByteBuffer mapped = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size());
-            return new WriteAheadFile(mapped).damage();
+            return new WriteAheadFile(mapped).findCorruption();
         }
     }
 
     /** Returns the offset of a corrupt record, or -1 if all records before the last append are intact. */
-    private long damage() {
+    private long findCorruption() {
         int position = 0;
         while (position < bytes.limit()) {
             if (BLOCK - position % BLOCK < HEADER) {
@@ -94,7 +94,7 @@ final class WriteAheadFile {
         }
         int type = bytes.get(position + HEADER - 1);
         int length = length(position);
-        if (type < WHOLE
+        if (type < FULL
                 || type > lastType
                 || position % BLOCK + HEADER + length > BLOCK
                 || position + HEADER + length > bytes.limit()) {

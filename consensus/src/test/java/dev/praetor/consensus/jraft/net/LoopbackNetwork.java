@@ -45,7 +45,7 @@ public final class LoopbackNetwork implements AutoCloseable {
     private final Map<String, String> addresses = new ConcurrentHashMap<>();
     private final Map<String, Channel> listeners = new ConcurrentHashMap<>();
     private final Set<String> isolated = ConcurrentHashMap.newKeySet();
-    private final Set<Cut> cuts = ConcurrentHashMap.newKeySet();
+    private final Set<PartitionHandler> partitionHandlers = ConcurrentHashMap.newKeySet();
 
     /** Returns a member's address, or an empty string if it has never listened. */
     public String address(String memberId) {
@@ -124,7 +124,7 @@ public final class LoopbackNetwork implements AutoCloseable {
                 .group(loop)
                 .channel(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
                 .option(ChannelOption.TCP_NODELAY, true)
-                .handler(new Cut(from, to))
+                .handler(new PartitionHandler(from, to))
                 .connect(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
         connecting.addListener(done -> {
             if (!connecting.isSuccess()) {
@@ -148,11 +148,11 @@ public final class LoopbackNetwork implements AutoCloseable {
     /** Undoes every {@link #isolate}. */
     public void heal() {
         isolated.clear();
-        cuts.forEach(Cut::release);
+        partitionHandlers.forEach(PartitionHandler::release);
     }
 
     /** Buffers traffic in both directions while either end is isolated. Installed at the dialing end. */
-    private final class Cut extends io.netty.channel.ChannelDuplexHandler {
+    private final class PartitionHandler extends io.netty.channel.ChannelDuplexHandler {
 
         private final String from;
         private final String to;
@@ -160,24 +160,24 @@ public final class LoopbackNetwork implements AutoCloseable {
         private final List<Object> outgoing = new ArrayList<>();
         private ChannelHandlerContext context;
 
-        Cut(String from, String to) {
+        PartitionHandler(String from, String to) {
             this.from = from;
             this.to = to;
         }
 
-        private boolean holds() {
+        private boolean isPartitioned() {
             return isolated.contains(from) || isolated.contains(to);
         }
 
         @Override
         public void handlerAdded(ChannelHandlerContext added) {
             context = added;
-            cuts.add(this);
+            partitionHandlers.add(this);
         }
 
         @Override
         public void channelRead(ChannelHandlerContext reading, Object message) {
-            if (holds() || !incoming.isEmpty()) {
+            if (isPartitioned() || !incoming.isEmpty()) {
                 incoming.add(message);
                 return;
             }
@@ -186,7 +186,7 @@ public final class LoopbackNetwork implements AutoCloseable {
 
         @Override
         public void write(ChannelHandlerContext writing, Object message, io.netty.channel.ChannelPromise promise) {
-            if (holds() || !outgoing.isEmpty()) {
+            if (isPartitioned() || !outgoing.isEmpty()) {
                 outgoing.add(message);
                 return;
             }
@@ -195,7 +195,7 @@ public final class LoopbackNetwork implements AutoCloseable {
 
         @Override
         public void channelInactive(ChannelHandlerContext closed) {
-            cuts.remove(this);
+            partitionHandlers.remove(this);
             incoming.forEach(ReferenceCountUtil::release);
             outgoing.forEach(ReferenceCountUtil::release);
             incoming.clear();

@@ -63,29 +63,29 @@ class NetworkTransportTest {
         response.accept((from + " " + kind + " " + text(request)).getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void nothing(String from, RaftMessage kind, byte[] request, Consumer<byte[]> response) {}
+    private static void ignore(String from, RaftMessage kind, byte[] request, Consumer<byte[]> response) {}
 
     private static String text(byte[] bytes) {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
     /** The response to a request, or the error. */
-    private static final class Outcome implements RaftTransport.Answer {
+    private static final class Outcome implements RaftTransport.ResponseCallback {
 
-        private final CompletableFuture<String> what = new CompletableFuture<>();
+        private final CompletableFuture<String> result = new CompletableFuture<>();
 
         @Override
         public void received(byte[] response) {
-            what.complete(text(response));
+            result.complete(text(response));
         }
 
         @Override
         public void failed(String reason, boolean timedOut) {
-            what.complete((timedOut ? "late: " : "failed: ") + reason);
+            result.complete((timedOut ? "late: " : "failed: ") + reason);
         }
 
         String get() {
-            return what.orTimeout(60, TimeUnit.SECONDS).join();
+            return result.orTimeout(60, TimeUnit.SECONDS).join();
         }
     }
 
@@ -112,7 +112,7 @@ class NetworkTransportTest {
             seen.add(text(request));
             response.accept(request);
         });
-        NetworkTransport a = member("a", NetworkTransportTest::nothing);
+        NetworkTransport a = member("a", NetworkTransportTest::ignore);
         List<Outcome> outcomes = new ArrayList<>();
         List<String> sent = new ArrayList<>();
         for (int number = 0; number < 1_000; number++) {
@@ -133,7 +133,7 @@ class NetworkTransportTest {
             }
             response.accept(request);
         });
-        NetworkTransport a = member("a", NetworkTransportTest::nothing);
+        NetworkTransport a = member("a", NetworkTransportTest::ignore);
         String big = "x".repeat(4 << 20);
         List<Outcome> data = new ArrayList<>();
         for (int number = 0; number < 10; number++) {
@@ -245,7 +245,7 @@ class NetworkTransportTest {
         return new RawClient(socket, socket.getOutputStream(), new DataInputStream(socket.getInputStream()));
     }
 
-    private static byte[] greeting(int version) {
+    private static byte[] handshakeRequest(int version) {
         ByteBuf out = Unpooled.buffer();
         out.writeInt(0);
         new HandshakeRequest(version, Lane.DATA, new ClusterIdentity.Claim(CLUSTER, List.of()), "dc1", "stranger", "b")
@@ -256,7 +256,7 @@ class NetworkTransportTest {
         return bytes;
     }
 
-    private static HandshakeResponse welcome(DataInputStream in) throws IOException {
+    private static HandshakeResponse readHandshakeResponse(DataInputStream in) throws IOException {
         return HandshakeResponse.read(Unpooled.wrappedBuffer(in.readNBytes(in.readInt())));
     }
 
@@ -264,8 +264,8 @@ class NetworkTransportTest {
     void rejectsAnotherProtocolVersionAndNamesBoth() throws IOException, InterruptedException {
         member("b", NetworkTransportTest::echo);
         try (RawClient client = connect("b")) {
-            client.out().write(greeting(9));
-            assertThat(welcome(client.in()).rejection())
+            client.out().write(handshakeRequest(9));
+            assertThat(readHandshakeResponse(client.in()).rejection())
                     .isEqualTo("version 9 of the Raft transport protocol is not the supported version 1");
             assertThat(client.in().read()).isEqualTo(-1);
         }
@@ -280,8 +280,8 @@ class NetworkTransportTest {
             assertThat(client.in().read()).isEqualTo(-1);
         }
         try (RawClient client = connect("b")) {
-            client.out().write(greeting(1));
-            assertThat(welcome(client.in()).rejection()).isEmpty();
+            client.out().write(handshakeRequest(1));
+            assertThat(readHandshakeResponse(client.in()).rejection()).isEmpty();
             client.out().write(new byte[] {0x7f, 0, 0, 0, 1});
             assertThat(client.in().read()).isEqualTo(-1);
         }
@@ -300,11 +300,11 @@ class NetworkTransportTest {
         });
         for (int round = 0; round < 300; round++) {
             try (RawClient client = connect("b")) {
-                byte[] greeting = greeting(1);
+                byte[] handshake = handshakeRequest(1);
                 if (random.nextBoolean()) {
-                    greeting[random.nextInt(greeting.length)] ^= (byte) (1 << random.nextInt(8));
+                    handshake[random.nextInt(handshake.length)] ^= (byte) (1 << random.nextInt(8));
                 }
-                client.out().write(greeting);
+                client.out().write(handshake);
                 byte[] noise = new byte[random.nextInt(200)];
                 random.nextBytes(noise);
                 if (noise.length > 6 && random.nextBoolean()) {
@@ -354,7 +354,7 @@ class NetworkTransportTest {
                 closed.add(from);
             }
         });
-        NetworkTransport a = member("a", NetworkTransportTest::nothing);
+        NetworkTransport a = member("a", NetworkTransportTest::ignore);
         assertThat(call(a, "a", "b", RaftMessage.APPEND, "1").get()).isEqualTo("1");
         assertThat(call(a, "a", "b", RaftMessage.HEARTBEAT, "2").get()).isEqualTo("2");
         a.close();

@@ -62,7 +62,7 @@ class PortDialerTest {
 
     private static String call(NetworkTransport from, RaftMessage kind) {
         CompletableFuture<String> outcome = new CompletableFuture<>();
-        from.send("a", "b", kind, new byte[0], Duration.ofSeconds(20), new RaftTransport.Answer() {
+        from.send("a", "b", kind, new byte[0], Duration.ofSeconds(20), new RaftTransport.ResponseCallback() {
             @Override
             public void received(byte[] response) {
                 outcome.complete(new String(response, StandardCharsets.UTF_8));

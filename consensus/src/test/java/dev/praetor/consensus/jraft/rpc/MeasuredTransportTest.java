@@ -24,22 +24,25 @@ class MeasuredTransportTest {
             RaftTransport transport = new MeasuredTransport(new InProcessTransport(timers), metrics);
             for (String id : List.of("a", "b")) {
                 transport.serve(
-                        id, new ClusterIdentity("x", _ -> {}), (from, kind, request, answer) -> answer.accept(request));
+                        id,
+                        new ClusterIdentity("x", _ -> {}),
+                        (from, kind, request, responder) -> responder.accept(request));
             }
             transport.appending("b", 3);
-            CountDownLatch answered = new CountDownLatch(3);
+            CountDownLatch responded = new CountDownLatch(3);
             for (RaftMessage kind : List.of(RaftMessage.APPEND, RaftMessage.HEARTBEAT, RaftMessage.HEARTBEAT)) {
-                transport.send("a", "b", kind, new byte[0], Duration.ofSeconds(20), new RaftTransport.Answer() {
-                    @Override
-                    public void received(byte[] response) {
-                        answered.countDown();
-                    }
+                transport.send(
+                        "a", "b", kind, new byte[0], Duration.ofSeconds(20), new RaftTransport.ResponseCallback() {
+                            @Override
+                            public void received(byte[] response) {
+                                responded.countDown();
+                            }
 
-                    @Override
-                    public void failed(String reason, boolean timedOut) {}
-                });
+                            @Override
+                            public void failed(String reason, boolean timedOut) {}
+                        });
             }
-            assertThat(answered.await(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(responded.await(60, TimeUnit.SECONDS)).isTrue();
             assertThat(new String(metrics.json(), StandardCharsets.UTF_8))
                     .contains(
                             "consul.raft.replication.appendEntries.rpc.b",

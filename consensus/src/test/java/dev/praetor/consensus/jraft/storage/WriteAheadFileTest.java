@@ -53,7 +53,7 @@ class WriteAheadFileTest {
                 open.put(synced, new byte[] {(byte) number}, value);
                 ends.add(Math.toIntExact(Files.size(log)));
             }
-            fillABlockUpToAFewBytes(open, synced, log);
+            almostFillBlock(open, synced, log);
             written = Files.readAllBytes(log);
             file = directory.resolve("checked").resolve(log.getFileName());
         }
@@ -61,8 +61,7 @@ class WriteAheadFileTest {
     }
 
     /** Leaves too little room for a header, so that the next record starts in the next block. */
-    private void fillABlockUpToAFewBytes(RocksDB open, WriteOptions synced, Path log)
-            throws RocksDBException, IOException {
+    private void almostFillBlock(RocksDB open, WriteOptions synced, Path log) throws RocksDBException, IOException {
         // Measure the overhead of a value of a few hundred bytes.
         int before = Math.toIntExact(Files.size(log));
         open.put(synced, new byte[] {100}, new byte[300]);
@@ -119,19 +118,19 @@ class WriteAheadFileTest {
     /** The reported offset must not be past the corrupt byte. */
     @Test
     void rejectsAFlippedBitBeforeTheLastAppendAndNamesTheOffset() throws IOException {
-        int lastBegins = ends.get(ends.size() - 2);
-        for (int position = 0; position < lastBegins; position += position < 500 ? 1 : 2_003) {
-            rejects(position, 1 << (position % 8));
+        int lastAppendStart = ends.get(ends.size() - 2);
+        for (int position = 0; position < lastAppendStart; position += position < 500 ? 1 : 2_003) {
+            assertRejected(position, 1 << (position % 8));
         }
         for (int end : ends.subList(0, ends.size() - 1)) {
-            for (int position = Math.max(0, end - 15); position < Math.min(lastBegins, end + 15); position++) {
-                rejects(position, 0x5a);
+            for (int position = Math.max(0, end - 15); position < Math.min(lastAppendStart, end + 15); position++) {
+                assertRejected(position, 0x5a);
             }
         }
     }
 
-    private void rejects(int position, int flip) throws IOException {
-        if (isFiller(position)) {
+    private void assertRejected(int position, int flip) throws IOException {
+        if (isPadding(position)) {
             return;
         }
         byte[] damaged = written.clone();
@@ -141,15 +140,16 @@ class WriteAheadFileTest {
                 .isInstanceOf(WriteAheadFile.DamagedException.class)
                 .hasMessageMatching(
                         "checksum mismatch in " + file.getFileName() + " at byte \\d+, before other entries")
-                .satisfies(refused -> assertThat(named(refused.getMessage())).isLessThanOrEqualTo(position));
+                .satisfies(
+                        error -> assertThat(reportedOffset(error.getMessage())).isLessThanOrEqualTo(position));
     }
 
-    private static int named(String message) {
+    private static int reportedOffset(String message) {
         return Integer.parseInt(message.replaceAll(".* at byte (\\d+),.*", "$1"));
     }
 
     /** Returns whether a byte is padding at the end of a block, where no header fits. */
-    private boolean isFiller(int position) {
+    private boolean isPadding(int position) {
         int blockEnd = (position / BLOCK + 1) * BLOCK;
         for (int end : ends) {
             if (end <= position && blockEnd - end < 7 && blockEnd > end) {
@@ -162,8 +162,8 @@ class WriteAheadFileTest {
     /** The last append may be unacknowledged, so any corruption in it is tolerated. */
     @Test
     void acceptsAnyCorruptionInTheLastAppend() throws IOException {
-        int lastBegins = ends.get(ends.size() - 2);
-        for (int position = lastBegins; position < written.length; position += 997) {
+        int lastAppendStart = ends.get(ends.size() - 2);
+        for (int position = lastAppendStart; position < written.length; position += 997) {
             byte[] damaged = written.clone();
             damaged[position] ^= 0x11;
             check(damaged);

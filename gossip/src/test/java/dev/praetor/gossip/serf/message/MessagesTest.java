@@ -89,7 +89,7 @@ class MessagesTest {
                 continue;
             }
             try {
-                again(damaged);
+                reencode(damaged);
             } catch (MsgpackException expected) {
                 assertThat(expected.getMessage()).isNotEmpty();
             }
@@ -126,18 +126,18 @@ class MessagesTest {
 
     /** Go encodes maps in random order (row 1.5), so the bytes may differ only in the order of map entries. */
     private static void assertSame(String name, byte[] message) throws IOException {
-        byte[] again = again(message);
-        if (Arrays.equals(message, again)) {
+        byte[] reencoded = reencode(message);
+        if (Arrays.equals(message, reencoded)) {
             return;
         }
-        assertThat(again).as(name).hasSize(message.length);
-        assertThat(hasMapOfText(message))
+        assertThat(reencoded).as(name).hasSize(message.length);
+        assertThat(containsStringMap(message))
                 .as(name + " " + HexFormat.of().formatHex(message))
                 .isTrue();
-        assertThat(value(again)).as(name).isEqualTo(value(message));
+        assertThat(value(reencoded)).as(name).isEqualTo(value(message));
     }
 
-    private static boolean hasMapOfText(byte[] message) {
+    private static boolean containsStringMap(byte[] message) {
         return MessageType.of(message) == MessageType.PUSH_PULL
                 || MessageType.of(message) == MessageType.CONFLICT_RESPONSE;
     }
@@ -153,17 +153,17 @@ class MessagesTest {
         return fields;
     }
 
-    private static byte[] again(byte[] message) {
+    private static byte[] reencode(byte[] message) {
         return switch (Objects.requireNonNull(MessageType.of(message))) {
-            case LEAVE -> again(message, LeaveIntentCodec.INSTANCE);
-            case JOIN -> again(message, JoinIntentCodec.INSTANCE);
+            case LEAVE -> reencode(message, LeaveIntentCodec.INSTANCE);
+            case JOIN -> reencode(message, JoinIntentCodec.INSTANCE);
             case PUSH_PULL -> SharedState.decode(message).encode();
-            case USER_EVENT -> again(message, EventMessageCodec.INSTANCE);
-            case QUERY -> again(message, QueryMessageCodec.INSTANCE);
-            case QUERY_RESPONSE -> again(message, QueryResponseCodec.INSTANCE);
+            case USER_EVENT -> reencode(message, EventMessageCodec.INSTANCE);
+            case QUERY -> reencode(message, QueryMessageCodec.INSTANCE);
+            case QUERY_RESPONSE -> reencode(message, QueryResponseCodec.INSTANCE);
             case CONFLICT_RESPONSE -> conflict(message);
-            case KEY_REQUEST -> again(message, KeyRequestCodec.INSTANCE);
-            case KEY_RESPONSE -> again(message, KeyResponseCodec.INSTANCE);
+            case KEY_REQUEST -> reencode(message, KeyRequestCodec.INSTANCE);
+            case KEY_RESPONSE -> reencode(message, KeyResponseCodec.INSTANCE);
             case RELAY -> {
                 Messages.Relayed relayed = Messages.decodeRelay(message);
                 yield Messages.encodeRelay(relayed.header(), relayed.message());
@@ -175,10 +175,10 @@ class MessagesTest {
         if (message.length > 1 && message[1] == (byte) 0xc0) {
             return message.clone();
         }
-        return again(message, MemberRecordCodec.INSTANCE);
+        return reencode(message, MemberRecordCodec.INSTANCE);
     }
 
-    private static <T> byte[] again(byte[] message, Codec<T> codec) {
+    private static <T> byte[] reencode(byte[] message, Codec<T> codec) {
         return Messages.encode(Objects.requireNonNull(MessageType.of(message)), Messages.decode(message, codec), codec);
     }
 }

@@ -65,13 +65,13 @@ final class KvHistories {
 
     private KvCall call() {
         String key = key();
-        KvEntry held = store.get(key);
+        KvEntry current = store.get(key);
         return switch (random.nextInt(12)) {
             case 0, 1, 2 -> new KvCall.Get("g", key);
             case 3 -> new KvCall.ListGroup("g");
             case 4, 5, 6 -> new KvCall.Put("g", key, value());
-            case 7, 8 -> new KvCall.Swap("g", key, random.nextInt(4) == 0 ? null : held, value());
-            case 9 -> held == null ? new KvCall.Delete("g", key) : new KvCall.DeleteSwap("g", key, held);
+            case 7, 8 -> new KvCall.Swap("g", key, random.nextInt(4) == 0 ? null : current, value());
+            case 9 -> current == null ? new KvCall.Delete("g", key) : new KvCall.DeleteSwap("g", key, current);
             case 10 -> new KvCall.Delete("g", key);
             default -> new KvCall.Transaction("g", steps());
         };
@@ -81,18 +81,18 @@ final class KvHistories {
         List<KvCall.Step> steps = new ArrayList<>();
         for (int key = 0; key < keys; key++) {
             String name = "k" + key;
-            KvEntry held = store.get(name);
+            KvEntry current = store.get(name);
             switch (random.nextInt(6)) {
                 case 0 -> steps.add(new KvCall.Step.Read(name));
                 case 1 -> steps.add(new KvCall.Step.Write(name, value()));
                 case 2 -> {
-                    if (held != null) {
-                        steps.add(new KvCall.Step.WriteIf(name, held, value()));
+                    if (current != null) {
+                        steps.add(new KvCall.Step.WriteIf(name, current, value()));
                     }
                 }
                 case 3 -> {
-                    if (held != null) {
-                        steps.add(new KvCall.Step.Check(name, held));
+                    if (current != null) {
+                        steps.add(new KvCall.Step.Check(name, current));
                     }
                 }
                 case 4 -> steps.add(new KvCall.Step.Remove(name));
@@ -116,40 +116,40 @@ final class KvHistories {
                 yield new KvResponse.Done();
             }
             case KvCall.Swap swap -> {
-                boolean fits = same(store.get(swap.key()), swap.expected());
-                if (fits) {
+                boolean matches = same(store.get(swap.key()), swap.expected());
+                if (matches) {
                     store.put(swap.key(), new KvEntry(swap.value(), index));
                 }
-                yield new KvResponse.Swapped(fits);
+                yield new KvResponse.Swapped(matches);
             }
             case KvCall.DeleteSwap swap -> {
-                KvEntry held = store.get(swap.key());
-                boolean fits = held == null || same(held, swap.expected());
-                if (fits) {
+                KvEntry current = store.get(swap.key());
+                boolean matches = current == null || same(current, swap.expected());
+                if (matches) {
                     store.remove(swap.key());
                 }
-                yield new KvResponse.Swapped(fits);
+                yield new KvResponse.Swapped(matches);
             }
             case KvCall.Transaction transaction -> transact(transaction);
         };
     }
 
-    private static boolean same(@Nullable KvEntry held, @Nullable KvEntry expected) {
-        return (held == null ? 0 : held.index()) == (expected == null ? 0 : expected.index());
+    private static boolean same(@Nullable KvEntry current, @Nullable KvEntry expected) {
+        return (current == null ? 0 : current.index()) == (expected == null ? 0 : expected.index());
     }
 
     private KvResponse transact(KvCall.Transaction transaction) {
         Map<String, KvEntry> before = new TreeMap<>(store);
         Map<String, KvEntry> responses = new TreeMap<>();
         for (KvCall.Step step : transaction.steps()) {
-            KvEntry held = store.get(step.key());
-            boolean fits = switch (step) {
-                case KvCall.Step.Read _ -> held != null;
-                case KvCall.Step.WriteIf write -> same(held, write.expected());
-                case KvCall.Step.Check check -> same(held, check.expected());
+            KvEntry current = store.get(step.key());
+            boolean matches = switch (step) {
+                case KvCall.Step.Read _ -> current != null;
+                case KvCall.Step.WriteIf write -> same(current, write.expected());
+                case KvCall.Step.Check check -> same(current, check.expected());
                 case KvCall.Step.Write _, KvCall.Step.Remove _ -> true;
             };
-            if (!fits) {
+            if (!matches) {
                 store.clear();
                 store.putAll(before);
                 return new KvResponse.RolledBack();

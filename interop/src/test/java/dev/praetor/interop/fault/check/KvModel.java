@@ -35,22 +35,22 @@ public record KvModel(Map<String, Long> indexes) implements Model<KvModel.State,
     }
 
     @Override
-    public KvModel informed(List<Operation<KvCall, KvResponse>> history) {
+    public KvModel withHistory(List<Operation<KvCall, KvResponse>> history) {
         Map<String, Long> known = new HashMap<>();
         for (Operation<KvCall, KvResponse> operation : history) {
             switch (operation.output()) {
                 case KvResponse.Found(Optional<KvEntry> entry) ->
-                    entry.ifPresent(shown -> known.putIfAbsent(shown.value(), shown.index()));
-                case KvResponse.Listed(Map<String, KvEntry> entries) -> learn(known, entries);
-                case KvResponse.Committed(Map<String, KvEntry> entries) -> learn(known, entries);
+                    entry.ifPresent(observed -> known.putIfAbsent(observed.value(), observed.index()));
+                case KvResponse.Listed(Map<String, KvEntry> entries) -> collectIndexes(known, entries);
+                case KvResponse.Committed(Map<String, KvEntry> entries) -> collectIndexes(known, entries);
                 case null, default -> {}
             }
         }
         return new KvModel(known);
     }
 
-    private static void learn(Map<String, Long> known, Map<String, KvEntry> entries) {
-        entries.values().forEach(shown -> known.putIfAbsent(shown.value(), shown.index()));
+    private static void collectIndexes(Map<String, Long> known, Map<String, KvEntry> entries) {
+        entries.values().forEach(observed -> known.putIfAbsent(observed.value(), observed.index()));
     }
 
     @Override
@@ -64,7 +64,7 @@ public record KvModel(Map<String, Long> indexes) implements Model<KvModel.State,
     }
 
     @Override
-    public boolean idle(KvCall call, @Nullable KvResponse response) {
+    public boolean isReadOnly(KvCall call, @Nullable KvResponse response) {
         return switch (call) {
             case KvCall.Get _, KvCall.ListGroup _ -> true;
             case KvCall.Transaction transaction ->
@@ -80,17 +80,17 @@ public record KvModel(Map<String, Long> indexes) implements Model<KvModel.State,
     public @Nullable State step(State state, KvCall call, @Nullable KvResponse response) {
         return switch (call) {
             case KvCall.Get get -> {
-                boolean fits = !(response instanceof KvResponse.Found(Optional<KvEntry> entry))
+                boolean valid = !(response instanceof KvResponse.Found(Optional<KvEntry> entry))
                         || Objects.equals(state.keys().get(get.key()), entry.orElse(null));
-                yield fits ? state : null;
+                yield valid ? state : null;
             }
             case KvCall.ListGroup _ -> {
-                boolean fits = !(response instanceof KvResponse.Listed(Map<String, KvEntry> entries))
+                boolean valid = !(response instanceof KvResponse.Listed(Map<String, KvEntry> entries))
                         || state.keys().equals(entries);
-                yield fits ? state : null;
+                yield valid ? state : null;
             }
             case KvCall.Put put -> set(state, put.key(), put.value(), state.floor());
-            case KvCall.Delete delete -> removed(state, delete.key());
+            case KvCall.Delete delete -> remove(state, delete.key());
             case KvCall.Swap swap ->
                 matches(state, swap.key(), swap.expected())
                         ? swapped(true, response, set(state, swap.key(), swap.value(), state.floor()))
@@ -98,14 +98,14 @@ public record KvModel(Map<String, Long> indexes) implements Model<KvModel.State,
             case KvCall.DeleteSwap swap ->
                 // Deleting an absent key succeeds regardless of the index (http-api.md row 86).
                 !state.keys().containsKey(swap.key()) || matches(state, swap.key(), swap.expected())
-                        ? swapped(true, response, removed(state, swap.key()))
+                        ? swapped(true, response, remove(state, swap.key()))
                         : swapped(false, response, state);
             case KvCall.Transaction transaction -> transact(state, transaction, response);
         };
     }
 
-    private static @Nullable State swapped(boolean fits, @Nullable KvResponse response, @Nullable State after) {
-        return response instanceof KvResponse.Swapped(boolean done) && done != fits ? null : after;
+    private static @Nullable State swapped(boolean valid, @Nullable KvResponse response, @Nullable State after) {
+        return response instanceof KvResponse.Swapped(boolean done) && done != valid ? null : after;
     }
 
     /** Returns null if the write's index is known and is not higher than those of earlier writes. */
@@ -119,7 +119,7 @@ public record KvModel(Map<String, Long> indexes) implements Model<KvModel.State,
         return new State(keys, Math.max(state.floor(), index));
     }
 
-    private static State removed(State state, String key) {
+    private static State remove(State state, String key) {
         if (!state.keys().containsKey(key)) {
             return state;
         }
@@ -130,13 +130,13 @@ public record KvModel(Map<String, Long> indexes) implements Model<KvModel.State,
 
     /** Compares values, which are unique, because the index may be unknown. */
     private static boolean matches(State state, String key, @Nullable KvEntry expected) {
-        KvEntry held = state.keys().get(key);
-        return Objects.equals(held == null ? null : held.value(), expected == null ? null : expected.value());
+        KvEntry current = state.keys().get(key);
+        return Objects.equals(current == null ? null : current.value(), expected == null ? null : expected.value());
     }
 
     private @Nullable State transact(State before, KvCall.Transaction transaction, @Nullable KvResponse response) {
-        boolean fits = transaction.steps().stream().allMatch(step -> fits(before, step));
-        if (!fits) {
+        boolean valid = transaction.steps().stream().allMatch(step -> preconditionHolds(before, step));
+        if (!valid) {
             return response instanceof KvResponse.Committed ? null : before;
         }
         if (response instanceof KvResponse.RolledBack) {
@@ -144,7 +144,7 @@ public record KvModel(Map<String, Long> indexes) implements Model<KvModel.State,
         }
         State state = before;
         for (KvCall.Step step : transaction.steps()) {
-            State after = take(state, step, before.floor());
+            State after = applyStep(state, step, before.floor());
             if (after == null) {
                 return null;
             }
@@ -152,15 +152,15 @@ public record KvModel(Map<String, Long> indexes) implements Model<KvModel.State,
         }
         if (response instanceof KvResponse.Committed(Map<String, KvEntry> entries)) {
             Map<String, KvEntry> now = state.keys();
-            boolean notified = entries.entrySet().stream()
+            boolean responseMatches = entries.entrySet().stream()
                     .allMatch(entry -> entry.getValue().equals(now.get(entry.getKey())));
-            return notified ? state : null;
+            return responseMatches ? state : null;
         }
         return state;
     }
 
     /** A key appears in at most one step of a transaction, so every step can be checked against the initial state. */
-    private static boolean fits(State before, KvCall.Step step) {
+    private static boolean preconditionHolds(State before, KvCall.Step step) {
         return switch (step) {
             case KvCall.Step.Read read -> before.keys().containsKey(read.key());
             case KvCall.Step.WriteIf write -> matches(before, write.key(), write.expected());
@@ -169,17 +169,17 @@ public record KvModel(Map<String, Long> indexes) implements Model<KvModel.State,
         };
     }
 
-    private @Nullable State take(State state, KvCall.Step step, long floor) {
+    private @Nullable State applyStep(State state, KvCall.Step step, long floor) {
         return switch (step) {
             case KvCall.Step.Write write -> set(state, write.key(), write.value(), floor);
             case KvCall.Step.WriteIf write -> set(state, write.key(), write.value(), floor);
-            case KvCall.Step.Remove remove -> removed(state, remove.key());
+            case KvCall.Step.Remove remove -> remove(state, remove.key());
             case KvCall.Step.Read _, KvCall.Step.Check _ -> state;
         };
     }
 
     @Override
-    public boolean concerns(Operation<KvCall, KvResponse> operation, KvCall write) {
+    public boolean dependsOn(Operation<KvCall, KvResponse> operation, KvCall write) {
         if (operation.input() instanceof KvCall.ListGroup) {
             return true;
         }

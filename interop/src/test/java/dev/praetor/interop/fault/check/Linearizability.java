@@ -24,10 +24,10 @@ public record Linearizability<S, I, O>(Model<S, I, O> model, Duration limit) {
 
     /** Checks a history and returns verdicts only for the parts that are not linearizable or are undecided. */
     public List<Verdict<I, O>> check(List<Operation<I, O>> history) {
-        Linearizability<S, I, O> informed = new Linearizability<>(model.informed(history), limit);
+        Linearizability<S, I, O> checker = new Linearizability<>(model.withHistory(history), limit);
         List<Verdict<I, O>> verdicts = new ArrayList<>();
         parts(history).forEach((part, operations) -> {
-            Verdict<I, O> verdict = informed.checkPart(part, operations);
+            Verdict<I, O> verdict = checker.checkPart(part, operations);
             if (!(verdict instanceof Verdict.Linearizable)) {
                 verdicts.add(verdict);
             }
@@ -55,10 +55,10 @@ public record Linearizability<S, I, O>(Model<S, I, O> model, Duration limit) {
             case FOUND -> new Verdict.Linearizable<>();
             case GIVEN_UP -> new Verdict.Undecided<>(part, operations.size(), search.states());
             case NONE -> {
-                List<Operation<I, O>> kept = new Reduction<>(this, operations).run();
-                Search<S, I, O> last = search(kept, QUICK, QUICK_STATES);
+                List<Operation<I, O>> counterexample = new Reduction<>(this, operations).run();
+                Search<S, I, O> last = search(counterexample, QUICK, QUICK_STATES);
                 last.run();
-                yield new Verdict.Violation<>(part, kept, last.longest());
+                yield new Verdict.Violation<>(part, counterexample, last.longest());
             }
         };
     }
@@ -68,7 +68,7 @@ public record Linearizability<S, I, O>(Model<S, I, O> model, Duration limit) {
     }
 
     /** Returns whether a short search proves that no valid order exists. Returns false if the search gives up. */
-    boolean quicklyBroken(List<Operation<I, O>> operations) {
+    boolean quickSearchFindsViolation(List<Operation<I, O>> operations) {
         return search(operations, QUICK, QUICK_STATES).run() == Search.End.NONE;
     }
 }

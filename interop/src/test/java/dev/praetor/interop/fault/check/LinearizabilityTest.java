@@ -25,8 +25,9 @@ final class LinearizabilityTest {
         return new Operation<>(1, new KvCall.Put("g", "k", value), new KvResponse.Done(), from, to);
     }
 
-    private static Operation<KvCall, KvResponse> get(long from, long to, @Nullable KvEntry shown) {
-        return new Operation<>(2, new KvCall.Get("g", "k"), new KvResponse.Found(Optional.ofNullable(shown)), from, to);
+    private static Operation<KvCall, KvResponse> get(long from, long to, @Nullable KvEntry observed) {
+        return new Operation<>(
+                2, new KvCall.Get("g", "k"), new KvResponse.Found(Optional.ofNullable(observed)), from, to);
     }
 
     private static Operation<KvCall, KvResponse> swap(
@@ -129,14 +130,14 @@ final class LinearizabilityTest {
         Operation<KvCall, KvResponse> half = new Operation<>(
                 2, new KvCall.ListGroup("g"), new KvResponse.Listed(Map.of("k", entry("a", 7))), 10, 20);
         rejects(written, half);
-        Operation<KvCall, KvResponse> whole = new Operation<>(
+        Operation<KvCall, KvResponse> complete = new Operation<>(
                 2,
                 new KvCall.ListGroup("g"),
                 new KvResponse.Listed(Map.of("k", entry("a", 7), "l", entry("b", 7))),
                 10,
                 20);
-        accepts(written, whole);
-        accepts(Operation.open(1, both, 0), whole);
+        accepts(written, complete);
+        accepts(Operation.open(1, both, 0), complete);
         rejects(Operation.open(1, both, 0), half);
     }
 
@@ -225,7 +226,7 @@ final class LinearizabilityTest {
         history.add(get(1100, 1110, entry("old5", 15)));
         assertThat(KEYS.check(history)).singleElement().satisfies(verdict -> {
             Verdict.Violation<KvCall, KvResponse> violation = (Verdict.Violation<KvCall, KvResponse>) verdict;
-            assertThat(violation.kept())
+            assertThat(violation.counterexample())
                     .as(Report.of(verdict))
                     .contains(get(1000, 1010, entry("old4", 14)))
                     .doesNotContain(get(1100, 1110, entry("old5", 15)))
@@ -241,8 +242,8 @@ final class LinearizabilityTest {
         return new Operation<>(1, new LockCall.Release("l", session), new LockResponse.Changed(done), from, to);
     }
 
-    private static Operation<LockCall, LockResponse> check(long from, long to, String holder, long index) {
-        return new Operation<>(2, new LockCall.Look("l"), new LockResponse.Holder(holder, index), from, to);
+    private static Operation<LockCall, LockResponse> readHolder(long from, long to, String holder, long index) {
+        return new Operation<>(2, new LockCall.ReadHolder("l"), new LockResponse.Holder(holder, index), from, to);
     }
 
     @Test
@@ -253,7 +254,7 @@ final class LinearizabilityTest {
                         acquire(0, 10, "s", true),
                         release(15, 25, "s", true),
                         acquire(20, 30, "t", true),
-                        check(40, 50, "t", 2))))
+                        readHolder(40, 50, "t", 2))))
                 .isEmpty();
     }
 
@@ -266,20 +267,21 @@ final class LinearizabilityTest {
 
     @Test
     void rejectsLockThatWasLost() {
-        assertThat(LOCKS.check(List.of(acquire(0, 10, "s", true), check(20, 30, "", 1))))
+        assertThat(LOCKS.check(List.of(acquire(0, 10, "s", true), readHolder(20, 30, "", 1))))
                 .hasSize(1);
         assertThat(LOCKS.check(List.of(acquire(0, 10, "s", true), release(20, 30, "s", false))))
                 .hasSize(1);
         assertThat(LOCKS.check(List.of(
                         acquire(0, 10, "s", true),
                         Operation.open(2, new LockCall.Destroy("l", "s"), 5),
-                        check(20, 30, "", 1))))
+                        readHolder(20, 30, "", 1))))
                 .isEmpty();
     }
 
     @Test
     void rejectsLockTakenTwiceByOneCall() {
-        assertThat(LOCKS.check(List.of(acquire(0, 10, "s", true), release(20, 30, "s", true), check(40, 50, "", 2))))
+        assertThat(LOCKS.check(
+                        List.of(acquire(0, 10, "s", true), release(20, 30, "s", true), readHolder(40, 50, "", 2))))
                 .hasSize(1);
     }
 
@@ -296,10 +298,10 @@ final class LinearizabilityTest {
 
     @Test
     void searchThatTakesTooLongIsUndecided() {
-        Linearizability<KvModel.State, KvCall, KvResponse> hurried =
+        Linearizability<KvModel.State, KvCall, KvResponse> expired =
                 new Linearizability<>(new KvModel(), Duration.ofMillis(-1));
         List<Operation<KvCall, KvResponse>> history =
                 new KvHistories(new SplittableRandom(SEED), 1, 8, 0.3).create(3000);
-        assertThat(hurried.check(history)).singleElement().isInstanceOf(Verdict.Undecided.class);
+        assertThat(expired.check(history)).singleElement().isInstanceOf(Verdict.Undecided.class);
     }
 }

@@ -15,5 +15,5 @@ public sealed interface LockCall {
     record Destroy(String lock, String session) implements LockCall {}
 
     /** Reads the lock's holder. */
-    record Look(String lock) implements LockCall {}
+    record ReadHolder(String lock) implements LockCall {}
 }

@@ -14,10 +14,10 @@ public final class LockModel implements Model<LockModel.State, LockCall, LockRes
      * The state of a lock.
      *
      * @param holder the session that holds the lock, or empty
-     * @param taken the number of acquisitions by a new holder
+     * @param lockIndex the number of acquisitions by a new holder
      * @param destroyed the destroyed sessions
      */
-    public record State(String holder, long taken, Set<String> destroyed) {}
+    public record State(String holder, long lockIndex, Set<String> destroyed) {}
 
     private static final State FREE = new State("", 0, Set.of());
 
@@ -32,8 +32,8 @@ public final class LockModel implements Model<LockModel.State, LockCall, LockRes
     }
 
     @Override
-    public boolean idle(LockCall call, @Nullable LockResponse response) {
-        return call instanceof LockCall.Look
+    public boolean isReadOnly(LockCall call, @Nullable LockResponse response) {
+        return call instanceof LockCall.ReadHolder
                 || response instanceof LockResponse.NoSuchSession
                 || response instanceof LockResponse.Changed(boolean done) && !done;
     }
@@ -43,14 +43,14 @@ public final class LockModel implements Model<LockModel.State, LockCall, LockRes
         return switch (call) {
             case LockCall.Acquire acquire -> acquire(state, acquire.session(), response);
             case LockCall.Release release -> {
-                boolean fits = state.holder().equals(release.session());
-                yield changed(fits, response, state, new State("", state.taken(), state.destroyed()));
+                boolean valid = state.holder().equals(release.session());
+                yield changed(valid, response, state, new State("", state.lockIndex(), state.destroyed()));
             }
             case LockCall.Destroy destroy -> destroy(state, destroy.session());
-            case LockCall.Look _ -> {
-                boolean fits = !(response instanceof LockResponse.Holder holder)
-                        || holder.session().equals(state.holder()) && holder.lockIndex() == state.taken();
-                yield fits ? state : null;
+            case LockCall.ReadHolder _ -> {
+                boolean valid = !(response instanceof LockResponse.Holder holder)
+                        || holder.session().equals(state.holder()) && holder.lockIndex() == state.lockIndex();
+                yield valid ? state : null;
             }
         };
     }
@@ -64,24 +64,27 @@ public final class LockModel implements Model<LockModel.State, LockCall, LockRes
             return changed(true, response, state, state);
         }
         return changed(
-                state.holder().isEmpty(), response, state, new State(session, state.taken() + 1, state.destroyed()));
+                state.holder().isEmpty(),
+                response,
+                state,
+                new State(session, state.lockIndex() + 1, state.destroyed()));
     }
 
-    private static @Nullable State changed(boolean fits, @Nullable LockResponse response, State before, State after) {
-        if (response instanceof LockResponse.Changed(boolean done) && done != fits) {
+    private static @Nullable State changed(boolean valid, @Nullable LockResponse response, State before, State after) {
+        if (response instanceof LockResponse.Changed(boolean done) && done != valid) {
             return null;
         }
-        return fits ? after : before;
+        return valid ? after : before;
     }
 
     private static State destroy(State state, String session) {
         Set<String> destroyed = new TreeSet<>(state.destroyed());
         destroyed.add(session);
-        return new State(state.holder().equals(session) ? "" : state.holder(), state.taken(), destroyed);
+        return new State(state.holder().equals(session) ? "" : state.holder(), state.lockIndex(), destroyed);
     }
 
     @Override
-    public boolean concerns(Operation<LockCall, LockResponse> operation, LockCall write) {
+    public boolean dependsOn(Operation<LockCall, LockResponse> operation, LockCall write) {
         return operation.input().lock().equals(write.lock());
     }
 }

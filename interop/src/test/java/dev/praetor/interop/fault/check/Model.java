@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public interface Model<S, I, O> {
 
     /** Returns this model refined with facts that can only be derived from the whole history. */
-    default Model<S, I, O> informed(List<Operation<I, O>> history) {
+    default Model<S, I, O> withHistory(List<Operation<I, O>> history) {
         return this;
     }
 
@@ -39,11 +39,11 @@ public interface Model<S, I, O> {
      * Returns whether the request and response show that the operation changed nothing, as with a read or a rejected
      * write. The search places such an operation as soon as its response fits, and ignores it if it has no response.
      */
-    boolean idle(I input, @Nullable O output);
+    boolean isReadOnly(I input, @Nullable O output);
 
     /**
      * Returns whether an operation may depend on the effect of a write. Used only to shorten reports, which omit
      * unanswered writes that no remaining operation depends on.
      */
-    boolean concerns(Operation<I, O> operation, I write);
+    boolean dependsOn(Operation<I, O> operation, I write);
 }

@@ -28,19 +28,21 @@ final class Reduction<S, I, O> {
     /** The total time limit. Stopping early leaves a longer but still valid counterexample. */
     private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private final Linearizability<S, I, O> evaluate;
+    private final Linearizability<S, I, O> checker;
     private final long deadlineNanos = System.nanoTime() + LIMIT_NANOS;
     private List<Operation<I, O>> operations;
 
-    Reduction(Linearizability<S, I, O> evaluate, List<Operation<I, O>> operations) {
-        this.evaluate = evaluate;
+    Reduction(Linearizability<S, I, O> checker, List<Operation<I, O>> operations) {
+        this.checker = checker;
         this.operations = operations;
     }
 
     List<Operation<I, O>> run() {
         truncateAtFirstViolation();
-        inChunks(operation -> evaluate.model().idle(operation.input(), operation.output()), this::without);
-        inChunks(operation -> !evaluate.model().idle(operation.input(), operation.output()), this::withoutResponses);
+        inChunks(operation -> checker.model().isReadOnly(operation.input(), operation.output()), this::without);
+        inChunks(
+                operation -> !checker.model().isReadOnly(operation.input(), operation.output()),
+                this::withoutResponses);
         return operations.stream()
                 .sorted(Comparator.comparingLong(Operation::callNanos))
                 .toList();
@@ -51,14 +53,14 @@ final class Reduction<S, I, O> {
      * failure-inducing input", 2002).
      */
     private void inChunks(
-            Predicate<Operation<I, O>> concerned, Function<Set<Operation<I, O>>, List<Operation<I, O>>> change) {
-        List<Operation<I, O>> all = operations.stream().filter(concerned).toList();
+            Predicate<Operation<I, O>> filter, Function<Set<Operation<I, O>>, List<Operation<I, O>>> change) {
+        List<Operation<I, O>> all = operations.stream().filter(filter).toList();
         for (int size = Math.max(1, all.size()); size >= 1; size /= 2) {
             for (int from = 0; from < all.size(); from += size) {
                 Set<Operation<I, O>> chunk = Collections.newSetFromMap(new IdentityHashMap<>());
                 chunk.addAll(all.subList(from, Math.min(all.size(), from + size)));
                 List<Operation<I, O>> smaller = change.apply(chunk);
-                if (System.nanoTime() < deadlineNanos && evaluate.quicklyBroken(smaller)) {
+                if (System.nanoTime() < deadlineNanos && checker.quickSearchFindsViolation(smaller)) {
                     operations = smaller;
                 }
             }
@@ -71,18 +73,18 @@ final class Reduction<S, I, O> {
                 .map(Operation::returnNanos)
                 .sorted()
                 .toList();
-        int whole = -1;
-        int broken = returns.size() - 1;
-        while (whole + 1 < broken) {
-            int middle = (whole + broken) >>> 1;
-            if (evaluate.quicklyBroken(until(returns.get(middle)))) {
-                broken = middle;
+        int lastValid = -1;
+        int firstInvalid = returns.size() - 1;
+        while (lastValid + 1 < firstInvalid) {
+            int middle = (lastValid + firstInvalid) >>> 1;
+            if (checker.quickSearchFindsViolation(until(returns.get(middle)))) {
+                firstInvalid = middle;
             } else {
-                whole = middle;
+                lastValid = middle;
             }
         }
-        if (broken >= 0) {
-            operations = until(returns.get(broken));
+        if (firstInvalid >= 0) {
+            operations = until(returns.get(firstInvalid));
         }
     }
 
@@ -117,7 +119,7 @@ final class Reduction<S, I, O> {
             List<Operation<I, O>> more = changed.stream()
                     .filter(operation -> !needed.contains(operation))
                     .filter(operation ->
-                            needed.stream().anyMatch(other -> evaluate.model().concerns(other, operation.input())))
+                            needed.stream().anyMatch(other -> checker.model().dependsOn(other, operation.input())))
                     .toList();
             grown = needed.addAll(more);
         }

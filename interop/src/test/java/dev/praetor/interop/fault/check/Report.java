@@ -16,34 +16,36 @@ public final class Report {
             case Verdict.Undecided<I, O> undecided ->
                 "UNDECIDED: part %s with %d operations, given up after %d states%n"
                         .formatted(undecided.part(), undecided.operations(), undecided.states());
-            case Verdict.Violation<I, O> violation -> story(violation);
+            case Verdict.Violation<I, O> violation -> formatViolation(violation);
         };
     }
 
-    private static <I, O> String story(Verdict.Violation<I, O> violation) {
-        long zero =
-                violation.kept().stream().mapToLong(Operation::callNanos).min().orElse(0);
+    private static <I, O> String formatViolation(Verdict.Violation<I, O> violation) {
+        long originNanos = violation.counterexample().stream()
+                .mapToLong(Operation::callNanos)
+                .min()
+                .orElse(0);
         StringBuilder text = new StringBuilder("NOT LINEARIZABLE: part ")
                 .append(violation.part())
                 .append("; no order explains these answers (milliseconds from the first call):\n");
-        lines(text, violation.kept(), zero);
+        appendLines(text, violation.counterexample(), originNanos);
         text.append("the longest order found places, in this order:\n");
-        lines(text, violation.explained(), zero);
+        appendLines(text, violation.longestOrder(), originNanos);
         return text.toString();
     }
 
-    private static <I, O> void lines(StringBuilder text, List<Operation<I, O>> operations, long zero) {
-        operations.stream().limit(MAX_LINES).forEach(operation -> text.append(line(operation, zero)));
+    private static <I, O> void appendLines(StringBuilder text, List<Operation<I, O>> operations, long originNanos) {
+        operations.stream().limit(MAX_LINES).forEach(operation -> text.append(line(operation, originNanos)));
         if (operations.size() > MAX_LINES) {
             text.append("  and ").append(operations.size() - MAX_LINES).append(" more\n");
         }
     }
 
-    private static <I, O> String line(Operation<I, O> operation, long zero) {
-        String end = operation.completed() ? millis(operation.returnNanos() - zero) : "(never)";
+    private static <I, O> String line(Operation<I, O> operation, long originNanos) {
+        String end = operation.completed() ? millis(operation.returnNanos() - originNanos) : "(never)";
         return "  %12s to %12s  client %2d  %s -> %s%n"
                 .formatted(
-                        millis(operation.callNanos() - zero),
+                        millis(operation.callNanos() - originNanos),
                         end,
                         operation.client(),
                         operation.input(),

@@ -100,7 +100,7 @@ final class Search<S, I, O> {
         this.maxStates = maxStates;
         operations.stream()
                 .sorted(Comparator.comparingLong(Operation::callNanos))
-                .filter(operation -> operation.completed() || !model.idle(operation.input(), null))
+                .filter(operation -> operation.completed() || !model.isReadOnly(operation.input(), null))
                 .forEach(operation -> (operation.completed() ? completed : open).add(operation));
         end = 2 * completed.size();
         next = new int[end + 1];
@@ -143,23 +143,23 @@ final class Search<S, I, O> {
 
     End run() {
         S state = model.initial();
-        int left = completed.size();
+        int remaining = completed.size();
         int event = next[end];
         int openNumber = 0;
         long steps = 0;
-        while (left > 0) {
+        while (remaining > 0) {
             if (++steps % CLOCK_INTERVAL == 0 && System.nanoTime() > deadlineNanos || seen.size() > maxStates) {
                 return End.GIVEN_UP;
             }
             int number = event % 2 == 0 && event != end ? event / 2 : openCandidate(openNumber);
             if (number < 0) {
-                remember(completed.size() - left);
+                recordLongest(completed.size() - remaining);
                 Choice<S> back = revert();
                 if (back == null) {
                     return End.NONE;
                 }
                 state = back.before();
-                left = completed.size() - placedCompleted;
+                remaining = completed.size() - placedCompleted;
                 event = back.number() < completed.size() ? next[2 * back.number()] : firstReturn();
                 openNumber = back.number() < completed.size() ? 0 : back.number() - completed.size() + 1;
                 continue;
@@ -171,10 +171,11 @@ final class Search<S, I, O> {
                 choices.push(new Choice<>(
                         number,
                         state,
-                        model.idle(operation(number).input(), operation(number).output())));
+                        model.isReadOnly(
+                                operation(number).input(), operation(number).output())));
                 place(number);
                 state = after;
-                left = completed.size() - placedCompleted;
+                remaining = completed.size() - placedCompleted;
                 event = next[end];
                 openNumber = 0;
             } else if (isOpen) {
@@ -228,8 +229,8 @@ final class Search<S, I, O> {
         chosen[number / 64] |= 1L << number;
         if (number < completed.size()) {
             placedCompleted++;
-            take(2 * number);
-            take(2 * number + 1);
+            unlink(2 * number);
+            unlink(2 * number + 1);
         }
     }
 
@@ -240,8 +241,8 @@ final class Search<S, I, O> {
             chosen[number / 64] &= ~(1L << number);
             if (number < completed.size()) {
                 placedCompleted--;
-                putBack(2 * number + 1);
-                putBack(2 * number);
+                relink(2 * number + 1);
+                relink(2 * number);
             }
             if (!choice.forced()) {
                 return choice;
@@ -250,17 +251,17 @@ final class Search<S, I, O> {
         return null;
     }
 
-    private void take(int event) {
+    private void unlink(int event) {
         next[previous[event]] = next[event];
         previous[next[event]] = previous[event];
     }
 
-    private void putBack(int event) {
+    private void relink(int event) {
         next[previous[event]] = event;
         previous[next[event]] = event;
     }
 
-    private void remember(int placed) {
+    private void recordLongest(int placed) {
         if (placed > longestPlaced) {
             longestPlaced = placed;
             List<Operation<I, O>> order = new ArrayList<>();

@@ -16,10 +16,10 @@ public sealed interface Verdict<I, O> {
     /**
      * No order explains every response.
      *
-     * @param kept the smallest counterexample found
-     * @param explained the longest valid order found for the counterexample
+     * @param counterexample the smallest counterexample found
+     * @param longestOrder the longest valid order found for the counterexample
      */
-    record Violation<I, O>(Object part, List<Operation<I, O>> kept, List<Operation<I, O>> explained)
+    record Violation<I, O>(Object part, List<Operation<I, O>> counterexample, List<Operation<I, O>> longestOrder)
             implements Verdict<I, O> {}
 
     /** The search reached its time or state limit. */

@@ -25,11 +25,12 @@ final class CCompiler {
      *
      * @param directory receives the source and the output
      * @param name the source file name
-     * @param created the output file name
+     * @param outputName the output file name
      * @param options compiler options, passed after the source file
      * @return the output file, or empty if there is no compiler
      */
-    static Optional<Path> compile(Path directory, String name, String created, String... options) throws IOException {
+    static Optional<Path> compile(Path directory, String name, String outputName, String... options)
+            throws IOException {
         Optional<String> compiler =
                 COMPILERS.stream().filter(Programs::isInstalled).findFirst();
         if (compiler.isEmpty()) {
@@ -42,7 +43,7 @@ final class CCompiler {
         try (InputStream in = Objects.requireNonNull(CCompiler.class.getResourceAsStream("/fault/" + name), name)) {
             Files.write(source, in.readAllBytes());
         }
-        Path target = directory.resolve(created);
+        Path target = directory.resolve(outputName);
         List<String> command =
                 new ArrayList<>(List.of(compiler.get(), "-O2", "-o", target.toString(), source.toString()));
         command.addAll(List.of(options));

@@ -95,7 +95,7 @@ public final class Cluster implements Closeable {
 
     /** Returns the reason this machine cannot create a network, or an empty string if it can. */
     public static String networkUnavailableReason() {
-        return Network.rejection();
+        return Network.unavailableReason();
     }
 
     private List<String> joinAddresses(int count) {
@@ -111,17 +111,18 @@ public final class Cluster implements Closeable {
 
     private ServerProcess add(List<String> flags) throws IOException {
         int number = ++created;
-        Path own = Files.createDirectories(directory.resolve("s" + number));
-        Host place;
+        Path serverDirectory = Files.createDirectories(directory.resolve("s" + number));
+        Host host;
         if (network == null) {
-            place = new LoopbackHost(loopback(number), loopbackPorts(), Files.createDirectories(own.resolve("data")));
+            host = new LoopbackHost(
+                    loopback(number), loopbackPorts(), Files.createDirectories(serverDirectory.resolve("data")));
         } else {
-            place = network.place(Network.address(site, number), own, layout.diskMegabytes());
+            host = network.addHost(Network.address(site, number), serverDirectory, layout.diskMegabytes());
         }
         DiskAndClock faults =
-                library == null ? null : new DiskAndClock(library, own, place.data(), place.dataFromHere());
+                library == null ? null : new DiskAndClock(library, serverDirectory, host.data(), host.externalData());
         ServerProcess server = new ServerProcess(
-                "s" + number, own, place, faults, flags, layout.raftMultiplier(), layout.environment());
+                "s" + number, serverDirectory, host, faults, flags, layout.raftMultiplier(), layout.environment());
         List<ServerProcess> more = new ArrayList<>(servers);
         more.add(server);
         servers = List.copyOf(more);
@@ -159,7 +160,7 @@ public final class Cluster implements Closeable {
                 socket.bind(new InetSocketAddress(
                         InetAddress.getByName(address), loopbackPorts().get("http")));
                 return candidate;
-            } catch (BindException taken) {
+            } catch (BindException inUse) {
                 // Another run is using this block. Try again.
             } catch (IOException failure) {
                 throw new UncheckedIOException(failure);
@@ -195,12 +196,12 @@ public final class Cluster implements Closeable {
     }
 
     /** Returns a new connection to a server. */
-    public HttpConnection line(ServerProcess server) {
-        return line(server, "");
+    public HttpConnection connect(ServerProcess server) {
+        return connect(server, "");
     }
 
     /** Returns a new connection whose requests target the given datacenter, or the server's own if it is empty. */
-    public HttpConnection line(ServerProcess server, String datacenter) {
+    public HttpConnection connect(ServerProcess server, String datacenter) {
         return new HttpConnection(server.http(), datacenter, CALL_LIMIT, timers);
     }
 
@@ -209,13 +210,14 @@ public final class Cluster implements Closeable {
         Map<String, Integer> votes = new HashMap<>();
         for (ServerProcess server : servers) {
             if (server.isAlive()) {
-                try (HttpConnection line = line(server)) {
-                    String named = line.get("/v1/status/leader")
+                try (HttpConnection connection = connect(server)) {
+                    String leaderAddress = connection
+                            .get("/v1/status/leader")
                             .body()
                             .replace("\"", "")
                             .strip();
-                    votes.merge(named, 1, Integer::sum);
-                } catch (IOException silent) {
+                    votes.merge(leaderAddress, 1, Integer::sum);
+                } catch (IOException unreachable) {
                     // An unreachable server gets no vote.
                 }
             }
@@ -241,35 +243,35 @@ public final class Cluster implements Closeable {
      */
     public Duration awaitWritable(Duration limit) throws IOException {
         long started = System.nanoTime();
-        boolean notified = false;
+        boolean joinRequested = false;
         for (ServerProcess server : servers) {
-            try (HttpConnection line = line(server)) {
-                if (!isWritableWithin(server, line, notified ? limit : TIMEOUT)) {
-                    notified = true;
+            try (HttpConnection connection = connect(server)) {
+                if (!isWritableWithin(server, connection, joinRequested ? limit : TIMEOUT)) {
+                    joinRequested = true;
                     requestJoin();
-                    if (!isWritableWithin(server, line, limit)) {
+                    if (!isWritableWithin(server, connection, limit)) {
                         throw new IOException(server.name() + " accepts no write within " + limit + "; its log ends:\n"
-                                + logEnd(server));
+                                + logTail(server));
                     }
                 }
             }
             if (!server.isAlive()) {
                 throw new IOException(server.name() + " exited with status "
-                        + server.exit().orElse(-1) + "; its log ends:\n" + logEnd(server));
+                        + server.exitStatus().orElse(-1) + "; its log ends:\n" + logTail(server));
             }
         }
         return Duration.ofNanos(System.nanoTime() - started);
     }
 
-    private static boolean isWritableWithin(ServerProcess server, HttpConnection line, Duration limit) {
+    private static boolean isWritableWithin(ServerProcess server, HttpConnection connection, Duration limit) {
         try {
             Awaitility.await()
                     .atMost(limit)
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(20))
-                    .until(() -> !server.isAlive() || accepts(line));
+                    .until(() -> !server.isAlive() || acceptsWrite(connection));
             return true;
-        } catch (ConditionTimeoutException late) {
+        } catch (ConditionTimeoutException timeout) {
             return false;
         }
     }
@@ -277,24 +279,24 @@ public final class Cluster implements Closeable {
     private void requestJoin() {
         for (ServerProcess server : servers) {
             for (ServerProcess other : servers) {
-                try (HttpConnection line = line(server)) {
-                    line.put("/v1/agent/join/" + other.serfAddress(), "");
-                } catch (IOException silent) {
+                try (HttpConnection connection = connect(server)) {
+                    connection.put("/v1/agent/join/" + other.serfAddress(), "");
+                } catch (IOException unreachable) {
                     // Try the next server.
                 }
             }
         }
     }
 
-    private static boolean accepts(HttpConnection line) {
+    private static boolean acceptsWrite(HttpConnection connection) {
         try {
-            return line.put("/v1/kv/fault-probe", "").ok();
+            return connection.put("/v1/kv/fault-probe", "").ok();
         } catch (IOException notYet) {
             return false;
         }
     }
 
-    private static String logEnd(ServerProcess server) throws IOException {
+    private static String logTail(ServerProcess server) throws IOException {
         String log = server.log();
         return log.substring(Math.max(0, log.length() - 6000));
     }
@@ -318,8 +320,8 @@ public final class Cluster implements Closeable {
         }
         for (ServerProcess server : servers) {
             server.faults().ifPresent(DiskAndClock::heal);
-            if (server.ownDisk().isPresent()) {
-                server.ownDisk().get().fill(false);
+            if (server.dedicatedDisk().isPresent()) {
+                server.dedicatedDisk().get().fill(false);
             }
             server.resume();
             server.start();

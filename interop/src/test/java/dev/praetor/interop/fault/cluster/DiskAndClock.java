@@ -38,7 +38,7 @@ public final class DiskAndClock {
     private final Path control;
     private final Path journal;
     private final Path data;
-    private final Path dataFromHere;
+    private final Path externalData;
     private final MappedByteBuffer words;
     private final Map<Inode, Long> synced = new HashMap<>();
 
@@ -47,12 +47,12 @@ public final class DiskAndClock {
     /**
      * @param directory the directory for the control file
      * @param data the data directory as the server sees it; disk faults apply only there
-     * @param dataFromHere the data directory as the test process sees it
+     * @param externalData the data directory as the test process sees it
      */
-    DiskAndClock(FaultLibrary library, Path directory, Path data, Path dataFromHere) throws IOException {
+    DiskAndClock(FaultLibrary library, Path directory, Path data, Path externalData) throws IOException {
         this.library = library;
         this.data = data;
-        this.dataFromHere = dataFromHere;
+        this.externalData = externalData;
         control = directory.resolve("faults");
         journal = directory.resolve("synced");
         Files.write(control, new byte[PAGE]);
@@ -127,19 +127,19 @@ public final class DiskAndClock {
         readJournal();
         long lost = 0;
         List<Path> files;
-        try (Stream<Path> all = Files.walk(dataFromHere)) {
+        try (Stream<Path> all = Files.walk(externalData)) {
             files = all.filter(Files::isRegularFile).toList();
         }
         for (Path file : files) {
             Map<String, Object> attributes = Files.readAttributes(file, "unix:dev,ino");
             Inode inode = new Inode(
                     ((Number) attributes.get("dev")).longValue(), ((Number) attributes.get("ino")).longValue());
-            long kept = synced.getOrDefault(inode, 0L);
+            long syncedLength = synced.getOrDefault(inode, 0L);
             long length = Files.size(file);
-            if (kept < length) {
-                lost += length - kept;
+            if (syncedLength < length) {
+                lost += length - syncedLength;
                 try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-                    channel.truncate(kept);
+                    channel.truncate(syncedLength);
                 }
             }
         }

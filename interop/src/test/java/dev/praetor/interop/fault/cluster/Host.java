@@ -32,7 +32,7 @@ interface Host extends Closeable {
     Path data();
 
     /** The data directory as the test process sees it. */
-    Path dataFromHere();
+    Path externalData();
 
     @Override
     void close() throws IOException;

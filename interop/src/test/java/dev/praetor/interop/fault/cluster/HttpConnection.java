@@ -59,7 +59,7 @@ public final class HttpConnection implements AutoCloseable {
      * @throws IOException if no response arrived; the request may have taken effect, or still may
      */
     private HttpResponse call(String method, String path, String body) throws IOException {
-        SocketChannel open = connect();
+        SocketChannel socket = connect();
         byte[] content = body.getBytes(StandardCharsets.UTF_8);
         String target = datacenter.isEmpty() ? path : path + (path.contains("?") ? "&dc=" : "?dc=") + datacenter;
         String head =
@@ -68,30 +68,31 @@ public final class HttpConnection implements AutoCloseable {
                 .put(head.getBytes(StandardCharsets.US_ASCII))
                 .put(content)
                 .flip();
-        ScheduledFuture<?> watch = timers.schedule(() -> closeQuietly(open), limit.toNanos(), TimeUnit.NANOSECONDS);
+        ScheduledFuture<?> timeoutTask =
+                timers.schedule(() -> closeQuietly(socket), limit.toNanos(), TimeUnit.NANOSECONDS);
         try {
             while (request.hasRemaining()) {
-                open.write(request);
+                socket.write(request);
             }
-            return readResponse(open);
+            return readResponse(socket);
         } catch (IOException | RuntimeException failure) {
             close();
             throw failure;
         } finally {
-            watch.cancel(false);
+            timeoutTask.cancel(false);
         }
     }
 
     private SocketChannel connect() throws NotSentException {
-        SocketChannel open = channel;
-        if (open != null && open.isOpen()) {
-            return open;
+        SocketChannel socket = channel;
+        if (socket != null && socket.isOpen()) {
+            return socket;
         }
         try {
             SocketChannel created = address instanceof UnixDomainSocketAddress
                     ? SocketChannel.open(StandardProtocolFamily.UNIX)
                     : SocketChannel.open();
-            ScheduledFuture<?> watch =
+            ScheduledFuture<?> timeoutTask =
                     timers.schedule(() -> closeQuietly(created), limit.toNanos(), TimeUnit.NANOSECONDS);
             try {
                 created.connect(address);
@@ -99,7 +100,7 @@ public final class HttpConnection implements AutoCloseable {
                 closeQuietly(created);
                 throw refused;
             } finally {
-                watch.cancel(false);
+                timeoutTask.cancel(false);
             }
             input.clear().limit(0);
             channel = created;
@@ -109,15 +110,15 @@ public final class HttpConnection implements AutoCloseable {
         }
     }
 
-    private HttpResponse readResponse(SocketChannel open) throws IOException {
-        String statusLine = readText(open);
+    private HttpResponse readResponse(SocketChannel socket) throws IOException {
+        String statusLine = readLine(socket);
         if (!statusLine.startsWith("HTTP/1.1 ")) {
             throw new IOException("not an answer: " + statusLine);
         }
         int status = Integer.parseInt(statusLine.substring(9, 12));
         long length = 0;
         boolean chunked = false;
-        for (String line = readText(open); !line.isEmpty(); line = readText(open)) {
+        for (String line = readLine(socket); !line.isEmpty(); line = readLine(socket)) {
             String header = line.toLowerCase(Locale.ROOT);
             if (header.startsWith("content-length:")) {
                 length = Long.parseLong(header.substring(15).trim());
@@ -127,23 +128,23 @@ public final class HttpConnection implements AutoCloseable {
         }
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         if (!chunked) {
-            read(open, length, body);
+            read(socket, length, body);
             return new HttpResponse(status, body.toString(StandardCharsets.UTF_8));
         }
-        long size = Long.parseLong(readText(open).trim(), 16);
+        long size = Long.parseLong(readLine(socket).trim(), 16);
         while (size > 0) {
-            read(open, size, body);
-            readText(open);
-            size = Long.parseLong(readText(open).trim(), 16);
+            read(socket, size, body);
+            readLine(socket);
+            size = Long.parseLong(readLine(socket).trim(), 16);
         }
-        readText(open);
+        readLine(socket);
         return new HttpResponse(status, body.toString(StandardCharsets.UTF_8));
     }
 
-    private String readText(SocketChannel open) throws IOException {
+    private String readLine(SocketChannel socket) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         while (true) {
-            byte next = nextByte(open);
+            byte next = nextByte(socket);
             if (next == '\n') {
                 return line.toString(StandardCharsets.ISO_8859_1).strip();
             }
@@ -151,16 +152,16 @@ public final class HttpConnection implements AutoCloseable {
         }
     }
 
-    private void read(SocketChannel open, long count, ByteArrayOutputStream to) throws IOException {
+    private void read(SocketChannel socket, long count, ByteArrayOutputStream to) throws IOException {
         for (long left = count; left > 0; left--) {
-            to.write(nextByte(open));
+            to.write(nextByte(socket));
         }
     }
 
-    private byte nextByte(SocketChannel open) throws IOException {
+    private byte nextByte(SocketChannel socket) throws IOException {
         if (!input.hasRemaining()) {
             input.clear();
-            int count = open.read(input);
+            int count = socket.read(input);
             input.flip();
             if (count <= 0) {
                 throw new EOFException("the server closed the connection");
@@ -169,9 +170,9 @@ public final class HttpConnection implements AutoCloseable {
         return input.get();
     }
 
-    private static void closeQuietly(SocketChannel open) {
+    private static void closeQuietly(SocketChannel socket) {
         try {
-            open.close();
+            socket.close();
         } catch (IOException alreadyBroken) {
             // The connection is being discarded anyway.
         }
@@ -179,9 +180,9 @@ public final class HttpConnection implements AutoCloseable {
 
     @Override
     public void close() {
-        SocketChannel open = channel;
-        if (open != null) {
-            closeQuietly(open);
+        SocketChannel socket = channel;
+        if (socket != null) {
+            closeQuietly(socket);
             channel = null;
         }
     }

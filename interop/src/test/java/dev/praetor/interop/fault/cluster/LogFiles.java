@@ -63,7 +63,7 @@ public record LogFiles(List<Path> files) {
     /** The original contents of a file. */
     public record Saved(Path file, byte[] bytes) {
 
-        public void putBack() throws IOException {
+        public void restore() throws IOException {
             Files.write(file, bytes);
         }
     }

@@ -25,7 +25,7 @@ record LoopbackHost(String address, Map<String, Integer> ports, Path data) imple
     }
 
     @Override
-    public Path dataFromHere() {
+    public Path externalData() {
         return data;
     }
 

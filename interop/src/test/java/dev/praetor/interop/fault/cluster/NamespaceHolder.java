@@ -35,10 +35,10 @@ final class NamespaceHolder implements Closeable {
         List<String> command = new ArrayList<>(prefix);
         command.addAll(List.of("sh", "-c", "ip link set lo up && echo " + READY + " && exec cat"));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        byte[] printed = process.getInputStream().readNBytes(READY.length() + 1);
-        if (!new String(printed, StandardCharsets.UTF_8).startsWith(READY)) {
+        byte[] output = process.getInputStream().readNBytes(READY.length() + 1);
+        if (!new String(output, StandardCharsets.UTF_8).startsWith(READY)) {
             process.destroyForcibly();
-            throw new IOException("no namespaces: " + new String(printed, StandardCharsets.UTF_8)
+            throw new IOException("no namespaces: " + new String(output, StandardCharsets.UTF_8)
                     + new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
         }
         return new NamespaceHolder(process);

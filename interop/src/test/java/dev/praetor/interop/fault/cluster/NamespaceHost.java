@@ -9,7 +9,7 @@ import java.util.Map;
 
 /** A host in a {@link Network}. The HTTP API uses a Unix socket, which is reachable across network namespaces. */
 record NamespaceHost(
-        NamespaceHolder holder, String address, Map<String, Integer> ports, Path directory, boolean hasOwnDisk)
+        NamespaceHolder holder, String address, Map<String, Integer> ports, Path directory, boolean hasDedicatedDisk)
         implements Host {
 
     private Path socket() {
@@ -37,7 +37,7 @@ record NamespaceHost(
     }
 
     @Override
-    public Path dataFromHere() {
+    public Path externalData() {
         return Path.of("/proc/" + holder.pid() + "/root" + data());
     }
 

@@ -42,7 +42,7 @@ final class Network implements Closeable {
     }
 
     /** Returns the reason this machine cannot create a network, or an empty string if it can. */
-    static String rejection() {
+    static String unavailableReason() {
         for (String program : List.of("unshare", "nsenter", "ip")) {
             if (!Programs.isInstalled(program)) {
                 if (Prerequisites.isCi()) {
@@ -72,12 +72,12 @@ final class Network implements Closeable {
     private NamespaceHolder attach(String address) throws IOException {
         NamespaceHolder holder = router.child();
         holders.add(holder);
-        String cable = "s" + holders.size();
+        String interfaceName = "s" + holders.size();
         router.run(
                 "ip",
                 "link",
                 "add",
-                cable,
+                interfaceName,
                 "type",
                 "veth",
                 "peer",
@@ -91,7 +91,7 @@ final class Network implements Closeable {
             """.formatted(address, ROUTER_ADDRESS));
         router.run("sh", "-c", """
             ip link set %1$s up && ip addr add %2$s/32 dev %1$s && ip route add %3$s/32 dev %1$s\
-            """.formatted(cable, ROUTER_ADDRESS, address));
+            """.formatted(interfaceName, ROUTER_ADDRESS, address));
         return holder;
     }
 
@@ -102,7 +102,7 @@ final class Network implements Closeable {
      * @param directory a short path, because Unix socket paths are limited to 107 bytes
      * @param diskMegabytes the size of a private tmpfs that can be filled, or 0 for a plain directory
      */
-    Host place(String address, Path directory, int diskMegabytes) throws IOException {
+    Host addHost(String address, Path directory, int diskMegabytes) throws IOException {
         NamespaceHolder holder = attach(address);
         Path data = directory.resolve("data");
         Files.createDirectories(data);
@@ -117,9 +117,9 @@ final class Network implements Closeable {
                 diskMegabytes > 0);
     }
 
-    /** Creates a WAN link between two sites. The caller closes it. See {@link WanLink#lay}. */
+    /** Creates a WAN link between two sites. The caller closes it. See {@link WanLink#create}. */
     WanLink createWanLink(Path program, int site, int other, long seed) throws IOException {
-        return WanLink.lay(router, program, range(site), range(other), seed);
+        return WanLink.create(router, program, range(site), range(other), seed);
     }
 
     /** Starts dropping all packets from one address or range to another. */

@@ -21,12 +21,12 @@ final class Programs {
     static String run(List<String> command) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         process.getOutputStream().close();
-        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         int status = waitFor(process);
         if (status != 0) {
-            throw new IOException("status " + status + " of " + String.join(" ", command) + ":\n" + printed);
+            throw new IOException("status " + status + " of " + String.join(" ", command) + ":\n" + output);
         }
-        return printed;
+        return output;
     }
 
     static int waitFor(Process process) throws IOException {

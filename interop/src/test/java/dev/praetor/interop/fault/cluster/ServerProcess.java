@@ -25,7 +25,7 @@ public final class ServerProcess implements Closeable {
 
     private final String name;
     private final Path directory;
-    private final Host place;
+    private final Host host;
     private final @Nullable DiskAndClock faults;
     private final List<String> flags;
     private final int raftMultiplier;
@@ -42,14 +42,14 @@ public final class ServerProcess implements Closeable {
     ServerProcess(
             String name,
             Path directory,
-            Host place,
+            Host host,
             @Nullable DiskAndClock faults,
             List<String> flags,
             int raftMultiplier,
             Map<String, String> environment) {
         this.name = name;
         this.directory = directory;
-        this.place = place;
+        this.host = host;
         this.faults = faults;
         this.flags = List.copyOf(flags);
         this.raftMultiplier = raftMultiplier;
@@ -62,26 +62,26 @@ public final class ServerProcess implements Closeable {
 
     /** Returns the IP address. */
     public String address() {
-        return place.address();
+        return host.address();
     }
 
     /** Returns the address as {@code status/leader} reports it. */
     public String serverAddress() {
-        return place.address() + ":" + place.ports().get("server");
+        return host.address() + ":" + host.ports().get("server");
     }
 
     /** Returns the LAN gossip address. */
     public String serfAddress() {
-        return place.address() + ":" + place.ports().get("serf_lan");
+        return host.address() + ":" + host.ports().get("serf_lan");
     }
 
     public SocketAddress http() {
-        return place.http();
+        return host.http();
     }
 
     /** Returns the data directory as the test process sees it. */
     public Path data() {
-        return place.dataFromHere();
+        return host.externalData();
     }
 
     /** Returns the controls for disk and clock faults, if they are available. */
@@ -90,15 +90,15 @@ public final class ServerProcess implements Closeable {
     }
 
     /** Returns the server's private disk, if it has one. */
-    public Optional<OwnDisk> ownDisk() {
-        return place instanceof NamespaceHost namespace && namespace.hasOwnDisk()
+    public Optional<DedicatedDisk> dedicatedDisk() {
+        return host instanceof NamespaceHost namespace && namespace.hasDedicatedDisk()
                 ? Optional.of(namespace::fill)
                 : Optional.empty();
     }
 
     /** A private disk that can be filled. */
     @FunctionalInterface
-    public interface OwnDisk {
+    public interface DedicatedDisk {
 
         /** Fills the disk completely, or frees the space again. */
         void fill(boolean full) throws IOException;
@@ -110,7 +110,7 @@ public final class ServerProcess implements Closeable {
             return;
         }
         Path configuration = directory.resolve("agent.json");
-        String ports = place.ports().entrySet().stream()
+        String ports = host.ports().entrySet().stream()
                 .map(port -> "\"" + port.getKey() + "\": " + port.getValue())
                 .sorted()
                 .collect(Collectors.joining(", "));
@@ -122,11 +122,11 @@ public final class ServerProcess implements Closeable {
              "raft_snapshot_threshold": 2000, "raft_snapshot_interval": "5s", "raft_trailing_logs": 1000,
              "leave_on_terminate": false, "autopilot": {"server_stabilization_time": "1s", "cleanup_dead_servers": false}}
             """.formatted(
-                        name, place.address(), place.data(), place.httpSetting(), ports, raftMultiplier));
-        List<String> program =
+                        name, host.address(), host.data(), host.httpSetting(), ports, raftMultiplier));
+        List<String> command =
                 new ArrayList<>(List.of(Executable.path(), "agent", "-config-file", configuration.toString()));
-        program.addAll(flags);
-        ProcessBuilder builder = new ProcessBuilder(place.command(program));
+        command.addAll(flags);
+        ProcessBuilder builder = new ProcessBuilder(host.command(command));
         builder.environment().putAll(environment);
         if (faults != null) {
             builder.environment().putAll(faults.environment());
@@ -153,51 +153,51 @@ public final class ServerProcess implements Closeable {
     }
 
     public boolean isAlive() {
-        Process now = process;
-        return now != null && now.isAlive();
+        Process current = process;
+        return current != null && current.isAlive();
     }
 
     /** Returns the exit status, or empty if the server is running or was never started. */
-    public Optional<Integer> exit() {
-        Process now = process;
-        return now == null || now.isAlive() ? Optional.empty() : Optional.of(now.exitValue());
+    public Optional<Integer> exitStatus() {
+        Process current = process;
+        return current == null || current.isAlive() ? Optional.empty() : Optional.of(current.exitValue());
     }
 
     /** Sends SIGKILL and waits for the process to exit. */
     public void kill() throws IOException {
-        Process now = process;
-        if (now != null) {
-            now.destroyForcibly();
-            Programs.waitFor(now);
+        Process current = process;
+        if (current != null) {
+            current.destroyForcibly();
+            Programs.waitFor(current);
         }
         paused = false;
     }
 
     /** Sends SIGTERM and waits for the process to exit. */
     public void terminate() throws IOException {
-        Process now = process;
-        if (now == null) {
+        Process current = process;
+        if (current == null) {
             return;
         }
-        now.destroy();
+        current.destroy();
         awaitExit();
     }
 
     /** Waits for the process to exit on its own, and returns its status. */
     public int awaitExit() throws IOException {
-        Process now = process;
-        if (now == null) {
+        Process current = process;
+        if (current == null) {
             throw new IllegalStateException(name + " was never started");
         }
         try {
-            if (!now.waitFor(STOP_LIMIT_SECONDS, TimeUnit.SECONDS)) {
+            if (!current.waitFor(STOP_LIMIT_SECONDS, TimeUnit.SECONDS)) {
                 throw new IOException(name + " does not end; its log:\n" + log());
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", interrupted);
         }
-        return now.exitValue();
+        return current.exitValue();
     }
 
     /** Freezes the process with SIGSTOP. */
@@ -215,15 +215,15 @@ public final class ServerProcess implements Closeable {
     }
 
     private void signal(String signal) throws IOException {
-        Process now = process;
-        if (now != null && now.isAlive()) {
-            Programs.run(List.of("kill", "-" + signal, Long.toString(now.pid())));
+        Process current = process;
+        if (current != null && current.isAlive()) {
+            Programs.run(List.of("kill", "-" + signal, Long.toString(current.pid())));
         }
     }
 
     @Override
     public void close() throws IOException {
         kill();
-        place.close();
+        host.close();
     }
 }

@@ -17,7 +17,7 @@ import org.awaitility.Awaitility;
  */
 public final class TwoDatacenters implements Closeable {
 
-    private static final Duration MEET_LIMIT = Duration.ofMinutes(2);
+    private static final Duration JOIN_TIMEOUT = Duration.ofMinutes(2);
 
     /** Uses the default, so that CPU contention among six servers on one machine does not trigger elections. */
     private static final int RAFT_MULTIPLIER = 5;
@@ -26,25 +26,26 @@ public final class TwoDatacenters implements Closeable {
     private static final String TOKEN = "11111111-2222-3333-4444-00000000000a";
 
     private final Network network;
-    private final WanLink line;
+    private final WanLink link;
     private final Cluster primary;
     private final Cluster secondary;
 
     /** The resources to close, in order. */
-    private final Deque<Closeable> parts;
+    private final Deque<Closeable> resources;
 
-    private TwoDatacenters(Network network, WanLink line, Cluster primary, Cluster secondary, Deque<Closeable> parts) {
+    private TwoDatacenters(
+            Network network, WanLink link, Cluster primary, Cluster secondary, Deque<Closeable> resources) {
         this.network = network;
-        this.line = line;
+        this.link = link;
         this.primary = primary;
         this.secondary = secondary;
-        this.parts = parts;
+        this.resources = resources;
     }
 
     /** Returns the reason this machine cannot run two sites, or an empty string if it can. */
-    public static String rejection(Path directory) throws IOException {
-        String rejection = Network.rejection();
-        return rejection.isEmpty() ? WanLink.rejection(directory) : rejection;
+    public static String unavailableReason(Path directory) throws IOException {
+        String reason = Network.unavailableReason();
+        return reason.isEmpty() ? WanLink.unavailableReason(directory) : reason;
     }
 
     /**
@@ -54,31 +55,32 @@ public final class TwoDatacenters implements Closeable {
      * @param seed the seed for packet loss
      */
     public static TwoDatacenters start(int servers, Path directory, long seed) throws IOException {
-        Deque<Closeable> parts = new ArrayDeque<>();
+        Deque<Closeable> resources = new ArrayDeque<>();
         try {
             Network network = Network.create();
-            parts.push(network);
+            resources.push(network);
             Path program = WanLink.compile(directory).orElseThrow();
-            WanLink line = network.createWanLink(program, 1, 2, seed);
-            parts.push(line);
+            WanLink link = network.createWanLink(program, 1, 2, seed);
+            resources.push(link);
             Cluster primary = Cluster.start(layout(servers, "dc1", List.of()), directory.resolve("dc1"), network, 1);
-            parts.push(primary);
-            List<String> known =
+            resources.push(primary);
+            List<String> joinAddresses =
                     primary.servers().stream().map(ServerProcess::address).toList();
-            Cluster secondary = Cluster.start(layout(servers, "dc2", known), directory.resolve("dc2"), network, 2);
-            parts.push(secondary);
-            TwoDatacenters sites = new TwoDatacenters(network, line, primary, secondary, parts);
-            sites.awaitReconnected(MEET_LIMIT);
+            Cluster secondary =
+                    Cluster.start(layout(servers, "dc2", joinAddresses), directory.resolve("dc2"), network, 2);
+            resources.push(secondary);
+            TwoDatacenters sites = new TwoDatacenters(network, link, primary, secondary, resources);
+            sites.awaitReconnected(JOIN_TIMEOUT);
             sites.requireDelay();
             return sites;
         } catch (IOException | RuntimeException failure) {
-            closeAll(parts);
+            closeAll(resources);
             throw failure;
         }
     }
 
-    private static Layout layout(int servers, String datacenter, List<String> known) {
-        String join = known.stream().map(address -> '"' + address + '"').collect(Collectors.joining(", "));
+    private static Layout layout(int servers, String datacenter, List<String> joinAddresses) {
+        String join = joinAddresses.stream().map(address -> '"' + address + '"').collect(Collectors.joining(", "));
         return new Layout(
                 servers,
                 true,
@@ -107,21 +109,21 @@ public final class TwoDatacenters implements Closeable {
 
     /** Verifies that traffic crosses the link: a response faster than the round-trip time must have bypassed it. */
     private void requireDelay() {
-        for (WanMembers others : List.of(ofSecondary(), ofPrimary())) {
+        for (WanMembers others : List.of(secondaryMembers(), primaryMembers())) {
             for (int probe = 0; probe < PROBES; probe++) {
                 Duration time = others.responseTime();
-                if (time.compareTo(WanLink.ONE_WAY.multipliedBy(2)) < 0) {
+                if (time.compareTo(WanLink.ONE_WAY_LATENCY.multipliedBy(2)) < 0) {
                     throw new IllegalStateException(others.datacenter() + " answered within " + time);
                 }
             }
         }
     }
 
-    private WanMembers ofSecondary() {
+    private WanMembers secondaryMembers() {
         return new WanMembers(primary, "dc2");
     }
 
-    private WanMembers ofPrimary() {
+    private WanMembers primaryMembers() {
         return new WanMembers(secondary, "dc1");
     }
 
@@ -134,8 +136,8 @@ public final class TwoDatacenters implements Closeable {
     }
 
     /** Returns the fraction of packets that the link has dropped so far, from 0 to 1. */
-    public double lost() throws IOException {
-        WanLink.Packets packets = line.packets();
+    public double packetLoss() throws IOException {
+        WanLink.Packets packets = link.packets();
         return 1 - (double) packets.out() / packets.in();
     }
 
@@ -155,24 +157,26 @@ public final class TwoDatacenters implements Closeable {
     public void awaitPartitioned(Duration limit) {
         Awaitility.await("every server notices that the line is cut")
                 .atMost(limit)
-                .until(() -> ofSecondary().areLost() && ofPrimary().areLost());
+                .until(() ->
+                        secondaryMembers().areUnreachable() && primaryMembers().areUnreachable());
     }
 
     /** Waits until every server sees all servers of the other datacenter as alive and can forward requests there. */
     public void awaitReconnected(Duration limit) {
         Awaitility.await("every server reaches the other datacenter")
                 .atMost(limit)
-                .until(() -> ofSecondary().areReached() && ofPrimary().areReached());
+                .until(() ->
+                        secondaryMembers().areReachable() && primaryMembers().areReachable());
     }
 
-    private static void closeAll(Deque<Closeable> parts) throws IOException {
-        while (!parts.isEmpty()) {
-            parts.pop().close();
+    private static void closeAll(Deque<Closeable> resources) throws IOException {
+        while (!resources.isEmpty()) {
+            resources.pop().close();
         }
     }
 
     @Override
     public void close() throws IOException {
-        closeAll(parts);
+        closeAll(resources);
     }
 }

@@ -17,9 +17,9 @@ import java.util.regex.Pattern;
 final class WanLink implements Closeable {
 
     /** The minimum one-way latency. */
-    static final Duration ONE_WAY = Duration.ofMillis(30);
+    static final Duration ONE_WAY_LATENCY = Duration.ofMillis(30);
 
-    private static final int LOST_OF_10000 = 150;
+    private static final int LOSS_PER_10000 = 150;
     private static final String DEVICE = "wide";
     private static final String READY = "ready\n";
 
@@ -47,14 +47,14 @@ final class WanLink implements Closeable {
      * Returns the reason this machine cannot create a link, or an empty string if it can. Assumes that it can create a
      * network.
      */
-    static String rejection(Path directory) throws IOException {
+    static String unavailableReason(Path directory) throws IOException {
         Optional<Path> program = compile(directory);
         if (program.isEmpty()) {
             return CCompiler.NO_COMPILER;
         }
         try (Network network = Network.create();
-                WanLink line = network.createWanLink(program.get(), 1, 2, 0)) {
-            line.packets();
+                WanLink link = network.createWanLink(program.get(), 1, 2, 0)) {
+            link.packets();
             return "";
         } catch (IOException failure) {
             return "network devices cannot be made here: " + failure.getMessage();
@@ -72,22 +72,23 @@ final class WanLink implements Closeable {
      * @param other the range at the other end
      * @param seed the seed for packet loss
      */
-    static WanLink lay(NamespaceHolder router, Path program, String one, String other, long seed) throws IOException {
+    static WanLink create(NamespaceHolder router, Path program, String one, String other, long seed)
+            throws IOException {
         List<String> command = List.of(
                 program.toString(),
                 DEVICE,
-                Long.toString(ONE_WAY.toNanos() / 1000),
-                Integer.toString(LOST_OF_10000),
+                Long.toString(ONE_WAY_LATENCY.toNanos() / 1000),
+                Integer.toString(LOSS_PER_10000),
                 Long.toUnsignedString(seed));
         Process process = new ProcessBuilder(router.enter(command))
                 .redirectErrorStream(true)
                 .start();
         WanLink line = new WanLink(router, process);
         try {
-            String printed = new String(process.getInputStream().readNBytes(READY.length()), StandardCharsets.UTF_8);
-            if (!printed.equals(READY)) {
+            String output = new String(process.getInputStream().readNBytes(READY.length()), StandardCharsets.UTF_8);
+            if (!output.equals(READY)) {
                 throw new IOException(
-                        printed + new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+                        output + new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
             }
             // Route packets that leave the device through the main table, or they would loop back into it.
             router.run("sh", "-c", """

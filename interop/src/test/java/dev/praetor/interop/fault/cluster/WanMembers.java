@@ -11,10 +11,10 @@ import java.util.Objects;
 /**
  * One datacenter's view of another datacenter's servers in the WAN pool.
  *
- * @param here the observing cluster
+ * @param local the observing cluster
  * @param datacenter the remote datacenter, which has the same number of servers
  */
-record WanMembers(Cluster here, String datacenter) {
+record WanMembers(Cluster local, String datacenter) {
 
     /** A key that {@link Cluster#awaitWritable} writes. */
     private static final String PROBE = "/v1/kv/fault-probe";
@@ -23,19 +23,19 @@ record WanMembers(Cluster here, String datacenter) {
     private static final String ALIVE = "1";
 
     /** Returns whether every local server sees all remote servers as alive and can forward requests to them. */
-    boolean areReached() {
-        return here.servers().stream()
-                .allMatch(server -> alive(server) == here.layout().servers() && response(server));
+    boolean areReachable() {
+        return local.servers().stream()
+                .allMatch(server -> countAlive(server) == local.layout().servers() && canForward(server));
     }
 
     /** Returns whether no local server sees a remote server as alive. A restarted server may not know them at all. */
-    boolean areLost() {
-        return here.servers().stream().allMatch(server -> alive(server) == 0);
+    boolean areUnreachable() {
+        return local.servers().stream().allMatch(server -> countAlive(server) == 0);
     }
 
-    private boolean response(ServerProcess server) {
-        try (HttpConnection line = here.line(server, datacenter)) {
-            return line.get(PROBE).ok();
+    private boolean canForward(ServerProcess server) {
+        try (HttpConnection connection = local.connect(server, datacenter)) {
+            return connection.get(PROBE).ok();
         } catch (IOException unreachable) {
             return false;
         }
@@ -44,25 +44,25 @@ record WanMembers(Cluster here, String datacenter) {
     /** Returns how long a request to the remote datacenter takes to complete or fail. */
     Duration responseTime() {
         long started = System.nanoTime();
-        try (HttpConnection line = here.line(here.servers().getFirst(), datacenter)) {
-            line.get(PROBE);
-        } catch (IOException late) {
+        try (HttpConnection connection = local.connect(local.servers().getFirst(), datacenter)) {
+            connection.get(PROBE);
+        } catch (IOException timeout) {
             // Only the elapsed time matters.
         }
         return Duration.ofNanos(System.nanoTime() - started);
     }
 
     /** Returns how many remote servers this server considers alive, or -1 if the request fails. */
-    private long alive(ServerProcess server) {
-        try (HttpConnection line = here.line(server)) {
-            HttpResponse response = line.get("/v1/agent/members?wan=1");
-            return response.ok() ? alive(response.body()) : -1;
-        } catch (IOException silent) {
+    private long countAlive(ServerProcess server) {
+        try (HttpConnection connection = local.connect(server)) {
+            HttpResponse response = connection.get("/v1/agent/members?wan=1");
+            return response.ok() ? countAlive(response.body()) : -1;
+        } catch (IOException failure) {
             return -1;
         }
     }
 
-    private long alive(String body) {
+    private long countAlive(String body) {
         List<?> members = (List<?>) Objects.requireNonNull(JsonTree.parse(body.getBytes(StandardCharsets.UTF_8)));
         return members.stream()
                 .map(member -> (Map<?, ?>) member)

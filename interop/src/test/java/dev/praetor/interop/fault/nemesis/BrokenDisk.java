@@ -14,27 +14,27 @@ record BrokenDisk(Victim victim, boolean full) implements Nemesis {
 
     @Override
     public String name() {
-        return (full ? "full disk of " : "failing disk of ") + victim.words();
+        return (full ? "full disk of " : "failing disk of ") + victim.label();
     }
 
     @Override
-    public boolean fits(Cluster cluster) {
+    public boolean appliesTo(Cluster cluster) {
         return victim.existsAmong(cluster.servers().size()) && cluster.controlsDisks();
     }
 
     @Override
-    public void strike(Cluster cluster, FaultContext instant) throws IOException {
-        for (ServerProcess server : victim.of(cluster, instant.random())) {
+    public void inject(Cluster cluster, FaultContext context) throws IOException {
+        for (ServerProcess server : victim.of(cluster, context.random())) {
             DiskAndClock disk = server.faults().orElseThrow();
-            instant.print((full ? "full" : "failing") + " disk of " + server.name());
+            context.print((full ? "full" : "failing") + " disk of " + server.name());
             if (full) {
                 disk.fill();
             } else {
                 disk.failSyncs();
             }
             int status = server.awaitExit();
-            instant.print(server.name() + " exited with status " + status);
-            instant.last(Duration.ZERO, Duration.ofSeconds(1));
+            context.print(server.name() + " exited with status " + status);
+            context.sleep(Duration.ZERO, Duration.ofSeconds(1));
             disk.heal();
             server.start();
         }

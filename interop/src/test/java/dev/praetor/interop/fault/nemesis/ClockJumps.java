@@ -18,22 +18,22 @@ record ClockJumps() implements Nemesis {
     }
 
     @Override
-    public boolean fits(Cluster cluster) {
+    public boolean appliesTo(Cluster cluster) {
         return cluster.controlsDisks();
     }
 
     @Override
-    public void strike(Cluster cluster, FaultContext instant) throws IOException {
-        SplittableRandom random = instant.random();
+    public void inject(Cluster cluster, FaultContext context) throws IOException {
+        SplittableRandom random = context.random();
         for (int jump = 0; jump < 3; jump++) {
             for (ServerProcess server : cluster.servers()) {
-                Duration by = Duration.ofSeconds(SECONDS[random.nextInt(SECONDS.length)])
+                Duration offset = Duration.ofSeconds(SECONDS[random.nextInt(SECONDS.length)])
                         .plusMillis(random.nextInt(1000))
                         .multipliedBy(random.nextBoolean() ? 1 : -1);
-                instant.print("clock of " + server.name() + " is wrong by " + by);
-                server.faults().orElseThrow().shiftClock(by);
+                context.print("clock of " + server.name() + " is wrong by " + offset);
+                server.faults().orElseThrow().shiftClock(offset);
             }
-            instant.last(Duration.ofMillis(300), Duration.ofSeconds(2));
+            context.sleep(Duration.ofMillis(300), Duration.ofSeconds(2));
         }
         cluster.servers().forEach(server -> server.faults().ifPresent(DiskAndClock::heal));
     }

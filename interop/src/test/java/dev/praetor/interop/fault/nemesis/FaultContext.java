@@ -16,12 +16,12 @@ import java.util.function.Consumer;
 public record FaultContext(SplittableRandom random, Consumer<String> log) {
 
     /** Waits for a random duration between the bounds. */
-    void last(Duration min, Duration max) throws IOException {
-        last(Duration.ofNanos(random.nextLong(min.toNanos(), max.toNanos() + 1)));
+    void sleep(Duration min, Duration max) throws IOException {
+        sleep(Duration.ofNanos(random.nextLong(min.toNanos(), max.toNanos() + 1)));
     }
 
     /** Waits for a fixed duration. The duration of the fault is the test input, so there is no condition to await. */
-    void last(Duration time) throws IOException {
+    void sleep(Duration time) throws IOException {
         try {
             if (new CountDownLatch(1).await(time.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw new IllegalStateException("nobody counts it down");
@@ -32,7 +32,7 @@ public record FaultContext(SplittableRandom random, Consumer<String> log) {
         }
     }
 
-    void print(String what) {
-        log.accept(what);
+    void print(String message) {
+        log.accept(message);
     }
 }

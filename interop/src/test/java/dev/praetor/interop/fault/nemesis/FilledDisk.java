@@ -10,25 +10,25 @@ record FilledDisk(Victim victim) implements Nemesis {
 
     @Override
     public String name() {
-        return "filled disk of " + victim.words();
+        return "filled disk of " + victim.label();
     }
 
     @Override
-    public boolean fits(Cluster cluster) {
+    public boolean appliesTo(Cluster cluster) {
         return victim.existsAmong(cluster.servers().size())
                 && cluster.servers().stream()
-                        .allMatch(server -> server.ownDisk().isPresent());
+                        .allMatch(server -> server.dedicatedDisk().isPresent());
     }
 
     @Override
-    public void strike(Cluster cluster, FaultContext instant) throws IOException {
-        for (ServerProcess server : victim.of(cluster, instant.random())) {
-            instant.print("disk of " + server.name() + " is filled");
-            server.ownDisk().orElseThrow().fill(true);
+    public void inject(Cluster cluster, FaultContext context) throws IOException {
+        for (ServerProcess server : victim.of(cluster, context.random())) {
+            context.print("disk of " + server.name() + " is filled");
+            server.dedicatedDisk().orElseThrow().fill(true);
             int status = server.awaitExit();
-            instant.print(server.name() + " exited with status " + status);
-            instant.last(Duration.ZERO, Duration.ofSeconds(1));
-            server.ownDisk().orElseThrow().fill(false);
+            context.print(server.name() + " exited with status " + status);
+            context.sleep(Duration.ZERO, Duration.ofSeconds(1));
+            server.dedicatedDisk().orElseThrow().fill(false);
             server.start();
         }
     }

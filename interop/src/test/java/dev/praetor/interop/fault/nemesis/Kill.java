@@ -11,22 +11,22 @@ record Kill(Victim victim) implements Nemesis {
 
     @Override
     public String name() {
-        return "kill " + victim.words();
+        return "kill " + victim.label();
     }
 
     @Override
-    public boolean fits(Cluster cluster) {
+    public boolean appliesTo(Cluster cluster) {
         return victim.existsAmong(cluster.servers().size());
     }
 
     @Override
-    public void strike(Cluster cluster, FaultContext instant) throws IOException {
-        List<ServerProcess> victims = victim.of(cluster, instant.random());
+    public void inject(Cluster cluster, FaultContext context) throws IOException {
+        List<ServerProcess> victims = victim.of(cluster, context.random());
         for (ServerProcess server : victims) {
-            instant.print("kill -9 " + server.name());
+            context.print("kill -9 " + server.name());
             server.kill();
         }
-        instant.last(Duration.ofMillis(100), Duration.ofSeconds(4));
+        context.sleep(Duration.ofMillis(100), Duration.ofSeconds(4));
         for (ServerProcess server : victims) {
             server.start();
         }

@@ -19,22 +19,22 @@ record MembershipChange() implements Nemesis {
     }
 
     @Override
-    public boolean fits(Cluster cluster) {
+    public boolean appliesTo(Cluster cluster) {
         return cluster.servers().size() >= 3;
     }
 
     @Override
-    public void strike(Cluster cluster, FaultContext instant) throws IOException {
+    public void inject(Cluster cluster, FaultContext context) throws IOException {
         int before = cluster.servers().size();
         ServerProcess added = cluster.addServer();
-        instant.print(added.name() + " joins");
+        context.print(added.name() + " joins");
         try {
             awaitPeers(cluster, before + 1);
-            instant.print(added.name() + " is a voter");
-            instant.last(Duration.ofMillis(500), Duration.ofSeconds(2));
+            context.print(added.name() + " is a voter");
+            context.sleep(Duration.ofMillis(500), Duration.ofSeconds(2));
             leave(cluster, added);
             added.awaitExit();
-            instant.print(added.name() + " has left");
+            context.print(added.name() + " has left");
         } finally {
             cluster.forget(added);
         }
@@ -43,23 +43,27 @@ record MembershipChange() implements Nemesis {
 
     /** The response may be late, or lost when the server exits, so the caller waits for the exit instead. */
     private static void leave(Cluster cluster, ServerProcess server) {
-        try (HttpConnection line = cluster.line(server)) {
-            line.put("/v1/agent/leave", "");
-        } catch (IOException late) {
+        try (HttpConnection connection = cluster.connect(server)) {
+            connection.put("/v1/agent/leave", "");
+        } catch (IOException timeout) {
             // The caller checks that the server exits.
         }
     }
 
     private static void awaitPeers(Cluster cluster, int voters) throws IOException {
-        try (HttpConnection line = cluster.line(cluster.servers().getFirst())) {
+        try (HttpConnection connection = cluster.connect(cluster.servers().getFirst())) {
             Awaitility.await()
                     .atMost(LIMIT)
                     .pollInterval(Duration.ofMillis(50))
                     .ignoreExceptionsInstanceOf(IOException.class)
-                    .until(() ->
-                            count(line.get("/v1/operator/raft/configuration").body(), "\"Voter\": ?true") == voters);
-        } catch (ConditionTimeoutException late) {
-            throw new IOException("not " + voters + " voters within " + LIMIT, late);
+                    .until(() -> count(
+                                    connection
+                                            .get("/v1/operator/raft/configuration")
+                                            .body(),
+                                    "\"Voter\": ?true")
+                            == voters);
+        } catch (ConditionTimeoutException timeout) {
+            throw new IOException("not " + voters + " voters within " + LIMIT, timeout);
         }
     }
 

@@ -10,8 +10,8 @@ public final class Nemeses {
     private Nemeses() {}
 
     /** Returns the faults that can be injected into the cluster. */
-    public static List<Nemesis> fitting(Cluster cluster) {
-        return all().filter(nemesis -> nemesis.fits(cluster)).toList();
+    public static List<Nemesis> applicableTo(Cluster cluster) {
+        return all().filter(nemesis -> nemesis.appliesTo(cluster)).toList();
     }
 
     private static Stream<Nemesis> all() {

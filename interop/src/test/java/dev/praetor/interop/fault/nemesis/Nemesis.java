@@ -10,8 +10,8 @@ public interface Nemesis {
     String name();
 
     /** Returns whether this fault can be injected into the cluster on this machine. */
-    boolean fits(Cluster cluster);
+    boolean appliesTo(Cluster cluster);
 
     /** Injects the fault, waits, and ends it. {@link Cluster#heal} repairs anything that remains. */
-    void strike(Cluster cluster, FaultContext instant) throws IOException;
+    void inject(Cluster cluster, FaultContext context) throws IOException;
 }

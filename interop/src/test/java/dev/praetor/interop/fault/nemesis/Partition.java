@@ -43,67 +43,67 @@ record Partition(Shape shape) implements Nemesis {
     }
 
     @Override
-    public boolean fits(Cluster cluster) {
+    public boolean appliesTo(Cluster cluster) {
         return cluster.hasNetwork() && cluster.servers().size() >= shape.minServers;
     }
 
     @Override
-    public void strike(Cluster cluster, FaultContext instant) throws IOException {
+    public void inject(Cluster cluster, FaultContext context) throws IOException {
         int times = shape == Shape.FLAPPING ? 6 : 1;
         for (int time = 0; time < times; time++) {
-            cut(cluster, instant);
+            cut(cluster, context);
             if (shape == Shape.FLAPPING) {
-                instant.last(Duration.ofMillis(100), Duration.ofMillis(800));
+                context.sleep(Duration.ofMillis(100), Duration.ofMillis(800));
             } else {
-                instant.last(Duration.ofSeconds(1), Duration.ofSeconds(8));
+                context.sleep(Duration.ofSeconds(1), Duration.ofSeconds(8));
             }
             cluster.heal();
             if (shape == Shape.FLAPPING) {
-                instant.last(Duration.ofMillis(50), Duration.ofMillis(600));
+                context.sleep(Duration.ofMillis(50), Duration.ofMillis(600));
             }
         }
     }
 
-    private void cut(Cluster cluster, FaultContext instant) throws IOException {
+    private void cut(Cluster cluster, FaultContext context) throws IOException {
         List<ServerProcess> shuffled = new ArrayList<>(cluster.servers());
-        Collections.shuffle(shuffled, new Random(instant.random().nextLong()));
+        Collections.shuffle(shuffled, new Random(context.random().nextLong()));
         ServerProcess leader = cluster.leader().orElse(shuffled.getFirst());
         List<ServerProcess> others =
                 shuffled.stream().filter(server -> server != leader).toList();
         switch (shape) {
-            case LEADER_ALONE, FLAPPING -> split(cluster, instant, List.of(leader), others);
+            case LEADER_ALONE, FLAPPING -> split(cluster, context, List.of(leader), others);
             case FOLLOWER_ALONE ->
                 split(
                         cluster,
-                        instant,
+                        context,
                         List.of(others.getFirst()),
                         cluster.servers().stream()
                                 .filter(server -> server != others.getFirst())
                                 .toList());
             case HALVES -> {
                 int minority = (shuffled.size() - 1) / 2;
-                split(cluster, instant, shuffled.subList(0, minority), shuffled.subList(minority, shuffled.size()));
+                split(cluster, context, shuffled.subList(0, minority), shuffled.subList(minority, shuffled.size()));
             }
-            case LEADER_DEAF -> oneWay(cluster, instant, others, List.of(leader));
-            case LEADER_MUTE -> oneWay(cluster, instant, List.of(leader), others);
+            case LEADER_DEAF -> oneWay(cluster, context, others, List.of(leader));
+            case LEADER_MUTE -> oneWay(cluster, context, List.of(leader), others);
             case BRIDGE -> {
                 int half = (shuffled.size() - 1) / 2;
-                instant.print("bridge over " + shuffled.getLast().name());
-                split(cluster, instant, shuffled.subList(0, half), shuffled.subList(half, shuffled.size() - 1));
+                context.print("bridge over " + shuffled.getLast().name());
+                split(cluster, context, shuffled.subList(0, half), shuffled.subList(half, shuffled.size() - 1));
             }
         }
     }
 
     private static void split(
-            Cluster cluster, FaultContext instant, List<ServerProcess> some, List<ServerProcess> others)
+            Cluster cluster, FaultContext context, List<ServerProcess> some, List<ServerProcess> others)
             throws IOException {
-        oneWay(cluster, instant, some, others);
-        oneWay(cluster, instant, others, some);
+        oneWay(cluster, context, some, others);
+        oneWay(cluster, context, others, some);
     }
 
-    private static void oneWay(Cluster cluster, FaultContext instant, List<ServerProcess> from, List<ServerProcess> to)
+    private static void oneWay(Cluster cluster, FaultContext context, List<ServerProcess> from, List<ServerProcess> to)
             throws IOException {
-        instant.print("cut " + names(from) + " -> " + names(to));
+        context.print("cut " + names(from) + " -> " + names(to));
         for (ServerProcess sender : from) {
             for (ServerProcess receiver : to) {
                 cluster.cut(sender, receiver);

@@ -11,22 +11,22 @@ record Pause(Victim victim) implements Nemesis {
 
     @Override
     public String name() {
-        return "pause " + victim.words();
+        return "pause " + victim.label();
     }
 
     @Override
-    public boolean fits(Cluster cluster) {
+    public boolean appliesTo(Cluster cluster) {
         return victim.existsAmong(cluster.servers().size());
     }
 
     @Override
-    public void strike(Cluster cluster, FaultContext instant) throws IOException {
-        List<ServerProcess> victims = victim.of(cluster, instant.random());
+    public void inject(Cluster cluster, FaultContext context) throws IOException {
+        List<ServerProcess> victims = victim.of(cluster, context.random());
         for (ServerProcess server : victims) {
-            instant.print("pause " + server.name());
+            context.print("pause " + server.name());
             server.pause();
         }
-        instant.last(Duration.ofMillis(200), Duration.ofSeconds(6));
+        context.sleep(Duration.ofMillis(200), Duration.ofSeconds(6));
         for (ServerProcess server : victims) {
             server.resume();
         }

@@ -11,25 +11,25 @@ record PowerLoss(Victim victim) implements Nemesis {
 
     @Override
     public String name() {
-        return "power loss of " + victim.words();
+        return "power loss of " + victim.label();
     }
 
     @Override
-    public boolean fits(Cluster cluster) {
+    public boolean appliesTo(Cluster cluster) {
         return victim.existsAmong(cluster.servers().size()) && cluster.controlsDisks();
     }
 
     @Override
-    public void strike(Cluster cluster, FaultContext instant) throws IOException {
-        List<ServerProcess> victims = victim.of(cluster, instant.random());
+    public void inject(Cluster cluster, FaultContext context) throws IOException {
+        List<ServerProcess> victims = victim.of(cluster, context.random());
         for (ServerProcess server : victims) {
             server.kill();
         }
         for (ServerProcess server : victims) {
-            instant.print("power loss of " + server.name() + ", "
+            context.print("power loss of " + server.name() + ", "
                     + server.faults().orElseThrow().losePower() + " bytes not synced");
         }
-        instant.last(Duration.ofMillis(100), Duration.ofSeconds(2));
+        context.sleep(Duration.ofMillis(100), Duration.ofSeconds(2));
         for (ServerProcess server : victims) {
             server.start();
         }

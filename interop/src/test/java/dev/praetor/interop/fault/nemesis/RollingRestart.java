@@ -14,14 +14,14 @@ record RollingRestart() implements Nemesis {
     }
 
     @Override
-    public boolean fits(Cluster cluster) {
+    public boolean appliesTo(Cluster cluster) {
         return true;
     }
 
     @Override
-    public void strike(Cluster cluster, FaultContext instant) throws IOException {
+    public void inject(Cluster cluster, FaultContext context) throws IOException {
         for (ServerProcess server : cluster.servers()) {
-            instant.print("restart " + server.name());
+            context.print("restart " + server.name());
             server.terminate();
             server.start();
             cluster.awaitWritable(Duration.ofSeconds(60));

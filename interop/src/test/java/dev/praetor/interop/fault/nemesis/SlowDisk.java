@@ -12,23 +12,23 @@ record SlowDisk(Victim victim) implements Nemesis {
 
     @Override
     public String name() {
-        return "slow disk of " + victim.words();
+        return "slow disk of " + victim.label();
     }
 
     @Override
-    public boolean fits(Cluster cluster) {
+    public boolean appliesTo(Cluster cluster) {
         return victim.existsAmong(cluster.servers().size()) && cluster.controlsDisks();
     }
 
     @Override
-    public void strike(Cluster cluster, FaultContext instant) throws IOException {
-        List<ServerProcess> victims = victim.of(cluster, instant.random());
-        Duration delay = Duration.ofMillis(instant.random().nextLong(10, 500));
+    public void inject(Cluster cluster, FaultContext context) throws IOException {
+        List<ServerProcess> victims = victim.of(cluster, context.random());
+        Duration delay = Duration.ofMillis(context.random().nextLong(10, 500));
         for (ServerProcess server : victims) {
-            instant.print("syncs of " + server.name() + " take " + delay.toMillis() + " ms longer");
+            context.print("syncs of " + server.name() + " take " + delay.toMillis() + " ms longer");
             server.faults().orElseThrow().slowSyncs(delay);
         }
-        instant.last(Duration.ofSeconds(1), Duration.ofSeconds(5));
+        context.sleep(Duration.ofSeconds(1), Duration.ofSeconds(5));
         victims.forEach(server -> server.faults().ifPresent(DiskAndClock::heal));
     }
 }

@@ -11,23 +11,23 @@ record TornTail(Victim victim) implements Nemesis {
 
     @Override
     public String name() {
-        return "torn log tail of " + victim.words();
+        return "torn log tail of " + victim.label();
     }
 
     @Override
-    public boolean fits(Cluster cluster) {
+    public boolean appliesTo(Cluster cluster) {
         return victim.existsAmong(cluster.servers().size());
     }
 
     @Override
-    public void strike(Cluster cluster, FaultContext instant) throws IOException {
-        List<ServerProcess> victims = victim.of(cluster, instant.random());
+    public void inject(Cluster cluster, FaultContext context) throws IOException {
+        List<ServerProcess> victims = victim.of(cluster, context.random());
         for (ServerProcess server : victims) {
             server.kill();
         }
         for (ServerProcess server : victims) {
-            instant.print("torn log tail of " + server.name() + ": "
-                    + LogFiles.of(server.data()).tear(instant.random()));
+            context.print("torn log tail of " + server.name() + ": "
+                    + LogFiles.of(server.data()).tear(context.random()));
             server.start();
         }
     }

@@ -26,7 +26,7 @@ enum Victim {
         return this != FOLLOWER || servers > 1;
     }
 
-    String words() {
+    String label() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -17,22 +17,22 @@ final class AppendClient implements Client {
     private static final int PER_DIRECTORY = 1000;
 
     private final int number;
-    private final Connections lines;
+    private final Connections connections;
     private final Tally tally;
     private final List<Integer> acknowledged = new ArrayList<>();
     private int next;
 
-    AppendClient(int number, ClientRoute way, Tally tally) {
+    AppendClient(int number, ClientRoute route, Tally tally) {
         this.number = number;
-        this.lines = new Connections(way);
-        this.tally = way.counts(tally);
+        this.connections = new Connections(route);
+        this.tally = route.tally(tally);
     }
 
     @Override
     public boolean step() {
         int key = next++;
-        HttpConnection line = lines.to(number);
-        Outcome outcome = Outcome.of(() -> line.put("/v1/kv/" + directory(key) + key, "value-" + key));
+        HttpConnection connection = connections.to(number);
+        Outcome outcome = Outcome.of(() -> connection.put("/v1/kv/" + directory(key) + key, "value-" + key));
         boolean answered = outcome instanceof Outcome.Answered;
         tally.count(
                 answered
@@ -50,15 +50,15 @@ final class AppendClient implements Client {
 
     /** Returns the acknowledged keys that are missing or wrong, or null if the server does not respond. */
     @Nullable
-    List<String> missing(HttpConnection line) {
+    List<String> missing(HttpConnection connection) {
         List<String> missing = new ArrayList<>();
         Map<String, KvEntry> entries = Map.of();
-        String read = "";
+        String loadedDirectory = "";
         for (int key : acknowledged) {
-            if (!directory(key).equals(read)) {
-                read = directory(key);
-                String path = "/v1/kv/" + read + "?recurse&consistent";
-                if (!(Outcome.of(() -> line.get(path)) instanceof Outcome.Answered(HttpResponse response))) {
+            if (!directory(key).equals(loadedDirectory)) {
+                loadedDirectory = directory(key);
+                String path = "/v1/kv/" + loadedDirectory + "?recurse&consistent";
+                if (!(Outcome.of(() -> connection.get(path)) instanceof Outcome.Answered(HttpResponse response))) {
                     return null;
                 }
                 entries = KvJson.entries(response.body());
@@ -77,6 +77,6 @@ final class AppendClient implements Client {
 
     @Override
     public void close() {
-        lines.close();
+        connections.close();
     }
 }

@@ -11,12 +11,12 @@ import dev.praetor.interop.fault.cluster.Cluster;
 public record ClientRoute(Cluster requested, String datacenter) {
 
     /** Returns a direct route to the cluster. */
-    public static ClientRoute straight(Cluster cluster) {
+    public static ClientRoute direct(Cluster cluster) {
         return new ClientRoute(cluster, "");
     }
 
     /** Returns the tally for this route. Forwarded requests are counted separately from direct requests. */
-    Tally counts(Tally all) {
-        return datacenter.isEmpty() ? all : all.under("far ");
+    Tally tally(Tally all) {
+        return datacenter.isEmpty() ? all : all.withPrefix("far ");
     }
 }

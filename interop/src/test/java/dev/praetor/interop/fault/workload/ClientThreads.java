@@ -10,11 +10,11 @@ import java.util.concurrent.TimeUnit;
 /** Runs each client on its own thread. Owned by the thread that starts the clients. */
 final class ClientThreads {
 
-    private static final Duration AFTER_FAILURE = Duration.ofMillis(40);
+    private static final Duration FAILURE_BACKOFF = Duration.ofMillis(40);
 
     private final List<Thread> threads = new ArrayList<>();
     private final CountDownLatch stop = new CountDownLatch(1);
-    private final ConcurrentLinkedQueue<Throwable> broken = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
 
     /**
      * Runs a client until {@link #stop} is called.
@@ -25,13 +25,13 @@ final class ClientThreads {
         threads.add(Thread.ofPlatform().daemon().name("client").start(() -> {
             try {
                 boolean answered = true;
-                while (!stop.await((answered ? pause : AFTER_FAILURE).toNanos(), TimeUnit.NANOSECONDS)) {
+                while (!stop.await((answered ? pause : FAILURE_BACKOFF).toNanos(), TimeUnit.NANOSECONDS)) {
                     answered = client.step();
                 }
             } catch (InterruptedException ended) {
                 Thread.currentThread().interrupt();
             } catch (RuntimeException | Error failure) {
-                broken.add(failure);
+                failures.add(failure);
             }
         }));
     }
@@ -49,8 +49,8 @@ final class ClientThreads {
     }
 
     /** Describes the exceptions that terminated clients. */
-    List<String> broken() {
-        return broken.stream()
+    List<String> failures() {
+        return failures.stream()
                 .map(failure -> "a client met what it cannot be answered: " + failure)
                 .toList();
     }

@@ -10,23 +10,23 @@ import java.util.SplittableRandom;
 /** A client's connections, one per server. Owned by the client's thread. */
 final class Connections implements AutoCloseable {
 
-    private final ClientRoute way;
+    private final ClientRoute route;
     private final Map<String, HttpConnection> open = new HashMap<>();
 
-    Connections(ClientRoute way) {
-        this.way = way;
+    Connections(ClientRoute route) {
+        this.route = route;
     }
 
     /** Returns the connection to a random server. */
     HttpConnection any(SplittableRandom random) {
-        return to(random.nextInt(way.requested().servers().size()));
+        return to(random.nextInt(route.requested().servers().size()));
     }
 
     /** Returns the connection to the server with this index, modulo the number of servers. */
     HttpConnection to(int number) {
-        List<ServerProcess> servers = way.requested().servers();
+        List<ServerProcess> servers = route.requested().servers();
         ServerProcess server = servers.get(number % servers.size());
-        return open.computeIfAbsent(server.name(), _ -> way.requested().line(server, way.datacenter()));
+        return open.computeIfAbsent(server.name(), _ -> route.requested().connect(server, route.datacenter()));
     }
 
     @Override

@@ -51,7 +51,7 @@ final class Groups {
         return active.get(slot).name();
     }
 
-    synchronized void unknownIn(String name) {
+    synchronized void recordUnknown(String name) {
         active.stream()
                 .filter(group -> group.name().equals(name))
                 .forEach(group -> group.unknown().incrementAndGet(0));

@@ -26,7 +26,7 @@ final class KvClient implements Client {
     private static final int KEYS = 3;
 
     private final int number;
-    private final Connections lines;
+    private final Connections connections;
     private final SplittableRandom random;
     private final Groups groups;
     private final History<KvCall, KvResponse> history;
@@ -34,13 +34,13 @@ final class KvClient implements Client {
     private final Map<String, KvEntry> known = new HashMap<>();
     private int values;
 
-    KvClient(int number, ClientRoute way, SplittableRandom random, Groups groups, Tally tally) {
+    KvClient(int number, ClientRoute route, SplittableRandom random, Groups groups, Tally tally) {
         this.number = number;
-        this.lines = new Connections(way);
+        this.connections = new Connections(route);
         this.random = random;
         this.groups = groups;
-        this.history = new History<>(number, way.counts(tally));
-        this.defaultReads = new History<>(number, way.counts(tally));
+        this.history = new History<>(number, route.tally(tally));
+        this.defaultReads = new History<>(number, route.tally(tally));
     }
 
     /** Returns all writes and all {@code ?consistent} reads. */
@@ -68,7 +68,7 @@ final class KvClient implements Client {
 
     private KvCall call(String group) {
         String key = "k" + random.nextInt(KEYS);
-        KvEntry held = known.get(group + "/" + key);
+        KvEntry lastSeen = known.get(group + "/" + key);
         int choice = random.nextInt(100);
         if (choice < 40) {
             return new KvCall.Get(group, key);
@@ -80,13 +80,13 @@ final class KvClient implements Client {
             return new KvCall.Put(group, key, value());
         }
         if (choice < 80) {
-            return new KvCall.Swap(group, key, held, value());
+            return new KvCall.Swap(group, key, lastSeen, value());
         }
         if (choice < 84) {
             return new KvCall.Delete(group, key);
         }
-        if (choice < 88 && held != null) {
-            return new KvCall.DeleteSwap(group, key, held);
+        if (choice < 88 && lastSeen != null) {
+            return new KvCall.DeleteSwap(group, key, lastSeen);
         }
         return new KvCall.Transaction(group, steps(group));
     }
@@ -99,14 +99,14 @@ final class KvClient implements Client {
         List<KvCall.Step> steps = new ArrayList<>();
         for (int number = 0; number < KEYS; number++) {
             String key = "k" + number;
-            KvEntry held = known.get(group + "/" + key);
+            KvEntry lastSeen = known.get(group + "/" + key);
             int choice = random.nextInt(8);
             if (choice < 2) {
                 steps.add(new KvCall.Step.Write(key, value()));
-            } else if (choice < 4 && held != null) {
-                steps.add(new KvCall.Step.WriteIf(key, held, value()));
-            } else if (choice == 4 && held != null) {
-                steps.add(new KvCall.Step.Check(key, held));
+            } else if (choice < 4 && lastSeen != null) {
+                steps.add(new KvCall.Step.WriteIf(key, lastSeen, value()));
+            } else if (choice == 4 && lastSeen != null) {
+                steps.add(new KvCall.Step.Check(key, lastSeen));
             } else if (choice == 5) {
                 steps.add(new KvCall.Step.Read(key));
             } else if (choice == 6 && random.nextInt(3) == 0) {
@@ -117,31 +117,31 @@ final class KvClient implements Client {
     }
 
     private boolean perform(KvCall call, boolean consistent) {
-        HttpConnection line = lines.any(random);
+        HttpConnection connection = connections.any(random);
         Outcome outcome = (consistent ? history : defaultReads)
                 .add(
                         call.getClass().getSimpleName() + (consistent ? "" : " (default)"),
                         call,
-                        () -> send(line, call, consistent),
-                        answered -> learned(call, response(call, answered)));
+                        () -> send(connection, call, consistent),
+                        httpResponse -> remember(call, parseResponse(call, httpResponse)));
         boolean reads = call instanceof KvCall.Get || call instanceof KvCall.ListGroup;
         if (outcome instanceof Outcome.Unknown && !reads) {
-            groups.unknownIn(call.group());
+            groups.recordUnknown(call.group());
         }
         return outcome instanceof Outcome.Answered;
     }
 
-    private static HttpResponse send(HttpConnection line, KvCall call, boolean consistent) throws IOException {
+    private static HttpResponse send(HttpConnection connection, KvCall call, boolean consistent) throws IOException {
         String path = "/v1/kv/" + call.group() + "/";
         return switch (call) {
-            case KvCall.Get get -> line.get(path + get.key() + (consistent ? "?consistent" : ""));
-            case KvCall.ListGroup _ -> line.get(path + "?recurse&consistent");
-            case KvCall.Put put -> line.put(path + put.key(), put.value());
-            case KvCall.Swap swap -> line.put(path + swap.key() + "?cas=" + index(swap.expected()), swap.value());
-            case KvCall.Delete delete -> line.delete(path + delete.key());
-            case KvCall.DeleteSwap swap -> line.delete(path + swap.key() + "?cas=" + index(swap.expected()));
+            case KvCall.Get get -> connection.get(path + get.key() + (consistent ? "?consistent" : ""));
+            case KvCall.ListGroup _ -> connection.get(path + "?recurse&consistent");
+            case KvCall.Put put -> connection.put(path + put.key(), put.value());
+            case KvCall.Swap swap -> connection.put(path + swap.key() + "?cas=" + index(swap.expected()), swap.value());
+            case KvCall.Delete delete -> connection.delete(path + delete.key());
+            case KvCall.DeleteSwap swap -> connection.delete(path + swap.key() + "?cas=" + index(swap.expected()));
             case KvCall.Transaction transaction ->
-                line.put(
+                connection.put(
                         "/v1/txn?consistent",
                         transaction.steps().stream()
                                 .map(step -> step(transaction.group(), step))
@@ -168,7 +168,7 @@ final class KvClient implements Client {
         return "{\"KV\":{" + rest + "," + key + "}}";
     }
 
-    private static KvResponse response(KvCall call, HttpResponse response) {
+    private static KvResponse parseResponse(KvCall call, HttpResponse response) {
         return switch (call) {
             case KvCall.Get get ->
                 new KvResponse.Found(
@@ -200,10 +200,10 @@ final class KvClient implements Client {
 
     /** Results of writes and checks contain the index but not the value, so the value comes from the request. */
     private static KvResponse committed(KvCall.Transaction transaction, HttpResponse response) {
-        Map<String, KvEntry> shown = KvJson.entries(response.body());
+        Map<String, KvEntry> returned = KvJson.entries(response.body());
         Map<String, KvEntry> entries = new TreeMap<>();
         for (KvCall.Step step : transaction.steps()) {
-            KvEntry entry = shown.get(step.key());
+            KvEntry entry = returned.get(step.key());
             if (entry != null) {
                 String value = switch (step) {
                     case KvCall.Step.Read _, KvCall.Step.Remove _ -> entry.value();
@@ -221,11 +221,11 @@ final class KvClient implements Client {
      * Remembers the returned entries for later conditional writes. Stale entries are kept so that failed writes are
      * tested too.
      */
-    private KvResponse learned(KvCall call, KvResponse response) {
+    private KvResponse remember(KvCall call, KvResponse response) {
         switch (response) {
             case KvResponse.Found(Optional<KvEntry> entry) -> {
                 String key = call.group() + "/" + ((KvCall.Get) call).key();
-                entry.ifPresentOrElse(shown -> known.put(key, shown), () -> known.remove(key));
+                entry.ifPresentOrElse(returned -> known.put(key, returned), () -> known.remove(key));
             }
             case KvResponse.Listed(Map<String, KvEntry> entries) ->
                 entries.forEach((key, entry) -> known.put(call.group() + "/" + key, entry));
@@ -238,6 +238,6 @@ final class KvClient implements Client {
 
     @Override
     public void close() {
-        lines.close();
+        connections.close();
     }
 }

@@ -50,8 +50,8 @@ final class KvJson {
         return Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static String find(Pattern pattern, String text, String otherwise) {
+    private static String find(Pattern pattern, String text, String defaultValue) {
         Matcher matcher = pattern.matcher(text);
-        return matcher.find() ? matcher.group(1) : otherwise;
+        return matcher.find() ? matcher.group(1) : defaultValue;
     }
 }

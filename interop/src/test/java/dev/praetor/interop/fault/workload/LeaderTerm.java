@@ -29,14 +29,14 @@ public record LeaderTerm(Cluster cluster, String number) {
     }
 
     private static Optional<String> number(Cluster cluster) throws IOException {
-        try (HttpConnection line = cluster.line(cluster.servers().getFirst())) {
-            Matcher number = NUMBER.matcher(line.get("/v1/agent/self").body());
+        try (HttpConnection connection = cluster.connect(cluster.servers().getFirst())) {
+            Matcher number = NUMBER.matcher(connection.get("/v1/agent/self").body());
             return number.find() ? Optional.of(number.group(1)) : Optional.empty();
         }
     }
 
     /** Returns whether this is still the current term. */
-    public boolean lasts() {
+    public boolean isCurrent() {
         return now(cluster).number().equals(number);
     }
 }

@@ -22,19 +22,19 @@ final class LockClient implements Client {
 
     private final int number;
     private final int servers;
-    private final Connections lines;
+    private final Connections connections;
     private final SplittableRandom random;
     private final Groups locks;
     private final History<LockCall, LockResponse> history;
     private final Map<String, String> sessions = new HashMap<>();
 
-    LockClient(int number, ClientRoute way, SplittableRandom random, Groups locks, Tally tally) {
+    LockClient(int number, ClientRoute route, SplittableRandom random, Groups locks, Tally tally) {
         this.number = number;
-        this.servers = way.requested().layout().servers();
-        this.lines = new Connections(way);
+        this.servers = route.requested().layout().servers();
+        this.connections = new Connections(route);
         this.random = random;
         this.locks = locks;
-        this.history = new History<>(number, way.counts(tally));
+        this.history = new History<>(number, route.tally(tally));
     }
 
     List<Operation<LockCall, LockResponse>> history() {
@@ -56,7 +56,7 @@ final class LockClient implements Client {
             return perform(new LockCall.Release(lock, session));
         }
         if (choice < 95) {
-            return check(lock);
+            return readHolder(lock);
         }
         // Never reuse this session, whatever the outcome.
         sessions.remove(lock);
@@ -64,8 +64,8 @@ final class LockClient implements Client {
     }
 
     /** Reads a lock's holder and adds the read to the history. Returns false if there was no response. */
-    boolean check(String lock) {
-        return perform(new LockCall.Look(lock));
+    boolean readHolder(String lock) {
+        return perform(new LockCall.ReadHolder(lock));
     }
 
     /**
@@ -73,8 +73,8 @@ final class LockClient implements Client {
      * session leaked by a lost response is harmless.
      */
     private boolean createSession(String lock) {
-        HttpConnection line = lines.any(random);
-        Outcome outcome = Outcome.of(() -> line.put(
+        HttpConnection connection = connections.any(random);
+        Outcome outcome = Outcome.of(() -> connection.put(
                 "/v1/session/create",
                 "{\"Node\":\"s" + (1 + number % servers)
                         + "\",\"LockDelay\":\"0s\",\"NodeChecks\":[],\"Checks\":[],\"Behavior\":\"release\"}"));
@@ -89,31 +89,34 @@ final class LockClient implements Client {
     }
 
     private boolean perform(LockCall call) {
-        HttpConnection line = lines.any(random);
+        HttpConnection connection = connections.any(random);
         Outcome outcome = history.add(
-                call.getClass().getSimpleName(), call, () -> send(line, call), answered -> response(call, answered));
-        if (outcome instanceof Outcome.Unknown && !(call instanceof LockCall.Look)) {
-            locks.unknownIn(call.lock());
+                call.getClass().getSimpleName(),
+                call,
+                () -> send(connection, call),
+                httpResponse -> parseResponse(call, httpResponse));
+        if (outcome instanceof Outcome.Unknown && !(call instanceof LockCall.ReadHolder)) {
+            locks.recordUnknown(call.lock());
         }
         return outcome instanceof Outcome.Answered;
     }
 
-    private static HttpResponse send(HttpConnection line, LockCall call) throws IOException {
+    private static HttpResponse send(HttpConnection connection, LockCall call) throws IOException {
         String path = "/v1/kv/" + call.lock();
         return switch (call) {
-            case LockCall.Acquire acquire -> line.put(path + "?acquire=" + acquire.session(), acquire.session());
-            case LockCall.Release release -> line.put(path + "?release=" + release.session(), release.session());
-            case LockCall.Destroy destroy -> line.put("/v1/session/destroy/" + destroy.session(), "");
-            case LockCall.Look _ -> line.get(path + "?consistent");
+            case LockCall.Acquire acquire -> connection.put(path + "?acquire=" + acquire.session(), acquire.session());
+            case LockCall.Release release -> connection.put(path + "?release=" + release.session(), release.session());
+            case LockCall.Destroy destroy -> connection.put("/v1/session/destroy/" + destroy.session(), "");
+            case LockCall.ReadHolder _ -> connection.get(path + "?consistent");
         };
     }
 
-    private static LockResponse response(LockCall call, HttpResponse response) {
+    private static LockResponse parseResponse(LockCall call, HttpResponse response) {
         return switch (call) {
             case LockCall.Acquire _, LockCall.Release _ ->
                 new LockResponse.Changed(Boolean.parseBoolean(response.body().strip()));
             case LockCall.Destroy _ -> new LockResponse.Destroyed();
-            case LockCall.Look _ ->
+            case LockCall.ReadHolder _ ->
                 response.status() == 404
                         ? new LockResponse.Holder("", 0)
                         : new LockResponse.Holder(KvJson.session(response.body()), KvJson.lockIndex(response.body()));
@@ -122,6 +125,6 @@ final class LockClient implements Client {
 
     @Override
     public void close() {
-        lines.close();
+        connections.close();
     }
 }

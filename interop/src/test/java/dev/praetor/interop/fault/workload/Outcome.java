@@ -17,7 +17,7 @@ sealed interface Outcome {
     record NotDone() implements Outcome {}
 
     /** The request may have taken effect, or still may. */
-    record Unknown(String why) implements Outcome {}
+    record Unknown(String reason) implements Outcome {}
 
     /** A request to send. */
     @FunctionalInterface

@@ -29,7 +29,7 @@ final class SharedClient implements Client {
     /** The expected text of a deleted object. */
     private static final String DELETED = "";
 
-    private final Connections lines;
+    private final Connections connections;
     private final SplittableRandom random;
     private final Tally tally;
     private final List<CreatedObject> present = new ArrayList<>();
@@ -40,8 +40,8 @@ final class SharedClient implements Client {
     /** An existing object, with its name and its API path. */
     private record CreatedObject(SharedKind kind, String name, String path) {}
 
-    SharedClient(ClientRoute way, SplittableRandom random, Tally tally) {
-        this.lines = new Connections(way);
+    SharedClient(ClientRoute route, SplittableRandom random, Tally tally) {
+        this.connections = new Connections(route);
         this.random = random;
         this.tally = tally;
     }
@@ -54,49 +54,49 @@ final class SharedClient implements Client {
         }
         CreatedObject created = present.remove(random.nextInt(present.size()));
         acknowledged.remove(created.path());
-        return choice < 8 ? change(created) : delete(created);
+        return choice < 8 ? update(created) : delete(created);
     }
 
     private boolean create(SharedKind kind) {
-        String text = text();
-        String name = kind.name().toLowerCase(Locale.ROOT) + "-" + text;
-        Optional<String> response = send(line -> line.put(kind.pathToCreate(), kind.body(name, text)));
+        String marker = uniqueMarker();
+        String name = kind.name().toLowerCase(Locale.ROOT) + "-" + marker;
+        Optional<String> response = send(connection -> connection.put(kind.createPath(), kind.body(name, marker)));
         response.ifPresent(body -> {
             Matcher key =
                     Pattern.compile("\"" + kind.key() + "\": ?\"([^\"]+)\"").matcher(body);
-            keep(new CreatedObject(kind, name, kind.directory() + (key.find() ? key.group(1) : name)), text);
+            track(new CreatedObject(kind, name, kind.pathPrefix() + (key.find() ? key.group(1) : name)), marker);
         });
         return response.isPresent();
     }
 
-    private boolean change(CreatedObject created) {
-        String text = text();
-        Optional<String> response = send(line -> line.put(
-                created.kind().pathToChange(created.path()), created.kind().body(created.name(), text)));
-        response.ifPresent(_ -> keep(created, text));
+    private boolean update(CreatedObject created) {
+        String marker = uniqueMarker();
+        Optional<String> response = send(connection -> connection.put(
+                created.kind().updatePath(created.path()), created.kind().body(created.name(), marker)));
+        response.ifPresent(_ -> track(created, marker));
         return response.isPresent();
     }
 
     private boolean delete(CreatedObject created) {
-        Optional<String> response = send(line -> line.delete(created.path()));
+        Optional<String> response = send(connection -> connection.delete(created.path()));
         response.ifPresent(_ -> acknowledged.put(created.path(), DELETED));
         return response.isPresent();
     }
 
-    private void keep(CreatedObject created, String text) {
+    private void track(CreatedObject created, String marker) {
         present.add(created);
-        acknowledged.put(created.path(), text);
+        acknowledged.put(created.path(), marker);
     }
 
     /** Returns a unique string. */
-    private String text() {
+    private String uniqueMarker() {
         return Long.toHexString(random.nextLong());
     }
 
     /** Sends a request to a random server. Returns the response body, or empty if the outcome is unknown. */
-    private Optional<String> send(Sent sent) {
-        HttpConnection line = lines.any(random);
-        Outcome outcome = Outcome.of(() -> sent.over(line));
+    private Optional<String> send(Request request) {
+        HttpConnection connection = connections.any(random);
+        Outcome outcome = Outcome.of(() -> request.send(connection));
         if (!(outcome instanceof Outcome.Answered(HttpResponse response))) {
             tally.count("Shared unknown");
             return Optional.empty();
@@ -108,20 +108,20 @@ final class SharedClient implements Client {
         return Optional.of(response.body());
     }
 
-    private interface Sent {
-        HttpResponse over(HttpConnection line) throws IOException;
+    private interface Request {
+        HttpResponse send(HttpConnection connection) throws IOException;
     }
 
     /** Returns the acknowledged writes that the primary datacenter does not reflect. */
     List<String> missing(SharedObjects present) {
         return acknowledged.entrySet().stream()
-                .filter(each -> !present.shows(each.getKey(), each.getValue()))
+                .filter(each -> !present.matches(each.getKey(), each.getValue()))
                 .map(each -> each.getKey() + " has to show '" + each.getValue() + "'")
                 .toList();
     }
 
     @Override
     public void close() {
-        lines.close();
+        connections.close();
     }
 }

@@ -6,21 +6,21 @@ enum SharedKind {
     POLICY("/v1/acl/policy", "/v1/acl/policies", "/v1/acl/policy/", "ID"),
     TOKEN("/v1/acl/token", "/v1/acl/tokens", "/v1/acl/token/", "AccessorID");
 
-    private final String pathToCreate;
+    private final String createPath;
     private final String list;
-    private final String directory;
+    private final String pathPrefix;
     private final String key;
 
-    SharedKind(String pathToCreate, String list, String directory, String key) {
-        this.pathToCreate = pathToCreate;
+    SharedKind(String createPath, String list, String pathPrefix, String key) {
+        this.createPath = createPath;
         this.list = list;
-        this.directory = directory;
+        this.pathPrefix = pathPrefix;
         this.key = key;
     }
 
     /** Returns the path for creating an object. */
-    String pathToCreate() {
-        return pathToCreate;
+    String createPath() {
+        return createPath;
     }
 
     /** Returns the path for listing objects. The list may omit some fields. */
@@ -29,8 +29,8 @@ enum SharedKind {
     }
 
     /** Returns the path prefix for reading or deleting an object by its {@link #key}. */
-    String directory() {
-        return directory;
+    String pathPrefix() {
+        return pathPrefix;
     }
 
     /** Returns the name of the field that identifies an object. */
@@ -39,8 +39,8 @@ enum SharedKind {
     }
 
     /** Returns the path for updating the object that is read from {@code path}. */
-    String pathToChange(String path) {
-        return this == ENTRY ? pathToCreate : path;
+    String updatePath(String path) {
+        return this == ENTRY ? createPath : path;
     }
 
     /**

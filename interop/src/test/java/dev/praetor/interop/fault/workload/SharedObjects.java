@@ -22,13 +22,13 @@ public record SharedObjects(Map<String, Map<?, ?>> byPath) {
      * Reads the objects from the list endpoints, which omit some fields. Sends only a few requests to the first server,
      * which forwards them to the leader.
      */
-    public static SharedObjects listed(Cluster cluster) throws IOException {
+    public static SharedObjects readLists(Cluster cluster) throws IOException {
         Map<String, Map<?, ?>> byPath = new TreeMap<>();
-        try (HttpConnection line = cluster.line(cluster.servers().getFirst())) {
+        try (HttpConnection connection = cluster.connect(cluster.servers().getFirst())) {
             for (SharedKind kind : SharedKind.values()) {
-                for (Object each : (List<?>) read(line, kind.list())) {
+                for (Object each : (List<?>) read(connection, kind.list())) {
                     Map<?, ?> listed = (Map<?, ?>) each;
-                    byPath.put(kind.directory() + listed.get(kind.key()), withoutIndexes(listed));
+                    byPath.put(kind.pathPrefix() + listed.get(kind.key()), withoutIndexes(listed));
                 }
             }
         }
@@ -36,11 +36,11 @@ public record SharedObjects(Map<String, Map<?, ?>> byPath) {
     }
 
     /** Reads each object in full. */
-    public static SharedObjects whole(Cluster cluster) throws IOException {
+    public static SharedObjects readAll(Cluster cluster) throws IOException {
         Map<String, Map<?, ?>> byPath = new TreeMap<>();
-        try (HttpConnection line = cluster.line(cluster.servers().getFirst())) {
-            for (String path : listed(cluster).byPath().keySet()) {
-                byPath.put(path, withoutIndexes((Map<?, ?>) read(line, path)));
+        try (HttpConnection connection = cluster.connect(cluster.servers().getFirst())) {
+            for (String path : readLists(cluster).byPath().keySet()) {
+                byPath.put(path, withoutIndexes((Map<?, ?>) read(connection, path)));
             }
         }
         return new SharedObjects(byPath);
@@ -52,8 +52,8 @@ public record SharedObjects(Map<String, Map<?, ?>> byPath) {
         return object;
     }
 
-    private static Object read(HttpConnection line, String path) throws IOException {
-        HttpResponse response = line.get(path);
+    private static Object read(HttpConnection connection, String path) throws IOException {
+        HttpResponse response = connection.get(path);
         if (!response.ok()) {
             throw new IOException(path + ": " + response);
         }
@@ -61,7 +61,7 @@ public record SharedObjects(Map<String, Map<?, ?>> byPath) {
     }
 
     /** Returns whether the object contains the text or, if the text is empty, whether the object is absent. */
-    boolean shows(String path, String text) {
+    boolean matches(String path, String text) {
         Map<?, ?> found = byPath.get(path);
         return text.isEmpty()
                 ? found == null

@@ -18,10 +18,10 @@ public final class SharedWork implements AutoCloseable {
     private SharedWork() {}
 
     /** Starts one client per {@link ClientRoute}. */
-    public static SharedWork start(List<ClientRoute> ways, SplittableRandom random) {
+    public static SharedWork start(List<ClientRoute> routes, SplittableRandom random) {
         SharedWork work = new SharedWork();
-        for (ClientRoute way : ways) {
-            work.clients.add(new SharedClient(way, random.split(), work.tally));
+        for (ClientRoute route : routes) {
+            work.clients.add(new SharedClient(route, random.split(), work.tally));
         }
         work.clients.forEach(client -> work.threads.start(client, PAUSE));
         return work;
@@ -37,10 +37,10 @@ public final class SharedWork implements AutoCloseable {
     }
 
     /** Returns the violations, given the primary datacenter's objects after the clients have stopped. */
-    public List<String> violations(SharedObjects present) {
-        List<String> violations = new ArrayList<>(threads.broken());
+    public List<String> violations(SharedObjects actual) {
+        List<String> violations = new ArrayList<>(threads.failures());
         clients.forEach(
-                client -> client.missing(present).forEach(each -> violations.add("ACKNOWLEDGED WRITE LOST: " + each)));
+                client -> client.missing(actual).forEach(each -> violations.add("ACKNOWLEDGED WRITE LOST: " + each)));
         return violations;
     }
 

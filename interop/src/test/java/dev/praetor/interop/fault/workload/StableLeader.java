@@ -20,9 +20,9 @@ public record StableLeader(LeaderTerm term, Workload workload, long rejections) 
 
     /** Returns a violation if requests were rejected since the checkpoint without an election. */
     public Optional<String> violation() {
-        long refused = workload.tally().rejections() - rejections;
-        return refused == 0 || !term.lasts()
+        long rejected = workload.tally().rejections() - rejections;
+        return rejected == 0 || !term.isCurrent()
                 ? Optional.empty()
-                : Optional.of(refused + " requests refused without an election: " + workload.tally());
+                : Optional.of(rejected + " requests refused without an election: " + workload.tally());
     }
 }

@@ -21,8 +21,8 @@ public final class Tally {
     }
 
     /** Returns a view of these counters that adds a prefix to every name. */
-    Tally under(String before) {
-        return new Tally(counts, prefix + before);
+    Tally withPrefix(String extraPrefix) {
+        return new Tally(counts, prefix + extraPrefix);
     }
 
     public void count(String name) {

@@ -40,7 +40,7 @@ public final class Workload implements AutoCloseable {
 
     /** Starts the clients. */
     public static Workload start(Cluster cluster, SplittableRandom random) {
-        return start(cluster, ClientRoute.straight(cluster), PAUSE, random);
+        return start(cluster, ClientRoute.direct(cluster), PAUSE, random);
     }
 
     /**
@@ -50,19 +50,19 @@ public final class Workload implements AutoCloseable {
      */
     public static Workload start(Cluster cluster, ClientRoute other, Duration pause, SplittableRandom random) {
         Workload workload = new Workload(cluster);
-        ClientRoute straight = ClientRoute.straight(cluster);
+        ClientRoute direct = ClientRoute.direct(cluster);
         int number = 0;
         for (int client = 1; client <= 6; client++) {
-            ClientRoute way = client % 3 == 0 ? other : straight;
-            workload.kvClients.add(new KvClient(number++, way, random.split(), workload.groups, workload.tally));
+            ClientRoute route = client % 3 == 0 ? other : direct;
+            workload.kvClients.add(new KvClient(number++, route, random.split(), workload.groups, workload.tally));
         }
         for (int client = 1; client <= 3; client++) {
-            ClientRoute way = client % 3 == 0 ? other : straight;
-            workload.lockClients.add(new LockClient(number++, way, random.split(), workload.locks, workload.tally));
+            ClientRoute route = client % 3 == 0 ? other : direct;
+            workload.lockClients.add(new LockClient(number++, route, random.split(), workload.locks, workload.tally));
         }
         for (int client = 1; client <= Math.max(2, cluster.layout().servers()); client++) {
-            ClientRoute way = client % 3 == 0 ? other : straight;
-            workload.appendClients.add(new AppendClient(number++, way, workload.tally));
+            ClientRoute route = client % 3 == 0 ? other : direct;
+            workload.appendClients.add(new AppendClient(number++, route, workload.tally));
         }
         workload.clients().forEach(client -> workload.threads.start(client, pause));
         return workload;
@@ -91,14 +91,14 @@ public final class Workload implements AutoCloseable {
      */
     public CheckResult evaluate() {
         stop();
-        List<String> violations = new ArrayList<>(threads.broken());
+        List<String> violations = new ArrayList<>(threads.failures());
         KvClient reader = kvClients.getFirst();
         for (String group : groups.all()) {
-            require(violations, "group " + group, () -> reader.readAll(group));
+            retryRead(violations, "group " + group, () -> reader.readAll(group));
         }
-        LockClient looker = lockClients.getFirst();
+        LockClient lockReader = lockClients.getFirst();
         for (String lock : locks.all()) {
-            require(violations, "lock " + lock, () -> looker.check(lock));
+            retryRead(violations, "lock " + lock, () -> lockReader.readHolder(lock));
         }
         List<Operation<KvCall, KvResponse>> history = new ArrayList<>();
         kvClients.forEach(client -> history.addAll(client.history()));
@@ -116,9 +116,9 @@ public final class Workload implements AutoCloseable {
         List<Operation<LockCall, LockResponse>> lockHistory = lockClients.stream()
                 .flatMap(client -> client.history().stream())
                 .toList();
-        Linearizability<LockModel.State, LockCall, LockResponse> lockJudge =
+        Linearizability<LockModel.State, LockCall, LockResponse> lockChecker =
                 new Linearizability<>(new LockModel(), PART_LIMIT);
-        for (Verdict<LockCall, LockResponse> verdict : lockJudge.check(lockHistory)) {
+        for (Verdict<LockCall, LockResponse> verdict : lockChecker.check(lockHistory)) {
             if (verdict instanceof Verdict.Violation) {
                 violations.add(Report.of(verdict));
             } else {
@@ -128,7 +128,7 @@ public final class Workload implements AutoCloseable {
         int acknowledged = 0;
         for (AppendClient client : appendClients) {
             acknowledged += client.count();
-            findAll(client, violations);
+            verifyAcknowledged(client, violations);
         }
         List<String> defaultReads = keys.check(withDefaultReads).stream()
                 .filter(Verdict.Violation.class::isInstance)
@@ -136,7 +136,7 @@ public final class Workload implements AutoCloseable {
                 .toList();
         return new CheckResult(
                 history.size() + lockHistory.size() + acknowledged,
-                keys.count(history) + lockJudge.count(lockHistory),
+                keys.count(history) + lockChecker.count(lockHistory),
                 acknowledged,
                 undecided,
                 violations,
@@ -144,20 +144,20 @@ public final class Workload implements AutoCloseable {
                 tally.toString());
     }
 
-    private static void require(List<String> violations, String what, BooleanSupplier read) {
+    private static void retryRead(List<String> violations, String description, BooleanSupplier read) {
         long deadline = System.nanoTime() + FINAL_LIMIT.toNanos();
         while (!read.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
-                violations.add(what + " cannot be read when all faults are over");
+                violations.add(description + " cannot be read when all faults are over");
                 return;
             }
         }
     }
 
-    private void findAll(AppendClient client, List<String> violations) {
-        try (HttpConnection line = cluster.line(cluster.servers().getFirst())) {
-            require(violations, "the acknowledged keys", () -> {
-                List<String> missing = client.missing(line);
+    private void verifyAcknowledged(AppendClient client, List<String> violations) {
+        try (HttpConnection connection = cluster.connect(cluster.servers().getFirst())) {
+            retryRead(violations, "the acknowledged keys", () -> {
+                List<String> missing = client.missing(connection);
                 if (missing != null && !missing.isEmpty()) {
                     violations.add("ACKNOWLEDGED WRITES LOST: " + missing.size() + " of " + client.count() + ", "
                             + missing.subList(0, Math.min(5, missing.size())));

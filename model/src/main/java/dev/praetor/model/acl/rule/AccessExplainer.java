@@ -28,13 +28,13 @@ public final class AccessExplainer {
     public AccessExplainer(List<NamedRules> policies, boolean allowByDefault) {
         this.policies = List.copyOf(policies);
         this.allowByDefault = allowByDefault;
-        this.authorizer = with(null);
+        this.authorizer = authorizerWith(null);
     }
 
     /** Returns an authorizer for the policies plus an optional extra rule set. */
-    private Authorizer with(@Nullable RuleSet more) {
+    private Authorizer authorizerWith(@Nullable RuleSet extraRules) {
         return Authorizer.of(
-                Stream.concat(policies.stream().map(NamedRules::rules), Stream.ofNullable(more))
+                Stream.concat(policies.stream().map(NamedRules::rules), Stream.ofNullable(extraRules))
                         .toList(),
                 allowByDefault);
     }
@@ -70,8 +70,8 @@ public final class AccessExplainer {
 
     public AccessExplanation explain(AccessCheck check) {
         boolean allowed = check.isAllowedBy(authorizer);
-        EffectiveRule found = deciding(check, allowed);
-        String missing = allowed ? "" : missing(check);
+        EffectiveRule found = decidingRule(check, allowed);
+        String missing = allowed ? "" : missingRule(check);
         return found == null
                 ? new AccessExplanation(allowed, "", "", "", missing)
                 : new AccessExplanation(
@@ -83,19 +83,20 @@ public final class AccessExplainer {
     }
 
     /** Returns the deciding rule, or {@code null} if no rule matches the name. */
-    private @Nullable EffectiveRule deciding(AccessCheck check, boolean allowed) {
-        Collection<EffectiveRule> own = rulesFor(check.resource());
-        boolean likeOperator =
-                own.isEmpty() && (check.resource() == Resource.MESH || check.resource() == Resource.PEERING);
-        Collection<EffectiveRule> all = likeOperator ? rulesFor(Resource.OPERATOR) : own;
-        boolean every = check.resource() == Resource.INTENTION && check.name().equals(ALL);
-        if (!every && !check.tree()) {
+    private @Nullable EffectiveRule decidingRule(AccessCheck check, boolean allowed) {
+        Collection<EffectiveRule> resourceRules = rulesFor(check.resource());
+        boolean inheritsOperator =
+                resourceRules.isEmpty() && (check.resource() == Resource.MESH || check.resource() == Resource.PEERING);
+        Collection<EffectiveRule> all = inheritsOperator ? rulesFor(Resource.OPERATOR) : resourceRules;
+        boolean wildcard =
+                check.resource() == Resource.INTENTION && check.name().equals(ALL);
+        if (!wildcard && !check.tree()) {
             return nearest(all.stream(), check.name());
         }
-        String prefix = every ? "" : check.name();
+        String prefix = wildcard ? "" : check.name();
         // Reading wildcard intentions needs access to just one name. Every other check needs all names, so one denial
         // is enough to deny it.
-        boolean oneIsEnough = allowed == (every && check.access() == Access.READ);
+        boolean oneIsEnough = allowed == (wildcard && check.access() == Access.READ);
         return all.stream()
                 .filter(each -> oneIsEnough
                         && each.rule().name().startsWith(prefix)
@@ -133,10 +134,10 @@ public final class AccessExplainer {
         return found.values();
     }
 
-    private String missing(AccessCheck check) {
+    private String missingRule(AccessCheck check) {
         for (String candidate : RuleText.candidates(check)) {
             try {
-                if (check.isAllowedBy(with(RuleSet.parse(candidate)))) {
+                if (check.isAllowedBy(authorizerWith(RuleSet.parse(candidate)))) {
                     return candidate;
                 }
             } catch (RulesException unwritable) {

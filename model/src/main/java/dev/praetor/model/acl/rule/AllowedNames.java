@@ -26,7 +26,7 @@ public final class AllowedNames {
     }
 
     /** Returns the first allowed name at or after {@code name}, or {@code null} if there is none. */
-    public byte @Nullable [] from(byte[] name) {
+    public byte @Nullable [] firstAllowed(byte[] name) {
         int next = next(name);
         if (next % 2 == 1) {
             return name;
@@ -35,7 +35,7 @@ public final class AllowedNames {
     }
 
     /** Returns the first denied name after the allowed {@code name}, or {@code null} if there is none. */
-    public byte @Nullable [] until(byte[] name) {
+    public byte @Nullable [] firstDenied(byte[] name) {
         int next = next(name);
         return next < bounds.size() ? bounds.get(next) : null;
     }
@@ -58,7 +58,7 @@ public final class AllowedNames {
     /** Traverses the rule tree in name order. */
     private static final class Walk {
 
-        private static final int LETTERS = 256;
+        private static final int LABEL_COUNT = 256;
 
         private final RuleTree tree;
         private final Access access;
@@ -71,7 +71,7 @@ public final class AllowedNames {
         private int[] nodes = new int[17];
 
         private int[] children = new int[17];
-        private int[] letters = new int[17];
+        private int[] labels = new int[17];
         private int depth = -1;
 
         Walk(RuleTree tree, Access access) {
@@ -85,16 +85,16 @@ public final class AllowedNames {
                 int node = nodes[depth];
                 int child = children[depth];
                 boolean last = child == tree.firstChild(node + 1);
-                int letter = last ? LETTERS : tree.letter(child);
-                if (letters[depth] < letter) {
-                    recordNext(letters[depth], tree.beyond(node));
+                int label = last ? LABEL_COUNT : tree.label(child);
+                if (labels[depth] < label) {
+                    recordNext(labels[depth], tree.beyond(node));
                 }
                 if (last) {
                     depth--;
                 } else {
                     children[depth] = child + 1;
-                    letters[depth] = letter + 1;
-                    name[depth] = (byte) letter;
+                    labels[depth] = label + 1;
+                    name[depth] = (byte) label;
                     enter(child);
                 }
             }
@@ -107,21 +107,21 @@ public final class AllowedNames {
                 name = Arrays.copyOf(name, depth * 2);
                 nodes = Arrays.copyOf(nodes, depth * 2 + 1);
                 children = Arrays.copyOf(children, depth * 2 + 1);
-                letters = Arrays.copyOf(letters, depth * 2 + 1);
+                labels = Arrays.copyOf(labels, depth * 2 + 1);
             }
             nodes[depth] = node;
             children[depth] = tree.firstChild(node);
-            letters[depth] = 0;
+            labels[depth] = 0;
             if (changes(tree.at(node))) {
                 bounds.add(Arrays.copyOf(name, depth));
             }
         }
 
         /** Records the level that starts at the current name extended by one byte. */
-        private void recordNext(int letter, Level level) {
+        private void recordNext(int label, Level level) {
             if (changes(level)) {
                 byte[] next = Arrays.copyOf(name, depth + 1);
-                next[depth] = (byte) letter;
+                next[depth] = (byte) label;
                 bounds.add(next);
             }
         }

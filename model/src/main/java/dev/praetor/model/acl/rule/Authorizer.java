@@ -47,10 +47,11 @@ public final class Authorizer {
         }
         of(rules, Resource.INTENTION).addIntentions(of(rules, Resource.SERVICE));
         Map<Resource, RuleTree> trees = new EnumMap<>(Resource.class);
-        rules.forEach((resource, own) -> {
-            boolean likeOperator = own.isEmpty() && (resource == Resource.MESH || resource == Resource.PEERING);
-            RuleTreeBuilder that = likeOperator ? of(rules, Resource.OPERATOR) : own;
-            trees.put(resource, that.build(allowByDefault && resource != Resource.ACL ? Level.WRITE : Level.DENY));
+        rules.forEach((resource, resourceRules) -> {
+            boolean inheritsOperator =
+                    resourceRules.isEmpty() && (resource == Resource.MESH || resource == Resource.PEERING);
+            RuleTreeBuilder effective = inheritsOperator ? of(rules, Resource.OPERATOR) : resourceRules;
+            trees.put(resource, effective.build(allowByDefault && resource != Resource.ACL ? Level.WRITE : Level.DENY));
         });
         return new Authorizer(trees);
     }

@@ -25,7 +25,7 @@ record BlockKind(Resource resource, boolean isPrefix) {
     }
 
     /** Formats a rule as a Go struct literal, as Consul's errors do. */
-    String print(String name, String policy, String intentions) {
+    String toGoLiteral(String name, String policy, String intentions) {
         String struct = switch (resource) {
             case AGENT -> "AgentRule{Node:%s, Policy:%s}";
             case EVENT -> "EventRule{Event:%s, Policy:%s}";

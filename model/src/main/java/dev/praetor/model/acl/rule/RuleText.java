@@ -25,7 +25,7 @@ final class RuleText {
             return text(
                     rule.resource(), rule.isPrefix(), rule.name(), rule.level().text(), "");
         }
-        String ofService = all.rules().stream()
+        String serviceLevel = all.rules().stream()
                 .filter(each -> each.resource() == Resource.SERVICE
                         && each.isPrefix() == rule.isPrefix()
                         && each.name().equals(rule.name()))
@@ -35,7 +35,7 @@ final class RuleText {
                 Resource.SERVICE,
                 rule.isPrefix(),
                 rule.name(),
-                ofService,
+                serviceLevel,
                 rule.level().text());
     }
 

@@ -15,7 +15,7 @@ final class RuleTree {
     /** The node of the empty name. */
     static final int ROOT = 0;
 
-    private final byte[] letters;
+    private final byte[] labels;
     private final int[] children;
 
     private final Level[] at;
@@ -26,8 +26,8 @@ final class RuleTree {
 
     private final Level highest;
 
-    RuleTree(byte[] letters, int[] children, Level[] at, Level[] beyond) {
-        this.letters = letters;
+    RuleTree(byte[] labels, int[] children, Level[] at, Level[] beyond) {
+        this.labels = labels;
         this.children = children;
         this.at = at;
         this.beyond = beyond;
@@ -101,8 +101,8 @@ final class RuleTree {
     }
 
     /** The last byte of the name that ends at a node. */
-    int letter(int node) {
-        return Byte.toUnsignedInt(letters[node]);
+    int label(int node) {
+        return Byte.toUnsignedInt(labels[node]);
     }
 
     /** Returns a node's first child. Its children end where those of the next node begin. */
@@ -139,9 +139,9 @@ final class RuleTree {
             if (character < 0x80) {
                 position = next(position, character);
             } else {
-                int point = name.codePointAt(index);
-                position = nextNonAscii(position, point);
-                index += Character.charCount(point) - 1;
+                int codePoint = name.codePointAt(index);
+                position = nextNonAscii(position, codePoint);
+                index += Character.charCount(codePoint) - 1;
             }
         }
         return position;
@@ -149,18 +149,19 @@ final class RuleTree {
 
     /** Follows the UTF-8 bytes of a character. A lone surrogate, which UTF-8 cannot encode, is treated as U+FFFD. */
     private int nextNonAscii(int from, int character) {
-        int point = character >= Character.MIN_SURROGATE && character <= Character.MAX_SURROGATE ? 0xfffd : character;
-        if (point < 0x800) {
-            return next(next(from, 0xc0 | (point >> 6)), 0x80 | (point & 0x3f));
+        int codePoint =
+                character >= Character.MIN_SURROGATE && character <= Character.MAX_SURROGATE ? 0xfffd : character;
+        if (codePoint < 0x800) {
+            return next(next(from, 0xc0 | (codePoint >> 6)), 0x80 | (codePoint & 0x3f));
         }
-        int position = point < 0x10000
-                ? next(from, 0xe0 | (point >> 12))
-                : next(next(from, 0xf0 | (point >> 18)), 0x80 | ((point >> 12) & 0x3f));
-        return next(next(position, 0x80 | ((point >> 6) & 0x3f)), 0x80 | (point & 0x3f));
+        int position = codePoint < 0x10000
+                ? next(from, 0xe0 | (codePoint >> 12))
+                : next(next(from, 0xf0 | (codePoint >> 18)), 0x80 | ((codePoint >> 12) & 0x3f));
+        return next(next(position, 0x80 | ((codePoint >> 6) & 0x3f)), 0x80 | (codePoint & 0x3f));
     }
 
     /** Advances by one byte. A position that has left the trie stays unchanged. */
-    private int next(int position, int letter) {
+    private int next(int position, int label) {
         if (position < 0) {
             return position;
         }
@@ -168,7 +169,7 @@ final class RuleTree {
         int to = children[position + 1];
         while (from < to) {
             int middle = (from + to) >>> 1;
-            int difference = (letters[middle] & 0xff) - (letter & 0xff);
+            int difference = (labels[middle] & 0xff) - (label & 0xff);
             if (difference == 0) {
                 return middle;
             }
@@ -184,7 +185,7 @@ final class RuleTree {
     @Override
     public boolean equals(Object other) {
         return other instanceof RuleTree tree
-                && Arrays.equals(letters, tree.letters)
+                && Arrays.equals(labels, tree.labels)
                 && Arrays.equals(children, tree.children)
                 && Arrays.equals(at, tree.at)
                 && Arrays.equals(beyond, tree.beyond);
@@ -192,6 +193,6 @@ final class RuleTree {
 
     @Override
     public int hashCode() {
-        return 31 * (31 * Arrays.hashCode(letters) + Arrays.hashCode(at)) + Arrays.hashCode(beyond);
+        return 31 * (31 * Arrays.hashCode(labels) + Arrays.hashCode(at)) + Arrays.hashCode(beyond);
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 final class RuleTreeLayout {
 
     private final List<NameLevels> names;
-    private final byte[] letters;
+    private final byte[] labels;
     private final int[] children;
     private final Level[] at;
     private final Level[] beyond;
@@ -31,7 +31,7 @@ final class RuleTreeLayout {
     private RuleTreeLayout(List<NameLevels> names) {
         this.names = names;
         int size = size(names);
-        letters = new byte[size];
+        labels = new byte[size];
         children = new int[size + 1];
         at = new Level[size];
         beyond = new Level[size];
@@ -44,32 +44,32 @@ final class RuleTreeLayout {
      * Builds the tree.
      *
      * @param names distinct and in byte order
-     * @param otherwise the level of names that none of them is a prefix of
+     * @param defaultLevel the level of names that none of them is a prefix of
      */
-    static RuleTree tree(List<NameLevels> names, Level otherwise) {
+    static RuleTree tree(List<NameLevels> names, Level defaultLevel) {
         RuleTreeLayout layout = new RuleTreeLayout(names);
-        layout.addNode((byte) 0, 0, otherwise, 0, names.size());
+        layout.addNode((byte) 0, 0, defaultLevel, 0, names.size());
         for (int node = 0; node < layout.next; node++) {
             layout.fill(node);
         }
         layout.children[layout.next] = layout.next;
-        return new RuleTree(layout.letters, layout.children, layout.at, layout.beyond);
+        return new RuleTree(layout.labels, layout.children, layout.at, layout.beyond);
     }
 
     /** Counts the nodes: the root and one per distinct prefix. */
     private static int size(List<NameLevels> names) {
         int size = 1;
-        byte[] before = new byte[0];
+        byte[] previous = new byte[0];
         for (NameLevels each : names) {
-            int shared = Arrays.mismatch(before, each.name());
+            int shared = Arrays.mismatch(previous, each.name());
             size += shared < 0 ? 0 : each.name().length - shared;
-            before = each.name();
+            previous = each.name();
         }
         return size;
     }
 
-    private void addNode(byte letter, int depth, Level inherited, int start, int end) {
-        letters[next] = letter;
+    private void addNode(byte label, int depth, Level inherited, int start, int end) {
+        labels[next] = label;
         depths[next] = depth;
         at[next] = inherited;
         beyond[next] = inherited;
@@ -90,11 +90,11 @@ final class RuleTreeLayout {
         children[node] = next;
         while (index < ends[node]) {
             int start = index;
-            byte letter = names.get(index).name()[depth];
-            while (index < ends[node] && names.get(index).name()[depth] == letter) {
+            byte label = names.get(index).name()[depth];
+            while (index < ends[node] && names.get(index).name()[depth] == label) {
                 index++;
             }
-            addNode(letter, depth + 1, beyond[node], start, index);
+            addNode(label, depth + 1, beyond[node], start, index);
         }
     }
 }

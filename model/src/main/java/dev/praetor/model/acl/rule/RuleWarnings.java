@@ -21,9 +21,9 @@ final class RuleWarnings {
         add("unknown field " + quoted(field) + " in " + kind.key() + " " + quoted(name) + " is ignored");
     }
 
-    void missingName(BlockKind kind, String takenAs) {
-        add("a " + kind.key() + " rule has no name and applies only to " + quoted(takenAs) + "; write " + kind.key()
-                + " \"NAME\" { ... }");
+    void missingName(BlockKind kind, String effectiveName) {
+        add("a " + kind.key() + " rule has no name and applies only to " + quoted(effectiveName) + "; write "
+                + kind.key() + " \"NAME\" { ... }");
     }
 
     void ignoredLevel(Resource resource, String written, Level level) {
@@ -51,8 +51,8 @@ final class RuleWarnings {
         StringBuilder ascii = new StringBuilder();
         GoQuote.quote(shortened)
                 .chars()
-                .forEach(letter ->
-                        ascii.append(letter <= '~' ? Character.toString(letter) : "\\u%04x".formatted(letter)));
+                .forEach(character -> ascii.append(
+                        character <= '~' ? Character.toString(character) : "\\u%04x".formatted(character)));
         return ascii.toString();
     }
 }

@@ -10,7 +10,7 @@ public final class RulesException extends Exception {
     }
 
     /** The message, never {@code null}. */
-    public String text() {
+    public String message() {
         return String.valueOf(getMessage());
     }
 }

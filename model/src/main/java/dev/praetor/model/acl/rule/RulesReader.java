@@ -122,18 +122,19 @@ final class RulesReader {
         String intentions = kind.resource() == Resource.SERVICE ? field(body, "intentions", path) : "";
         Level level = level(policy, kind.resource() == Resource.KEY);
         if (level == null) {
-            throw new RulesException("Invalid " + kind.key() + " policy: " + kind.print(name, policy, intentions));
+            throw new RulesException(
+                    "Invalid " + kind.key() + " policy: " + kind.toGoLiteral(name, policy, intentions));
         }
         rules.add(new Rule(kind.resource(), kind.isPrefix(), name, level));
         if (intentions.isEmpty()) {
             return;
         }
-        Level ofIntentions = level(intentions, false);
-        if (ofIntentions == null) {
+        Level intentionLevel = level(intentions, false);
+        if (intentionLevel == null) {
             throw new RulesException(
-                    "Invalid " + kind.key() + " intentions policy: " + kind.print(name, policy, intentions));
+                    "Invalid " + kind.key() + " intentions policy: " + kind.toGoLiteral(name, policy, intentions));
         }
-        rules.add(new Rule(Resource.INTENTION, kind.isPrefix(), name, ofIntentions));
+        rules.add(new Rule(Resource.INTENTION, kind.isPrefix(), name, intentionLevel));
     }
 
     private static @Nullable Level level(String text, boolean mayBeList) {

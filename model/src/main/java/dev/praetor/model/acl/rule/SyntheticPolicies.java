@@ -17,9 +17,9 @@ public final class SyntheticPolicies {
     private static final Pattern IDENTITY_NAME = Pattern.compile("[a-z0-9](?:[a-z0-9_-]*[a-z0-9])?");
 
     /** Consul appends a hash's initial value to the rules instead of hashing them. */
-    private static final String ID_END = "6c62272e07bb014262b821756295c58d";
+    private static final String ID_SUFFIX = "6c62272e07bb014262b821756295c58d";
 
-    private static final String NAME = "synthetic-policy-";
+    private static final String NAME_PREFIX = "synthetic-policy-";
 
     private SyntheticPolicies() {}
 
@@ -29,28 +29,28 @@ public final class SyntheticPolicies {
      * @param name the service, node or gateway name; ignored unless {@link PolicyTemplate#hasName}
      */
     public static String rules(PolicyTemplate template, String name) {
-        return template.template().replace("{{.Name}}", inQuotes(name));
+        return template.template().replace("{{.Name}}", escape(name));
     }
 
     /** Escapes a name. A gateway name may contain quotes, which must not end the enclosing string. */
-    private static String inQuotes(String name) {
+    private static String escape(String name) {
         String quoted = RuleText.quoted(name);
         return quoted.substring(1, quoted.length() - 1);
     }
 
     /** Returns the policy ID for generated rules. Its length grows with the rules. */
     public static String id(String rules) {
-        return HexFormat.of().formatHex(rules.getBytes(StandardCharsets.UTF_8)) + ID_END;
+        return HexFormat.of().formatHex(rules.getBytes(StandardCharsets.UTF_8)) + ID_SUFFIX;
     }
 
     /** Returns the policy name for generated rules. */
     public static String name(String rules) {
-        return NAME + id(rules);
+        return NAME_PREFIX + id(rules);
     }
 
     /** Returns whether a name is that of a synthetic policy. */
     public static boolean isSynthetic(String name) {
-        return name.startsWith(NAME) && name.endsWith(ID_END);
+        return name.startsWith(NAME_PREFIX) && name.endsWith(ID_SUFFIX);
     }
 
     public static String description(PolicyTemplate template) {
@@ -63,7 +63,7 @@ public final class SyntheticPolicies {
      *
      * @param name the variable; empty if it was omitted, {@code null} if the whole variables object was omitted
      */
-    public static @Nullable String error(PolicyTemplate template, @Nullable String name) {
+    public static @Nullable String validationError(PolicyTemplate template, @Nullable String name) {
         if (!template.hasName()) {
             return null;
         }

@@ -44,7 +44,7 @@ public record ServiceResolverConfigEntry(
     }
 
     @Override
-    public ServiceResolverConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
+    public ServiceResolverConfigEntry withHashAndIndex(@Unsigned long entryHash, RaftIndex entryIndex) {
         return ServiceResolverConfigEntryBuilder.from(this)
                 .hash(entryHash)
                 .raftIndex(entryIndex)

@@ -32,7 +32,7 @@ public record ServiceRouterConfigEntry(
     }
 
     @Override
-    public ServiceRouterConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
+    public ServiceRouterConfigEntry withHashAndIndex(@Unsigned long entryHash, RaftIndex entryIndex) {
         return ServiceRouterConfigEntryBuilder.from(this)
                 .hash(entryHash)
                 .raftIndex(entryIndex)

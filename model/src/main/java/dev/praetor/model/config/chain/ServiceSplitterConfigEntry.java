@@ -28,7 +28,7 @@ public record ServiceSplitterConfigEntry(
     }
 
     @Override
-    public ServiceSplitterConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
+    public ServiceSplitterConfigEntry withHashAndIndex(@Unsigned long entryHash, RaftIndex entryIndex) {
         return ServiceSplitterConfigEntryBuilder.from(this)
                 .hash(entryHash)
                 .raftIndex(entryIndex)

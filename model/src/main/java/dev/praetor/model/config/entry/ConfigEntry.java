@@ -25,5 +25,5 @@ public interface ConfigEntry {
     RaftIndex raftIndex();
 
     /** Returns a copy with the server-assigned hash and indexes. */
-    ConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex);
+    ConfigEntry withHashAndIndex(@Unsigned long entryHash, RaftIndex entryIndex);
 }

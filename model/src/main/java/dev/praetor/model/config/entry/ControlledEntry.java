@@ -10,7 +10,7 @@ public interface ControlledEntry extends ConfigEntry {
     ControlledEntry withStatus(Status newStatus);
 
     /** Returns a copy with the stored entry's status, or with an empty status if the entry is new. */
-    default ControlledEntry withStatusOf(@Nullable ConfigEntry present) {
-        return withStatus(present instanceof ControlledEntry controlled ? controlled.status() : new Status(null));
+    default ControlledEntry withStatusOf(@Nullable ConfigEntry existing) {
+        return withStatus(existing instanceof ControlledEntry controlled ? controlled.status() : new Status(null));
     }
 }

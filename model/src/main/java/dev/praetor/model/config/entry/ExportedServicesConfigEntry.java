@@ -28,7 +28,7 @@ public record ExportedServicesConfigEntry(
     }
 
     @Override
-    public ExportedServicesConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
+    public ExportedServicesConfigEntry withHashAndIndex(@Unsigned long entryHash, RaftIndex entryIndex) {
         return ExportedServicesConfigEntryBuilder.from(this)
                 .hash(entryHash)
                 .raftIndex(entryIndex)

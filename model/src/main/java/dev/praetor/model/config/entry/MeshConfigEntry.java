@@ -43,7 +43,7 @@ public record MeshConfigEntry(
     }
 
     @Override
-    public MeshConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
+    public MeshConfigEntry withHashAndIndex(@Unsigned long entryHash, RaftIndex entryIndex) {
         return MeshConfigEntryBuilder.from(this)
                 .hash(entryHash)
                 .raftIndex(entryIndex)

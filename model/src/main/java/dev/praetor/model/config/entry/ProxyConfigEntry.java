@@ -48,7 +48,7 @@ public record ProxyConfigEntry(
     }
 
     @Override
-    public ProxyConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
+    public ProxyConfigEntry withHashAndIndex(@Unsigned long entryHash, RaftIndex entryIndex) {
         return ProxyConfigEntryBuilder.from(this)
                 .hash(entryHash)
                 .raftIndex(entryIndex)

@@ -30,7 +30,7 @@ public record SamenessGroupConfigEntry(
     }
 
     @Override
-    public SamenessGroupConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
+    public SamenessGroupConfigEntry withHashAndIndex(@Unsigned long entryHash, RaftIndex entryIndex) {
         return SamenessGroupConfigEntryBuilder.from(this)
                 .hash(entryHash)
                 .raftIndex(entryIndex)

@@ -57,7 +57,7 @@ public record ServiceConfigEntry(
     }
 
     @Override
-    public ServiceConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
+    public ServiceConfigEntry withHashAndIndex(@Unsigned long entryHash, RaftIndex entryIndex) {
         return ServiceConfigEntryBuilder.from(this)
                 .hash(entryHash)
                 .raftIndex(entryIndex)

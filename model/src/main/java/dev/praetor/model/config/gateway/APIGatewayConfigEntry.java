@@ -30,7 +30,7 @@ public record APIGatewayConfigEntry(
     }
 
     @Override
-    public APIGatewayConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
+    public APIGatewayConfigEntry withHashAndIndex(@Unsigned long entryHash, RaftIndex entryIndex) {
         return APIGatewayConfigEntryBuilder.from(this)
                 .hash(entryHash)
                 .raftIndex(entryIndex)

@@ -30,7 +30,7 @@ public record BoundAPIGatewayConfigEntry(
     }
 
     @Override
-    public BoundAPIGatewayConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
+    public BoundAPIGatewayConfigEntry withHashAndIndex(@Unsigned long entryHash, RaftIndex entryIndex) {
         return BoundAPIGatewayConfigEntryBuilder.from(this)
                 .hash(entryHash)
                 .raftIndex(entryIndex)

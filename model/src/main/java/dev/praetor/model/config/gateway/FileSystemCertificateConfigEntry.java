@@ -33,7 +33,7 @@ public record FileSystemCertificateConfigEntry(
     }
 
     @Override
-    public FileSystemCertificateConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
+    public FileSystemCertificateConfigEntry withHashAndIndex(@Unsigned long entryHash, RaftIndex entryIndex) {
         return FileSystemCertificateConfigEntryBuilder.from(this)
                 .hash(entryHash)
                 .raftIndex(entryIndex)

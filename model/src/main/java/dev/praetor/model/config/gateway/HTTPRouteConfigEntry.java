@@ -37,7 +37,7 @@ public record HTTPRouteConfigEntry(
     }
 
     @Override
-    public HTTPRouteConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
+    public HTTPRouteConfigEntry withHashAndIndex(@Unsigned long entryHash, RaftIndex entryIndex) {
         return HTTPRouteConfigEntryBuilder.from(this)
                 .hash(entryHash)
                 .raftIndex(entryIndex)

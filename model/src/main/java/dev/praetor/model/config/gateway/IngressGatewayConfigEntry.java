@@ -31,7 +31,7 @@ public record IngressGatewayConfigEntry(
     }
 
     @Override
-    public IngressGatewayConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
+    public IngressGatewayConfigEntry withHashAndIndex(@Unsigned long entryHash, RaftIndex entryIndex) {
         return IngressGatewayConfigEntryBuilder.from(this)
                 .hash(entryHash)
                 .raftIndex(entryIndex)

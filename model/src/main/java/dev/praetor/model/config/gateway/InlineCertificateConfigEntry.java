@@ -28,7 +28,7 @@ public record InlineCertificateConfigEntry(
     }
 
     @Override
-    public InlineCertificateConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
+    public InlineCertificateConfigEntry withHashAndIndex(@Unsigned long entryHash, RaftIndex entryIndex) {
         return InlineCertificateConfigEntryBuilder.from(this)
                 .hash(entryHash)
                 .raftIndex(entryIndex)

@@ -36,7 +36,7 @@ public record TCPRouteConfigEntry(
     }
 
     @Override
-    public TCPRouteConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
+    public TCPRouteConfigEntry withHashAndIndex(@Unsigned long entryHash, RaftIndex entryIndex) {
         return TCPRouteConfigEntryBuilder.from(this)
                 .hash(entryHash)
                 .raftIndex(entryIndex)

@@ -28,7 +28,7 @@ public record TerminatingGatewayConfigEntry(
     }
 
     @Override
-    public TerminatingGatewayConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
+    public TerminatingGatewayConfigEntry withHashAndIndex(@Unsigned long entryHash, RaftIndex entryIndex) {
         return TerminatingGatewayConfigEntryBuilder.from(this)
                 .hash(entryHash)
                 .raftIndex(entryIndex)

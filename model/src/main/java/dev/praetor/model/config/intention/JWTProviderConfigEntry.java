@@ -35,7 +35,7 @@ public record JWTProviderConfigEntry(
     }
 
     @Override
-    public JWTProviderConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
+    public JWTProviderConfigEntry withHashAndIndex(@Unsigned long entryHash, RaftIndex entryIndex) {
         return JWTProviderConfigEntryBuilder.from(this)
                 .hash(entryHash)
                 .raftIndex(entryIndex)

@@ -38,7 +38,7 @@ public record ServiceIntentionsConfigEntry(
     }
 
     @Override
-    public ServiceIntentionsConfigEntry stored(@Unsigned long entryHash, RaftIndex entryIndex) {
+    public ServiceIntentionsConfigEntry withHashAndIndex(@Unsigned long entryHash, RaftIndex entryIndex) {
         return ServiceIntentionsConfigEntryBuilder.from(this)
                 .hash(entryHash)
                 .raftIndex(entryIndex)

@@ -26,12 +26,12 @@ final class ApiGatewayRules {
 
     private ApiGatewayRules() {}
 
-    static APIGatewayConfigEntry checked(APIGatewayConfigEntry given) {
-        APIGatewayConfigEntry entry = APIGatewayConfigEntryBuilder.from(given)
-                .listeners(EntryValidation.each(given.listeners(), ApiGatewayRules::normal))
+    static APIGatewayConfigEntry validate(APIGatewayConfigEntry input) {
+        APIGatewayConfigEntry entry = APIGatewayConfigEntryBuilder.from(input)
+                .listeners(EntryValidation.mapEach(input.listeners(), ApiGatewayRules::normalize))
                 .build();
-        List<APIGatewayListener> listeners = EntryValidation.list(entry.listeners());
-        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
+        List<APIGatewayListener> listeners = EntryValidation.orEmpty(entry.listeners());
+        EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
         EntryValidation.require(!listeners.isEmpty(), "api gateway must have at least one listener");
         requireNames(listeners);
         requirePorts(listeners);
@@ -39,12 +39,12 @@ final class ApiGatewayRules {
         return entry;
     }
 
-    private static APIGatewayListener normal(APIGatewayListener listener) {
+    private static APIGatewayListener normalize(APIGatewayListener listener) {
         APIGatewayTLSConfiguration tls = listener.tls();
         return APIGatewayListenerBuilder.from(listener)
                 .protocol(listener.protocol().toLowerCase(Locale.ROOT))
                 .tls(new APIGatewayTLSConfiguration(
-                        EntryValidation.each(
+                        EntryValidation.mapEach(
                                 tls.certificates(),
                                 certificate -> Routes.withKind(certificate, InlineCertificateConfigEntry.KIND)),
                         tls.maxVersion(),
@@ -65,20 +65,23 @@ final class ApiGatewayRules {
         }
     }
 
-    private static boolean isNameCharacter(int each) {
-        return each == '-' || each >= '0' && each <= '9' || each >= 'a' && each <= 'z' || each >= 'A' && each <= 'Z';
+    private static boolean isNameCharacter(int character) {
+        return character == '-'
+                || character >= '0' && character <= '9'
+                || character >= 'a' && character <= 'z'
+                || character >= 'A' && character <= 'Z';
     }
 
     /** The gateway merges listeners that share a port. */
     private static void requirePorts(List<APIGatewayListener> listeners) {
         Map<Integer, APIGatewayListener> byPort = new HashMap<>();
         for (APIGatewayListener listener : listeners) {
-            APIGatewayListener before = byPort.put(listener.port(), listener);
+            APIGatewayListener previous = byPort.put(listener.port(), listener);
             EntryValidation.require(
-                    before == null
-                            || before.hostname().equals(listener.hostname())
-                                    && before.protocol().equals(listener.protocol()),
-                    "listeners " + GoQuote.quote(before == null ? "" : before.name()) + " and "
+                    previous == null
+                            || previous.hostname().equals(listener.hostname())
+                                    && previous.protocol().equals(listener.protocol()),
+                    "listeners " + GoQuote.quote(previous == null ? "" : previous.name()) + " and "
                             + GoQuote.quote(listener.name()) + " cannot be merged");
         }
     }
@@ -95,11 +98,11 @@ final class ApiGatewayRules {
                 listener.port() > 0 && listener.port() <= MAX_PORT,
                 "listener port " + listener.port() + " not in the range 1-65535");
         EntryValidation.require(
-                Hosts.hasStarOnlyInFront(listener.hostname()),
+                Hosts.hasValidWildcard(listener.hostname()),
                 "host " + GoQuote.quote(listener.hostname())
                         + " is not valid, a wildcard specifier is only allowed as the left-most label");
         APIGatewayTLSConfiguration tls = listener.tls();
-        for (ResourceReference certificate : EntryValidation.list(tls.certificates())) {
+        for (ResourceReference certificate : EntryValidation.orEmpty(tls.certificates())) {
             EntryValidation.require(
                     CERTIFICATES.contains(certificate.kind()),
                     "unsupported certificate kind: " + GoQuote.quote(certificate.kind())

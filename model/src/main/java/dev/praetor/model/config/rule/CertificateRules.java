@@ -15,8 +15,8 @@ final class CertificateRules {
 
     private CertificateRules() {}
 
-    static InlineCertificateConfigEntry checked(InlineCertificateConfigEntry entry) {
-        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
+    static InlineCertificateConfigEntry validate(InlineCertificateConfigEntry entry) {
+        EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
         EntryValidation.require(PemText.isPem(entry.privateKey()), "failed to parse private key PEM");
         EntryValidation.require(PemText.isPem(entry.certificate()), "failed to parse certificate PEM");
         Identity identity;
@@ -25,8 +25,9 @@ final class CertificateRules {
                     entry.certificate().getBytes(StandardCharsets.UTF_8),
                     entry.privateKey().getBytes(StandardCharsets.UTF_8));
         } catch (TlsException e) {
-            String text = String.valueOf(e.getMessage());
-            throw new EntryException(text.startsWith("x509: ") ? "failed to parse certificate: " + text : text);
+            String message = String.valueOf(e.getMessage());
+            throw new EntryException(
+                    message.startsWith("x509: ") ? "failed to parse certificate: " + message : message);
         }
         EntryValidation.require(
                 !(identity.key() instanceof RSAKey key) || key.getModulus().bitLength() >= MIN_KEY_LENGTH,
@@ -35,8 +36,8 @@ final class CertificateRules {
     }
 
     /** The files are on the gateway hosts and need not exist yet. */
-    static FileSystemCertificateConfigEntry checked(FileSystemCertificateConfigEntry entry) {
-        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
+    static FileSystemCertificateConfigEntry validate(FileSystemCertificateConfigEntry entry) {
+        EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
         return entry;
     }
 }

@@ -18,37 +18,38 @@ final class CertificateSources {
 
     static void require(GatewayTLSConfig gatewayTls, IngressListener listener, IngressService service) {
         GatewayTLSSDSConfig gateway = gatewayTls.sds() == null ? NONE : gatewayTls.sds();
-        GatewayTLSSDSConfig port = listener.tls() == null || listener.tls().sds() == null
-                ? NONE
-                : listener.tls().sds();
-        GatewayTLSSDSConfig own = service.tls() == null || service.tls().sds() == null
+        GatewayTLSSDSConfig listenerSds =
+                listener.tls() == null || listener.tls().sds() == null
+                        ? NONE
+                        : listener.tls().sds();
+        GatewayTLSSDSConfig serviceSds = service.tls() == null || service.tls().sds() == null
                 ? NONE
                 : service.tls().sds();
         boolean gatewayCluster = !gateway.clusterName().isEmpty();
-        boolean portCluster = !port.clusterName().isEmpty();
-        boolean portResource = !port.certResource().isEmpty();
-        String place = "listener on port " + listener.port() + ")";
+        boolean listenerCluster = !listenerSds.clusterName().isEmpty();
+        boolean listenerResource = !listenerSds.certResource().isEmpty();
+        String location = "listener on port " + listener.port() + ")";
         EntryValidation.require(
                 gatewayCluster || gateway.certResource().isEmpty(),
                 "TLS.SDS.ClusterName is required if CertResource is set");
         EntryValidation.require(
-                !gatewayCluster || !gateway.certResource().isEmpty() || portResource,
-                "TLS.SDS.CertResource is required if ClusterName is set for gateway (" + place);
+                !gatewayCluster || !gateway.certResource().isEmpty() || listenerResource,
+                "TLS.SDS.CertResource is required if ClusterName is set for gateway (" + location);
         EntryValidation.require(
-                !portCluster || portResource,
-                "TLS.SDS.CertResource is required if ClusterName is set for listener (" + place);
+                !listenerCluster || listenerResource,
+                "TLS.SDS.CertResource is required if ClusterName is set for listener (" + location);
         EntryValidation.require(
-                !portResource || portCluster || gatewayCluster,
-                "TLS.SDS.ClusterName is required if CertResource is set (" + place);
-        if (own.certResource().isEmpty()) {
+                !listenerResource || listenerCluster || gatewayCluster,
+                "TLS.SDS.ClusterName is required if CertResource is set (" + location);
+        if (serviceSds.certResource().isEmpty()) {
             return;
         }
-        String at = " (service " + GoQuote.quote(service.name()) + " on " + place;
+        String at = " (service " + GoQuote.quote(service.name()) + " on " + location;
         EntryValidation.require(
-                !EntryValidation.list(service.hosts()).isEmpty(),
+                !EntryValidation.orEmpty(service.hosts()).isEmpty(),
                 "A service specifying TLS.SDS.CertResource must have at least one item in Hosts" + at);
         EntryValidation.require(
-                !own.clusterName().isEmpty() || portCluster || gatewayCluster,
+                !serviceSds.clusterName().isEmpty() || listenerCluster || gatewayCluster,
                 "TLS.SDS.ClusterName is required if CertResource is set" + at);
     }
 }

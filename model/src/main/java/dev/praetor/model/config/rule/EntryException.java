@@ -9,7 +9,7 @@ public final class EntryException extends RuntimeException {
         super(message, null, false, false);
     }
 
-    public String text() {
+    public String message() {
         return String.valueOf(getMessage());
     }
 }

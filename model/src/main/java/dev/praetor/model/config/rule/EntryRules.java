@@ -29,41 +29,41 @@ public final class EntryRules {
      *
      * @throws EntryException if the entry is invalid
      */
-    public static ConfigEntry checked(ConfigEntry entry) {
-        ConfigEntry checked = ofKind(entry);
-        EntryValidation.require(!checked.name().isEmpty(), "serviceName is required");
-        return checked;
+    public static ConfigEntry validate(ConfigEntry entry) {
+        ConfigEntry normalized = validateKind(entry);
+        EntryValidation.require(!normalized.name().isEmpty(), "serviceName is required");
+        return normalized;
     }
 
     /**
-     * Like {@link #checked}, for intentions written by ID through the legacy API.
+     * Like {@link #validate}, for intentions written by ID through the legacy API.
      *
      * @throws EntryException if the entry is invalid
      */
-    public static ServiceIntentionsConfigEntry checkedWithIds(ServiceIntentionsConfigEntry intentions) {
-        return IntentionRules.checked(intentions, true);
+    public static ServiceIntentionsConfigEntry validateLegacy(ServiceIntentionsConfigEntry intentions) {
+        return IntentionRules.validate(intentions, true);
     }
 
-    private static ConfigEntry ofKind(ConfigEntry entry) {
+    private static ConfigEntry validateKind(ConfigEntry entry) {
         return switch (entry) {
-            case ServiceConfigEntry service -> ServiceDefaultsRules.checked(service);
-            case ProxyConfigEntry proxies -> ProxyDefaultsRules.checked(proxies);
-            case MeshConfigEntry mesh -> MeshRules.checked(mesh);
-            case ExportedServicesConfigEntry exports -> ExportRules.checked(exports);
+            case ServiceConfigEntry service -> ServiceDefaultsRules.validate(service);
+            case ProxyConfigEntry proxies -> ProxyDefaultsRules.validate(proxies);
+            case MeshConfigEntry mesh -> MeshRules.validate(mesh);
+            case ExportedServicesConfigEntry exports -> ExportRules.validate(exports);
             case SamenessGroupConfigEntry group ->
                 throw new EntryException("sameness-groups are an enterprise-only feature");
-            case ServiceRouterConfigEntry router -> RouterRules.checked(router);
-            case ServiceSplitterConfigEntry splitter -> SplitterRules.checked(splitter);
-            case ServiceResolverConfigEntry resolver -> ResolverRules.checked(resolver);
-            case IngressGatewayConfigEntry gateway -> IngressRules.checked(gateway);
-            case TerminatingGatewayConfigEntry gateway -> TerminatingRules.checked(gateway);
-            case APIGatewayConfigEntry gateway -> ApiGatewayRules.checked(gateway);
-            case HTTPRouteConfigEntry route -> HttpRouteRules.checked(route);
-            case TCPRouteConfigEntry route -> TcpRouteRules.checked(route);
-            case InlineCertificateConfigEntry certificate -> CertificateRules.checked(certificate);
-            case FileSystemCertificateConfigEntry certificate -> CertificateRules.checked(certificate);
-            case ServiceIntentionsConfigEntry intentions -> IntentionRules.checked(intentions, false);
-            case JWTProviderConfigEntry provider -> ProviderRules.checked(provider);
+            case ServiceRouterConfigEntry router -> RouterRules.validate(router);
+            case ServiceSplitterConfigEntry splitter -> SplitterRules.validate(splitter);
+            case ServiceResolverConfigEntry resolver -> ResolverRules.validate(resolver);
+            case IngressGatewayConfigEntry gateway -> IngressRules.validate(gateway);
+            case TerminatingGatewayConfigEntry gateway -> TerminatingRules.validate(gateway);
+            case APIGatewayConfigEntry gateway -> ApiGatewayRules.validate(gateway);
+            case HTTPRouteConfigEntry route -> HttpRouteRules.validate(route);
+            case TCPRouteConfigEntry route -> TcpRouteRules.validate(route);
+            case InlineCertificateConfigEntry certificate -> CertificateRules.validate(certificate);
+            case FileSystemCertificateConfigEntry certificate -> CertificateRules.validate(certificate);
+            case ServiceIntentionsConfigEntry intentions -> IntentionRules.validate(intentions, false);
+            case JWTProviderConfigEntry provider -> ProviderRules.validate(provider);
             default -> entry;
         };
     }

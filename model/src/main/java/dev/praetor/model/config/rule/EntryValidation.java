@@ -22,13 +22,13 @@ final class EntryValidation {
 
     private EntryValidation() {}
 
-    static <T> List<T> list(@Nullable List<T> given) {
-        return given == null ? List.of() : given;
+    static <T> List<T> orEmpty(@Nullable List<T> values) {
+        return values == null ? List.of() : values;
     }
 
     /** Maps each element, or returns {@code null} for a null list. */
-    static <T> @Nullable List<T> each(@Nullable List<T> given, UnaryOperator<T> change) {
-        return given == null ? null : given.stream().map(change).toList();
+    static <T> @Nullable List<T> mapEach(@Nullable List<T> values, UnaryOperator<T> change) {
+        return values == null ? null : values.stream().map(change).toList();
     }
 
     static int count(boolean... present) {
@@ -45,9 +45,9 @@ final class EntryValidation {
         }
     }
 
-    static void requireNone(List<String> errors) {
+    static void requireNoErrors(List<String> errors) {
         if (!errors.isEmpty()) {
-            throw new EntryException(GoErrors.together(errors));
+            throw new EntryException(GoErrors.format(errors));
         }
     }
 
@@ -60,17 +60,17 @@ final class EntryValidation {
             errors.add("Meta exceeds maximum element count " + META_PAIRS);
         }
         new TreeMap<>(meta).forEach((key, value) -> {
-            if (bytes(key) > META_KEY_BYTES) {
+            if (utf8Length(key) > META_KEY_BYTES) {
                 errors.add("Meta key " + GoQuote.quote(key) + " exceeds maximum length " + META_KEY_BYTES);
             }
-            if (bytes(value) > META_VALUE_BYTES) {
+            if (utf8Length(value) > META_VALUE_BYTES) {
                 errors.add("Meta value for key " + GoQuote.quote(key) + " exceeds maximum length " + META_VALUE_BYTES);
             }
         });
         return errors;
     }
 
-    static int bytes(String text) {
+    static int utf8Length(String text) {
         return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
@@ -81,10 +81,10 @@ final class EntryValidation {
             return name.equals(".");
         }
         for (String label : labels.split("\\.", -1)) {
-            if (label.isEmpty() || bytes(label) > 63) {
+            if (label.isEmpty() || utf8Length(label) > 63) {
                 return false;
             }
         }
-        return bytes(labels) <= 253;
+        return utf8Length(labels) <= 253;
     }
 }

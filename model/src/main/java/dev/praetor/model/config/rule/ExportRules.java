@@ -10,13 +10,13 @@ final class ExportRules {
 
     private ExportRules() {}
 
-    static ExportedServicesConfigEntry checked(ExportedServicesConfigEntry entry) {
+    static ExportedServicesConfigEntry validate(ExportedServicesConfigEntry entry) {
         EntryValidation.require(entry.name().equals("default"), "exported-services Name must be \"default\"");
-        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
-        List<ExportedService> services = EntryValidation.list(entry.services());
+        EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
+        List<ExportedService> services = EntryValidation.orEmpty(entry.services());
         for (int index = 0; index < services.size(); index++) {
             List<ServiceConsumer> consumers =
-                    EntryValidation.list(services.get(index).consumers());
+                    EntryValidation.orEmpty(services.get(index).consumers());
             for (int position = 0; position < consumers.size(); position++) {
                 requireCommunity("Services[" + index + "].Consumers[" + position + "]: ", consumers.get(position));
             }
@@ -36,7 +36,7 @@ final class ExportRules {
     }
 
     private static void require(String position, ExportedService service) {
-        List<ServiceConsumer> consumers = EntryValidation.list(service.consumers());
+        List<ServiceConsumer> consumers = EntryValidation.orEmpty(service.consumers());
         EntryValidation.require(!service.name().isEmpty(), position + ": service name cannot be empty");
         EntryValidation.require(!consumers.isEmpty(), position + ": must have at least one consumer");
         for (int index = 0; index < consumers.size(); index++) {

@@ -26,9 +26,9 @@ final class ExtensionRules {
 
     static List<String> errors(@Nullable List<EnvoyExtension> extensions) {
         List<String> errors = new ArrayList<>();
-        List<EnvoyExtension> given = EntryValidation.list(extensions);
-        for (int index = 0; index < given.size(); index++) {
-            String error = validate(given.get(index));
+        List<EnvoyExtension> configured = EntryValidation.orEmpty(extensions);
+        for (int index = 0; index < configured.size(); index++) {
+            String error = validate(configured.get(index));
             if (!error.isEmpty()) {
                 errors.add("invalid EnvoyExtensions[" + index + "]" + error);
             }

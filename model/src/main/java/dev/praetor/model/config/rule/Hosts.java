@@ -8,7 +8,7 @@ final class Hosts {
     private Hosts() {}
 
     /** Returns whether the host has no wildcard, or only one that is the entire first label. */
-    static boolean hasStarOnlyInFront(String host) {
+    static boolean hasValidWildcard(String host) {
         String rest = host.startsWith(ANY_LABEL) ? host.substring(ANY_LABEL.length()) : host;
         return !rest.contains(EntryValidation.ALL);
     }

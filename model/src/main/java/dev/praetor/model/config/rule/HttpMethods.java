@@ -15,38 +15,38 @@ final class HttpMethods {
 
     private HttpMethods() {}
 
-    static boolean isOne(String method) {
+    static boolean isValid(String method) {
         return ALL.contains(method);
     }
 
-    static @Nullable List<String> normal(@Nullable List<String> methods) {
-        return EntryValidation.each(methods, method -> method.toUpperCase(Locale.ROOT));
+    static @Nullable List<String> normalize(@Nullable List<String> methods) {
+        return EntryValidation.mapEach(methods, method -> method.toUpperCase(Locale.ROOT));
     }
 
     /**
-     * @param place the prefix for error messages
+     * @param location the prefix for error messages
      */
-    static void require(String place, @Nullable List<String> methods) {
+    static void require(String location, @Nullable List<String> methods) {
         Set<String> seen = new HashSet<>();
-        for (String method : EntryValidation.list(methods)) {
+        for (String method : EntryValidation.orEmpty(methods)) {
             EntryValidation.require(
-                    isOne(method), place + "Methods contains an invalid method " + GoQuote.quote(method));
+                    isValid(method), location + "Methods contains an invalid method " + GoQuote.quote(method));
             EntryValidation.require(
-                    seen.add(method), place + "Methods contains " + GoQuote.quote(method) + " more than once");
+                    seen.add(method), location + "Methods contains " + GoQuote.quote(method) + " more than once");
         }
     }
 
     /** Requires at most one of the three path matchers, and returns whether one is set. */
-    static boolean requirePath(String place, String gap, String exact, String prefix, String regex) {
+    static boolean requirePath(String location, String separator, String exact, String prefix, String regex) {
         EntryValidation.require(
                 exact.isEmpty() || exact.startsWith("/"),
-                place + gap + "PathExact doesn't start with '/': " + GoQuote.quote(exact));
+                location + separator + "PathExact doesn't start with '/': " + GoQuote.quote(exact));
         EntryValidation.require(
                 prefix.isEmpty() || prefix.startsWith("/"),
-                place + gap + "PathPrefix doesn't start with '/': " + GoQuote.quote(prefix));
+                location + separator + "PathPrefix doesn't start with '/': " + GoQuote.quote(prefix));
         int paths = EntryValidation.count(!exact.isEmpty(), !prefix.isEmpty(), !regex.isEmpty());
         EntryValidation.require(
-                paths <= 1, place + " should only contain at most one of PathExact, PathPrefix, or PathRegex");
+                paths <= 1, location + " should only contain at most one of PathExact, PathPrefix, or PathRegex");
         return paths == 1;
     }
 }

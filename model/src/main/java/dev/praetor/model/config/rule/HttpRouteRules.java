@@ -22,22 +22,22 @@ final class HttpRouteRules {
 
     private HttpRouteRules() {}
 
-    static HTTPRouteConfigEntry checked(HTTPRouteConfigEntry given) {
-        HTTPRouteConfigEntry entry = HTTPRouteConfigEntryBuilder.from(given)
-                .parents(Routes.normalParents(given.parents()))
-                .rules(EntryValidation.each(given.rules(), HttpRouteRules::normal))
+    static HTTPRouteConfigEntry validate(HTTPRouteConfigEntry input) {
+        HTTPRouteConfigEntry entry = HTTPRouteConfigEntryBuilder.from(input)
+                .parents(Routes.normalizeParents(input.parents()))
+                .rules(EntryValidation.mapEach(input.rules(), HttpRouteRules::normalize))
                 .build();
-        for (String host : EntryValidation.list(entry.hostnames())) {
-            String shown = GoQuote.quote(host);
+        for (String host : EntryValidation.orEmpty(entry.hostnames())) {
+            String quoted = GoQuote.quote(host);
             EntryValidation.require(
-                    EntryValidation.isDomainName(host), "host " + shown + " must be a valid DNS hostname");
-            EntryValidation.require(!host.contains(EntryValidation.ALL), "host " + shown + " must not be a wildcard");
+                    EntryValidation.isDomainName(host), "host " + quoted + " must be a valid DNS hostname");
+            EntryValidation.require(!host.contains(EntryValidation.ALL), "host " + quoted + " must not be a wildcard");
         }
         Routes.requireParents(entry.parents());
-        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
-        List<HTTPRouteRule> rules = EntryValidation.list(entry.rules());
+        EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
+        List<HTTPRouteRule> rules = EntryValidation.orEmpty(entry.rules());
         for (int index = 0; index < rules.size(); index++) {
-            List<HTTPMatch> matches = EntryValidation.list(rules.get(index).matches());
+            List<HTTPMatch> matches = EntryValidation.orEmpty(rules.get(index).matches());
             for (int position = 0; position < matches.size(); position++) {
                 require("Rule[" + index + "], Match[" + position + "], ", matches.get(position));
             }
@@ -45,29 +45,29 @@ final class HttpRouteRules {
         return entry;
     }
 
-    private static HTTPRouteRule normal(HTTPRouteRule rule) {
+    private static HTTPRouteRule normalize(HTTPRouteRule rule) {
         return new HTTPRouteRule(
                 rule.filters(),
                 rule.responseFilters(),
-                EntryValidation.each(rule.matches(), HttpRouteRules::normal),
-                EntryValidation.each(rule.services(), HttpRouteRules::normal));
+                EntryValidation.mapEach(rule.matches(), HttpRouteRules::normalize),
+                EntryValidation.mapEach(rule.services(), HttpRouteRules::normalize));
     }
 
-    private static HTTPMatch normal(HTTPMatch match) {
+    private static HTTPMatch normalize(HTTPMatch match) {
         HTTPPathMatch path = match.path().match().isEmpty() ? new HTTPPathMatch("prefix", "/") : match.path();
         return new HTTPMatch(match.headers(), match.method().toUpperCase(Locale.ROOT), path, match.query());
     }
 
-    private static HTTPService normal(HTTPService service) {
+    private static HTTPService normalize(HTTPService service) {
         return new HTTPService(
                 service.name(), Math.max(1, service.weight()), service.filters(), service.responseFilters());
     }
 
     private static void require(String position, HTTPMatch match) {
         EntryValidation.require(
-                match.method().isEmpty() || HttpMethods.isOne(match.method()),
+                match.method().isEmpty() || HttpMethods.isValid(match.method()),
                 position + "Method contains an invalid method " + GoQuote.quote(match.method()));
-        List<HTTPQueryMatch> queries = EntryValidation.list(match.query());
+        List<HTTPQueryMatch> queries = EntryValidation.orEmpty(match.query());
         for (int index = 0; index < queries.size(); index++) {
             String at = position + "Query[" + index + "], ";
             EntryValidation.require(!queries.get(index).name().isEmpty(), at + "missing required Name field");
@@ -75,7 +75,7 @@ final class HttpRouteRules {
                     QUERIES.contains(queries.get(index).match()),
                     at + "match type should be one of present, exact, or regex");
         }
-        List<HTTPHeaderMatch> headers = EntryValidation.list(match.headers());
+        List<HTTPHeaderMatch> headers = EntryValidation.orEmpty(match.headers());
         for (int index = 0; index < headers.size(); index++) {
             String at = position + "Headers[" + index + "], ";
             EntryValidation.require(!headers.get(index).name().isEmpty(), at + "missing required Name field");

@@ -21,14 +21,14 @@ final class IngressRules {
 
     private IngressRules() {}
 
-    static IngressGatewayConfigEntry checked(IngressGatewayConfigEntry given) {
-        IngressGatewayConfigEntry entry = IngressGatewayConfigEntryBuilder.from(given)
-                .listeners(EntryValidation.each(given.listeners(), IngressRules::normalize))
+    static IngressGatewayConfigEntry validate(IngressGatewayConfigEntry input) {
+        IngressGatewayConfigEntry entry = IngressGatewayConfigEntryBuilder.from(input)
+                .listeners(EntryValidation.mapEach(input.listeners(), IngressRules::normalize))
                 .build();
-        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
+        EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
         requireTls(entry.tls());
         Set<Integer> ports = new HashSet<>();
-        for (IngressListener listener : EntryValidation.list(entry.listeners())) {
+        for (IngressListener listener : EntryValidation.orEmpty(entry.listeners())) {
             EntryValidation.require(
                     ports.add(listener.port()), "port " + listener.port() + " declared on two listeners");
             require(entry, listener);
@@ -49,7 +49,7 @@ final class IngressRules {
     private static void require(IngressGatewayConfigEntry entry, IngressListener listener) {
         String protocol = listener.protocol();
         String location = " (listener on port " + listener.port() + ")";
-        List<IngressService> services = EntryValidation.list(listener.services());
+        List<IngressService> services = EntryValidation.orEmpty(listener.services());
         EntryValidation.require(
                 protocol.equals(TCP) || Protocols.isHttp(protocol),
                 "protocol must be 'tcp', 'http', 'http2', or 'grpc'. '" + protocol + "' is an unsupported protocol");
@@ -71,7 +71,7 @@ final class IngressRules {
                     names.add(service.name()),
                     "Service " + service.name() + " cannot be added multiple times" + location);
             CertificateSources.require(entry.tls(), listener, service);
-            for (String host : EntryValidation.list(service.hosts())) {
+            for (String host : EntryValidation.orEmpty(service.hosts())) {
                 EntryValidation.require(hosts.add(host), "Hosts must be unique within a specific listener" + location);
                 requireHost(host, entry.tls().enabled());
             }
@@ -89,16 +89,16 @@ final class IngressRules {
     }
 
     private static void requireName(IngressService service, String protocol, String location) {
-        boolean all = service.name().equals(EntryValidation.ALL);
-        boolean hostless = EntryValidation.list(service.hosts()).isEmpty();
+        boolean wildcard = service.name().equals(EntryValidation.ALL);
+        boolean hostless = EntryValidation.orEmpty(service.hosts()).isEmpty();
         if (protocol.equals(TCP)) {
-            EntryValidation.require(!all, "Wildcard service name is only valid for protocol = 'http'" + location);
+            EntryValidation.require(!wildcard, "Wildcard service name is only valid for protocol = 'http'" + location);
             EntryValidation.require(
                     hostless, "Associating hosts to a service is not supported for the tcp protocol" + location);
         }
         EntryValidation.require(!service.name().isEmpty(), "Service name cannot be blank" + location);
         EntryValidation.require(
-                !all || hostless, "Associating hosts to a wildcard service is not supported" + location);
+                !wildcard || hostless, "Associating hosts to a wildcard service is not supported" + location);
     }
 
     private static void requireHost(String host, boolean tls) {
@@ -112,7 +112,7 @@ final class IngressRules {
         String quoted = GoQuote.quote(host);
         EntryValidation.require(EntryValidation.isDomainName(host), "Host " + quoted + " must be a valid DNS hostname");
         EntryValidation.require(
-                Hosts.hasStarOnlyInFront(host),
+                Hosts.hasValidWildcard(host),
                 "Host " + quoted + " is not valid, a wildcard specifier is only allowed as the leftmost label");
     }
 }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class IntentionRules {
 
     static final Set<String> ACTIONS = Set.of(Intention.ALLOW, Intention.DENY);
-    private static final int EXACT = 9;
-    private static final int TO_ALL = 6;
+    private static final int EXACT_PRECEDENCE = 9;
+    private static final int WILDCARD_PRECEDENCE = 6;
 
     private IntentionRules() {}
 
@@ -29,13 +29,13 @@ final class IntentionRules {
      * @param withIds whether the entry was written through the legacy API, where each source has its own ID, timestamps
      *     and metadata
      */
-    static ServiceIntentionsConfigEntry checked(ServiceIntentionsConfigEntry given, boolean withIds) {
-        EntryValidation.require(!given.name().isEmpty(), "Name is required");
-        requireName("", given.name());
-        requireProviders(given.jwt());
-        EntryValidation.requireNone(EntryValidation.metaErrors(given.meta()));
-        List<SourceIntention> sources = EntryValidation.list(given.sources()).stream()
-                .map(source -> normal(source, given.name()))
+    static ServiceIntentionsConfigEntry validate(ServiceIntentionsConfigEntry input, boolean withIds) {
+        EntryValidation.require(!input.name().isEmpty(), "Name is required");
+        requireName("", input.name());
+        requireProviders(input.jwt());
+        EntryValidation.requireNoErrors(EntryValidation.metaErrors(input.meta()));
+        List<SourceIntention> sources = EntryValidation.orEmpty(input.sources()).stream()
+                .map(source -> normalize(source, input.name()))
                 .map(source -> withIds ? source : withoutId(source))
                 .sorted(Comparator.comparingInt(SourceIntention::precedence).reversed())
                 .toList();
@@ -43,22 +43,22 @@ final class IntentionRules {
         Set<List<String>> seen = new HashSet<>();
         for (int index = 0; index < sources.size(); index++) {
             SourceIntention source = sources.get(index);
-            String place = "Sources[" + index + "]";
-            require(place, source, given.name().equals(EntryValidation.ALL), withIds);
+            String location = "Sources[" + index + "]";
+            require(location, source, input.name().equals(EntryValidation.ALL), withIds);
             String peer = source.peer().isEmpty() ? "" : "peer(" + GoQuote.quote(source.peer()) + ") ";
             EntryValidation.require(
                     seen.add(List.of(source.peer(), source.name())),
-                    place + " defines " + peer + GoQuote.quote(source.name()) + " more than once");
+                    location + " defines " + peer + GoQuote.quote(source.name()) + " more than once");
         }
-        return ServiceIntentionsConfigEntryBuilder.from(given).sources(sources).build();
+        return ServiceIntentionsConfigEntryBuilder.from(input).sources(sources).build();
     }
 
-    private static SourceIntention normal(SourceIntention source, String destination) {
-        int highest = destination.equals(EntryValidation.ALL) ? TO_ALL : EXACT;
+    private static SourceIntention normalize(SourceIntention source, String destination) {
+        int highest = destination.equals(EntryValidation.ALL) ? WILDCARD_PRECEDENCE : EXACT_PRECEDENCE;
         return SourceIntentionBuilder.from(source)
                 .type(source.type().isEmpty() ? Intention.CONSUL : source.type())
                 .precedence(source.name().equals(EntryValidation.ALL) ? highest - 1 : highest)
-                .permissions(EntryValidation.each(source.permissions(), IntentionRules::normal))
+                .permissions(EntryValidation.mapEach(source.permissions(), IntentionRules::normalize))
                 .build();
     }
 
@@ -70,7 +70,7 @@ final class IntentionRules {
                 .build();
     }
 
-    private static IntentionPermission normal(IntentionPermission permission) {
+    private static IntentionPermission normalize(IntentionPermission permission) {
         IntentionHTTPPermission http = permission.http();
         return http == null
                 ? permission
@@ -81,65 +81,66 @@ final class IntentionRules {
                                 http.pathPrefix(),
                                 http.pathRegex(),
                                 http.header(),
-                                HttpMethods.normal(http.methods())),
+                                HttpMethods.normalize(http.methods())),
                         permission.jwt());
     }
 
-    private static void requireName(String place, String name) {
+    private static void requireName(String location, String name) {
         EntryValidation.require(
                 name.equals(EntryValidation.ALL) || !name.contains(EntryValidation.ALL),
-                place + "Name: wildcard character '*' cannot be used with partial values");
+                location + "Name: wildcard character '*' cannot be used with partial values");
     }
 
     private static void requireProviders(@Nullable IntentionJWTRequirement tokens) {
         if (tokens != null) {
-            EntryValidation.requireNone(EntryValidation.list(tokens.providers()).stream()
+            EntryValidation.requireNoErrors(EntryValidation.orEmpty(tokens.providers()).stream()
                     .filter(provider -> provider.name().isEmpty())
                     .map(_ -> "JWT provider name is required")
                     .toList());
         }
     }
 
-    private static void require(String place, SourceIntention source, boolean toAll, boolean withIds) {
-        List<IntentionPermission> permissions = EntryValidation.list(source.permissions());
-        EntryValidation.require(!source.name().isEmpty(), place + ".Name is required");
+    private static void require(String location, SourceIntention source, boolean wildcardDestination, boolean withIds) {
+        List<IntentionPermission> permissions = EntryValidation.orEmpty(source.permissions());
+        EntryValidation.require(!source.name().isEmpty(), location + ".Name is required");
         EntryValidation.require(
                 source.samenessGroup().isEmpty(),
-                place + ".SamenessGroup: Sameness groups are a Consul Enterprise feature. ");
-        requireName(place + ".", source.name());
+                location + ".SamenessGroup: Sameness groups are a Consul Enterprise feature. ");
+        requireName(location + ".", source.name());
         EntryValidation.require(
-                !source.peer().contains(EntryValidation.ALL), place + ".Peer: cannot use wildcard '*' in peer");
+                !source.peer().contains(EntryValidation.ALL), location + ".Peer: cannot use wildcard '*' in peer");
         EntryValidation.require(
-                EntryValidation.bytes(source.description()) <= EntryValidation.META_VALUE_BYTES,
-                place + ".Description exceeds maximum length " + EntryValidation.META_VALUE_BYTES);
+                EntryValidation.utf8Length(source.description()) <= EntryValidation.META_VALUE_BYTES,
+                location + ".Description exceeds maximum length " + EntryValidation.META_VALUE_BYTES);
         EntryValidation.require(
                 withIds || source.legacyMeta() == null || source.legacyMeta().isEmpty(),
-                place + ".LegacyMeta must be omitted");
+                location + ".LegacyMeta must be omitted");
         if (permissions.isEmpty()) {
             EntryValidation.require(
-                    ACTIONS.contains(source.action()), place + ".Action must be set to 'allow' or 'deny'");
+                    ACTIONS.contains(source.action()), location + ".Action must be set to 'allow' or 'deny'");
         } else {
             EntryValidation.require(
-                    source.action().isEmpty(), place + ".Action must be omitted if Permissions are specified");
+                    source.action().isEmpty(), location + ".Action must be omitted if Permissions are specified");
             EntryValidation.require(
-                    !toAll, place + ".Permissions cannot be specified on intentions with wildcarded destinations");
+                    !wildcardDestination,
+                    location + ".Permissions cannot be specified on intentions with wildcarded destinations");
         }
-        EntryValidation.require(source.type().equals(Intention.CONSUL), place + ".Type must be set to 'consul'");
+        EntryValidation.require(source.type().equals(Intention.CONSUL), location + ".Type must be set to 'consul'");
         for (int index = 0; index < permissions.size(); index++) {
-            require(place + ".Permissions[" + index + "]", permissions.get(index));
+            require(location + ".Permissions[" + index + "]", permissions.get(index));
         }
     }
 
-    private static void require(String place, IntentionPermission permission) {
+    private static void require(String location, IntentionPermission permission) {
         IntentionHTTPPermission http = permission.http();
         EntryValidation.require(
-                ACTIONS.contains(permission.action()), place + ".Action must be set to 'allow' or 'deny'");
+                ACTIONS.contains(permission.action()), location + ".Action must be set to 'allow' or 'deny'");
         if (http == null) {
-            throw new EntryException(place + ".HTTP is required");
+            throw new EntryException(location + ".HTTP is required");
         }
-        String at = place + ".HTTP";
+        String at = location + ".HTTP";
         boolean path = HttpMethods.requirePath(at, ".", http.pathExact(), http.pathPrefix(), http.pathRegex());
-        List<IntentionHTTPHeaderPermission> headers = EntryValidation.list(http.header());
+        List<IntentionHTTPHeaderPermission> headers = EntryValidation.orEmpty(http.header());
         for (int index = 0; index < headers.size(); index++) {
             requireHeader(at + ".Header[" + index + "]", headers.get(index));
         }
@@ -147,26 +148,26 @@ final class IntentionRules {
         EntryValidation.require(
                 path
                         || !headers.isEmpty()
-                        || !EntryValidation.list(http.methods()).isEmpty(),
+                        || !EntryValidation.orEmpty(http.methods()).isEmpty(),
                 at + " should not be empty");
         requireProviders(permission.jwt());
     }
 
-    private static void requireHeader(String place, IntentionHTTPHeaderPermission header) {
+    private static void requireHeader(String location, IntentionHTTPHeaderPermission header) {
         int strings = EntryValidation.count(
                 !header.exact().isEmpty(),
                 !header.prefix().isEmpty(),
                 !header.suffix().isEmpty(),
                 !header.contains().isEmpty());
-        EntryValidation.require(!header.name().isEmpty(), place + " missing required Name field");
+        EntryValidation.require(!header.name().isEmpty(), location + " missing required Name field");
         EntryValidation.require(
                 strings
                                 + EntryValidation.count(
                                         header.present(), !header.regex().isEmpty())
                         == 1,
-                place + " should only contain one of Present, Exact, Prefix, Suffix, Contains, or Regex");
+                location + " should only contain one of Present, Exact, Prefix, Suffix, Contains, or Regex");
         EntryValidation.require(
                 !header.ignoreCase() || strings == 1,
-                place + " should set one of Exact, Prefix, Suffix, or Contains when using IgnoreCase");
+                location + " should set one of Exact, Prefix, Suffix, or Contains when using IgnoreCase");
     }
 }

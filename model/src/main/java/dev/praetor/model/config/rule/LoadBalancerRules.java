@@ -10,55 +10,56 @@ import java.util.Set;
 /** Rules for the load balancer settings of a {@code service-resolver}. */
 final class LoadBalancerRules {
 
-    private static final String RING = "ring_hash";
-    private static final String LEAST = "least_request";
+    private static final String RING_HASH = "ring_hash";
+    private static final String LEAST_REQUEST = "least_request";
     private static final String COOKIE = "cookie";
-    private static final Set<String> BY_HASH = Set.of(RING, "maglev");
-    private static final Set<String> POLICIES = Set.of("", "random", "round_robin", LEAST, RING, "maglev");
+    private static final Set<String> HASH_POLICIES = Set.of(RING_HASH, "maglev");
+    private static final Set<String> POLICIES = Set.of("", "random", "round_robin", LEAST_REQUEST, RING_HASH, "maglev");
     private static final Set<String> FIELDS = Set.of("header", COOKIE, "query_parameter");
 
     private LoadBalancerRules() {}
 
     static void require(LoadBalancer balancer) {
         String policy = balancer.policy();
-        String shown = GoQuote.quote(policy);
-        EntryValidation.require(POLICIES.contains(policy), "Bad LoadBalancer policy: " + shown + " is not supported");
+        String quoted = GoQuote.quote(policy);
+        EntryValidation.require(POLICIES.contains(policy), "Bad LoadBalancer policy: " + quoted + " is not supported");
         EntryValidation.require(
-                balancer.ringHashConfig() == null || policy.equals(RING),
+                balancer.ringHashConfig() == null || policy.equals(RING_HASH),
                 "Bad LoadBalancer configuration. RingHashConfig specified for incompatible load balancing policy "
-                        + shown);
+                        + quoted);
         EntryValidation.require(
-                balancer.leastRequestConfig() == null || policy.equals(LEAST),
+                balancer.leastRequestConfig() == null || policy.equals(LEAST_REQUEST),
                 "Bad LoadBalancer configuration. LeastRequestConfig specified for incompatible load balancing policy "
-                        + shown);
-        List<HashPolicy> hashes = EntryValidation.list(balancer.hashPolicies());
+                        + quoted);
+        List<HashPolicy> hashes = EntryValidation.orEmpty(balancer.hashPolicies());
         EntryValidation.require(
-                hashes.isEmpty() || BY_HASH.contains(policy),
-                "Bad LoadBalancer configuration: HashPolicies specified for non-hash-based Policy: " + shown);
+                hashes.isEmpty() || HASH_POLICIES.contains(policy),
+                "Bad LoadBalancer configuration: HashPolicies specified for non-hash-based Policy: " + quoted);
         for (int index = 0; index < hashes.size(); index++) {
             require("Bad LoadBalancer HashPolicy[" + index + "]: ", hashes.get(index));
         }
     }
 
-    private static void require(String place, HashPolicy hash) {
+    private static void require(String location, HashPolicy hash) {
         String field = hash.field();
-        String shown = GoQuote.quote(field);
+        String quoted = GoQuote.quote(field);
         boolean none = field.isEmpty();
         boolean valueless = hash.fieldValue().isEmpty();
-        EntryValidation.require(none || FIELDS.contains(field), place + shown + " is not a supported field");
+        EntryValidation.require(none || FIELDS.contains(field), location + quoted + " is not a supported field");
         EntryValidation.require(
                 none || !hash.sourceIp(),
-                place + "A single hash policy cannot hash both a source address and a " + shown);
+                location + "A single hash policy cannot hash both a source address and a " + quoted);
         EntryValidation.require(
-                valueless || !hash.sourceIp(), place + "A FieldValue cannot be specified when hashing SourceIP");
-        EntryValidation.require(none || !valueless, place + "Field " + shown + " was specified without a FieldValue");
-        EntryValidation.require(!none || valueless, place + "FieldValue requires a Field to apply to");
+                valueless || !hash.sourceIp(), location + "A FieldValue cannot be specified when hashing SourceIP");
+        EntryValidation.require(
+                none || !valueless, location + "Field " + quoted + " was specified without a FieldValue");
+        EntryValidation.require(!none || valueless, location + "FieldValue requires a Field to apply to");
         CookieConfig cookie = hash.cookieConfig();
         if (cookie != null) {
-            EntryValidation.require(field.equals(COOKIE), place + "cookie_config provided for " + shown);
+            EntryValidation.require(field.equals(COOKIE), location + "cookie_config provided for " + quoted);
             EntryValidation.require(
                     !cookie.session() || cookie.ttl().isZero(),
-                    place + "a session cookie cannot have an associated TTL");
+                    location + "a session cookie cannot have an associated TTL");
         }
     }
 }

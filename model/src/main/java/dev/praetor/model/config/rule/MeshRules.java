@@ -10,27 +10,28 @@ import org.jspecify.annotations.Nullable;
 /** Rules for {@code mesh}. */
 final class MeshRules {
 
-    private static final List<String> SLASHES = List.of(
+    private static final List<String> ESCAPED_SLASH_ACTIONS = List.of(
             "IMPLEMENTATION_SPECIFIC_DEFAULT",
             "KEEP_UNCHANGED",
             "REJECT_REQUEST",
             "UNESCAPE_AND_REDIRECT",
             "UNESCAPE_AND_FORWARD");
 
-    private static final List<String> UNDERSCORES = List.of("ALLOW", "REJECT_REQUEST", "DROP_HEADER");
+    private static final List<String> UNDERSCORE_ACTIONS = List.of("ALLOW", "REJECT_REQUEST", "DROP_HEADER");
 
     private MeshRules() {}
 
-    static MeshConfigEntry checked(MeshConfigEntry entry) {
-        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
+    static MeshConfigEntry validate(MeshConfigEntry entry) {
+        EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
         if (entry.tls() != null) {
             requireTls("incoming", entry.tls().incoming());
             requireTls("outgoing", entry.tls().outgoing());
         }
-        RequestNormalizationMeshConfig requests = requests(entry.http());
+        RequestNormalizationMeshConfig requests = requestNormalization(entry.http());
         if (requests != null) {
-            requireOneOf(SLASHES, "PathWithEscapedSlashesAction", requests.pathWithEscapedSlashesAction());
-            requireOneOf(UNDERSCORES, "HeadersWithUnderscoresAction", requests.headersWithUnderscoresAction());
+            requireOneOf(
+                    ESCAPED_SLASH_ACTIONS, "PathWithEscapedSlashesAction", requests.pathWithEscapedSlashesAction());
+            requireOneOf(UNDERSCORE_ACTIONS, "HeadersWithUnderscoresAction", requests.headersWithUnderscoresAction());
         }
         return entry;
     }
@@ -42,7 +43,7 @@ final class MeshRules {
         }
     }
 
-    private static @Nullable RequestNormalizationMeshConfig requests(@Nullable MeshHTTPConfig http) {
+    private static @Nullable RequestNormalizationMeshConfig requestNormalization(@Nullable MeshHTTPConfig http) {
         return http == null || http.incoming() == null ? null : http.incoming().requestNormalization();
     }
 

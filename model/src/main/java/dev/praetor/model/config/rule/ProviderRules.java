@@ -22,14 +22,14 @@ final class ProviderRules {
 
     private static final int CLOCK_SKEW_SECONDS = 30;
 
-    private static final Set<String> DISCOVERIES =
+    private static final Set<String> DISCOVERY_TYPES =
             Set.of("", "STATIC", "STRICT_DNS", "LOGICAL_DNS", "EDS", "ORIGINAL_DST");
 
     private ProviderRules() {}
 
-    static JWTProviderConfigEntry checked(JWTProviderConfigEntry entry) {
+    static JWTProviderConfigEntry validate(JWTProviderConfigEntry entry) {
         EntryValidation.require(!entry.name().isEmpty(), "Name is required");
-        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
+        EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
         JSONWebKeySet keys = entry.jsonWebKeySet();
         if (keys == null) {
             throw new EntryException("JSONWebKeySet is required");
@@ -43,11 +43,11 @@ final class ProviderRules {
         if (keys.remote() != null) {
             require(keys.remote());
         }
-        List<String> errors = EntryValidation.list(entry.locations()).stream()
+        List<String> errors = EntryValidation.orEmpty(entry.locations()).stream()
                 .map(ProviderRules::error)
                 .filter(error -> !error.isEmpty())
                 .toList();
-        EntryValidation.requireNone(errors);
+        EntryValidation.requireNoErrors(errors);
         EntryValidation.require(
                 entry.forwarding() == null || !entry.forwarding().headerName().isEmpty(),
                 "Header name required for forwarding config");
@@ -72,12 +72,12 @@ final class ProviderRules {
         EntryValidation.require(
                 isUri(uri),
                 "Remote JWKS URI is invalid: parse " + GoQuote.quote(uri) + ": invalid URI for request, uri: " + uri);
-        RetryPolicyBackOff wait =
+        RetryPolicyBackOff backoff =
                 keys.retryPolicy() == null ? null : keys.retryPolicy().retryPolicyBackOff();
         EntryValidation.require(
-                wait == null
-                        || wait.maxInterval().isZero()
-                        || wait.baseInterval().compareTo(wait.maxInterval()) <= 0,
+                backoff == null
+                        || backoff.maxInterval().isZero()
+                        || backoff.baseInterval().compareTo(backoff.maxInterval()) <= 0,
                 "retry policy backoff's MaxInterval should be greater or equal to BaseInterval");
         if (keys.jwksCluster() != null) {
             require(keys.jwksCluster());
@@ -95,7 +95,7 @@ final class ProviderRules {
 
     private static void require(JWKSCluster cluster) {
         EntryValidation.require(
-                DISCOVERIES.contains(cluster.discoveryType()),
+                DISCOVERY_TYPES.contains(cluster.discoveryType()),
                 "unsupported jwks cluster discovery type: " + GoQuote.quote(cluster.discoveryType()));
         JWKSTLSCertificate tls = cluster.tlsCertificates();
         if (tls == null) {
@@ -106,13 +106,13 @@ final class ProviderRules {
                 EntryValidation.count(tls.caCertificateProviderInstance() != null, trustedCa != null) == 1,
                 "must specify exactly one of: CaCertificateProviderInstance or TrustedCA for JKWS' TLSCertificates");
         if (trustedCa != null) {
-            int ways = EntryValidation.count(
+            int sources = EntryValidation.count(
                     !trustedCa.filename().isEmpty(),
                     !trustedCa.environmentVariable().isEmpty(),
                     !trustedCa.inlineString().isEmpty(),
                     trustedCa.inlineBytes() != null && trustedCa.inlineBytes().array().length > 0);
             EntryValidation.require(
-                    ways == 1,
+                    sources == 1,
                     "must specify exactly one of: Filename, EnvironmentVariable, InlineString or InlineBytes"
                             + " for JWKS' TrustedCA");
         }

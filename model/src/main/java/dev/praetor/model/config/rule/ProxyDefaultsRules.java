@@ -19,27 +19,27 @@ final class ProxyDefaultsRules {
 
     private static final String NAME = "global";
     private static final String FILE = "file";
-    private static final Set<String> LOGS = Set.of("", "stdout", "stderr", FILE);
-    private static final Set<String> FAILOVERS = Set.of("", "sequential", "order-by-locality");
+    private static final Set<String> LOG_TYPES = Set.of("", "stdout", "stderr", FILE);
+    private static final Set<String> FAILOVER_MODES = Set.of("", "sequential", "order-by-locality");
 
     private ProxyDefaultsRules() {}
 
-    static ProxyConfigEntry checked(ProxyConfigEntry given) {
+    static ProxyConfigEntry validate(ProxyConfigEntry input) {
         EntryValidation.require(
-                given.name().isEmpty() || given.name().equals(NAME),
-                "invalid name (" + GoQuote.quote(given.name()) + "), only \"global\" is supported");
-        requireLogs(given.accessLogs());
-        EntryValidation.requireNone(EntryValidation.metaErrors(given.meta()));
-        EntryValidation.requireNone(ExtensionRules.errors(given.envoyExtensions()));
-        requireFailover(given.failoverPolicy());
-        requireNoPriority(given.prioritizeByLocality());
-        MutualTls.requireMode(given.mutualTlsMode());
-        return ProxyConfigEntryBuilder.from(given).name(NAME).build();
+                input.name().isEmpty() || input.name().equals(NAME),
+                "invalid name (" + GoQuote.quote(input.name()) + "), only \"global\" is supported");
+        requireLogs(input.accessLogs());
+        EntryValidation.requireNoErrors(EntryValidation.metaErrors(input.meta()));
+        EntryValidation.requireNoErrors(ExtensionRules.errors(input.envoyExtensions()));
+        requireFailover(input.failoverPolicy());
+        requireNoPriority(input.prioritizeByLocality());
+        MutualTls.requireMode(input.mutualTlsMode());
+        return ProxyConfigEntryBuilder.from(input).name(NAME).build();
     }
 
     private static void requireLogs(AccessLogsConfig logs) {
         boolean file = logs.type().equals(FILE);
-        EntryValidation.require(LOGS.contains(logs.type()), "invalid access log type: " + logs.type());
+        EntryValidation.require(LOG_TYPES.contains(logs.type()), "invalid access log type: " + logs.type());
         EntryValidation.require(
                 !file || !logs.path().isEmpty(), "path must be specified when using file type access logs");
         EntryValidation.require(
@@ -58,7 +58,7 @@ final class ProxyDefaultsRules {
 
     static void requireFailover(@Nullable ServiceResolverFailoverPolicy policy) {
         EntryValidation.require(
-                policy == null || FAILOVERS.contains(policy.mode()),
+                policy == null || FAILOVER_MODES.contains(policy.mode()),
                 "Failover-policy mode must be one of '', 'sequential', or 'order-by-locality'");
     }
 

@@ -28,14 +28,14 @@ final class ResolverRules {
         this.entry = entry;
     }
 
-    static ServiceResolverConfigEntry checked(ServiceResolverConfigEntry entry) {
+    static ServiceResolverConfigEntry validate(ServiceResolverConfigEntry entry) {
         new ResolverRules(entry).require();
         return entry;
     }
 
     private void require() {
         EntryValidation.require(!entry.name().isEmpty(), "Name is required");
-        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
+        EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
         sorted(entry.subsets()).forEach(ResolverRules::requireSubset);
         String defaultSubset = entry.defaultSubset();
         EntryValidation.require(
@@ -54,8 +54,8 @@ final class ResolverRules {
         }
     }
 
-    private static <T> Map<String, T> sorted(@Nullable Map<String, T> given) {
-        return given == null ? Map.of() : new TreeMap<>(given);
+    private static <T> Map<String, T> sorted(@Nullable Map<String, T> map) {
+        return map == null ? Map.of() : new TreeMap<>(map);
     }
 
     private boolean isSubset(String name) {
@@ -78,7 +78,7 @@ final class ResolverRules {
             // Reject only syntax errors. The filter is evaluated later against instances, which may have other fields.
             EntryValidation.require(
                     !e.isSyntax(),
-                    "Filter for subset " + GoQuote.quote(name) + " is not a valid expression: " + e.text());
+                    "Filter for subset " + GoQuote.quote(name) + " is not a valid expression: " + e.message());
         }
     }
 
@@ -113,59 +113,60 @@ final class ResolverRules {
         }
     }
 
-    private static void requireUnset(String place, String field, String value) {
-        EntryValidation.require(value.isEmpty(), place + "Setting " + field + ENTERPRISE);
+    private static void requireUnset(String location, String field, String value) {
+        EntryValidation.require(value.isEmpty(), location + "Setting " + field + ENTERPRISE);
     }
 
     private void requireFailover(String subset, ServiceResolverFailover to) {
-        String place = "Bad Failover[" + GoQuote.quote(subset) + "]";
-        List<ServiceResolverFailoverTarget> targets = EntryValidation.list(to.targets());
-        List<String> datacenters = EntryValidation.list(to.datacenters());
-        requireUnset(place + ": ", "Namespace", to.namespace());
-        requireUnset(place + ": ", "SamenessGroup", to.samenessGroup());
+        String location = "Bad Failover[" + GoQuote.quote(subset) + "]";
+        List<ServiceResolverFailoverTarget> targets = EntryValidation.orEmpty(to.targets());
+        List<String> datacenters = EntryValidation.orEmpty(to.datacenters());
+        requireUnset(location + ": ", "Namespace", to.namespace());
+        requireUnset(location + ": ", "SamenessGroup", to.samenessGroup());
         EntryValidation.require(
-                subset.equals(EntryValidation.ALL) || isSubset(subset), place + ": not a valid subset subset");
+                subset.equals(EntryValidation.ALL) || isSubset(subset), location + ": not a valid subset subset");
         EntryValidation.require(
                 !to.service().isEmpty()
                         || !to.serviceSubset().isEmpty()
                         || !targets.isEmpty()
                         || !datacenters.isEmpty(),
-                place
+                location
                         + ": one of Service, ServiceSubset, Namespace, Targets, SamenessGroup, or Datacenters is"
                         + " required");
         EntryValidation.require(
                 to.policy() == null || to.policy().mode().isEmpty(),
-                place + ": Setting failover policies" + ENTERPRISE);
-        requireOwnSubset(place + ": ", to.service(), to.serviceSubset(), to.service());
+                location + ": Setting failover policies" + ENTERPRISE);
+        requireOwnSubset(location + ": ", to.service(), to.serviceSubset(), to.service());
         EntryValidation.require(
-                targets.isEmpty() || datacenters.isEmpty(), place + ": Targets cannot be set with Datacenters");
+                targets.isEmpty() || datacenters.isEmpty(), location + ": Targets cannot be set with Datacenters");
         EntryValidation.require(
                 targets.isEmpty() || to.serviceSubset().isEmpty(),
-                place + ": Targets cannot be set with ServiceSubset");
+                location + ": Targets cannot be set with ServiceSubset");
         EntryValidation.require(
-                targets.isEmpty() || to.service().isEmpty(), place + ": Targets cannot be set with Service");
+                targets.isEmpty() || to.service().isEmpty(), location + ": Targets cannot be set with Service");
         for (int index = 0; index < targets.size(); index++) {
-            requireTarget(place + ".Targets[" + index + "]: ", targets.get(index));
+            requireTarget(location + ".Targets[" + index + "]: ", targets.get(index));
         }
-        EntryValidation.require(!datacenters.contains(""), place + ".Datacenters: found empty datacenter");
+        EntryValidation.require(!datacenters.contains(""), location + ".Datacenters: found empty datacenter");
     }
 
-    private void requireTarget(String place, ServiceResolverFailoverTarget target) {
-        requireUnset(place, "Partition", target.partition());
-        requireUnset(place, "Namespace", target.namespace());
+    private void requireTarget(String location, ServiceResolverFailoverTarget target) {
+        requireUnset(location, "Partition", target.partition());
+        requireUnset(location, "Namespace", target.namespace());
         boolean peer = !target.peer().isEmpty();
         EntryValidation.require(
-                !peer || target.serviceSubset().isEmpty(), place + "Peer cannot be set with ServiceSubset");
-        EntryValidation.require(!peer || target.datacenter().isEmpty(), place + "Peer cannot be set with Datacenter");
-        requireOwnSubset(place, target.service(), target.serviceSubset(), entry.name());
+                !peer || target.serviceSubset().isEmpty(), location + "Peer cannot be set with ServiceSubset");
+        EntryValidation.require(
+                !peer || target.datacenter().isEmpty(), location + "Peer cannot be set with Datacenter");
+        requireOwnSubset(location, target.service(), target.serviceSubset(), entry.name());
     }
 
-    private void requireOwnSubset(String place, String service, String subset, String shownService) {
-        boolean own = service.isEmpty() || service.equals(entry.name());
+    private void requireOwnSubset(String location, String service, String subset, String reportedService) {
+        boolean sameService = service.isEmpty() || service.equals(entry.name());
         EntryValidation.require(
-                subset.isEmpty() || !own || isSubset(subset),
-                place + "ServiceSubset " + GoQuote.quote(subset) + " is not a valid subset of "
-                        + GoQuote.quote(shownService));
+                subset.isEmpty() || !sameService || isSubset(subset),
+                location + "ServiceSubset " + GoQuote.quote(subset) + " is not a valid subset of "
+                        + GoQuote.quote(reportedService));
     }
 
     private static void requirePositive(String field, Duration timeout) {

@@ -33,62 +33,62 @@ final class RouterRules {
 
     private RouterRules() {}
 
-    static ServiceRouterConfigEntry checked(ServiceRouterConfigEntry given) {
-        ServiceRouterConfigEntry entry = ServiceRouterConfigEntryBuilder.from(given)
-                .routes(EntryValidation.each(given.routes(), RouterRules::normal))
+    static ServiceRouterConfigEntry validate(ServiceRouterConfigEntry input) {
+        ServiceRouterConfigEntry entry = ServiceRouterConfigEntryBuilder.from(input)
+                .routes(EntryValidation.mapEach(input.routes(), RouterRules::normalize))
                 .build();
         EntryValidation.require(!entry.name().isEmpty(), "Name is required");
-        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
-        List<ServiceRoute> routes = EntryValidation.list(entry.routes());
+        EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
+        List<ServiceRoute> routes = EntryValidation.orEmpty(entry.routes());
         for (int index = 0; index < routes.size(); index++) {
             require("Route[" + index + "]", routes.get(index));
         }
         return entry;
     }
 
-    private static ServiceRoute normal(ServiceRoute route) {
+    private static ServiceRoute normalize(ServiceRoute route) {
         ServiceRouteHTTPMatch http = http(route);
         if (http == null) {
             return route;
         }
-        ServiceRouteHTTPMatch normal = ServiceRouteHTTPMatchBuilder.from(http)
-                .methods(HttpMethods.normal(http.methods()))
+        ServiceRouteHTTPMatch normalized = ServiceRouteHTTPMatchBuilder.from(http)
+                .methods(HttpMethods.normalize(http.methods()))
                 .build();
-        return new ServiceRoute(new ServiceRouteMatch(normal), route.destination());
+        return new ServiceRoute(new ServiceRouteMatch(normalized), route.destination());
     }
 
     private static @Nullable ServiceRouteHTTPMatch http(ServiceRoute route) {
         return route.match() == null ? null : route.match().http();
     }
 
-    private static void require(String place, ServiceRoute route) {
+    private static void require(String location, ServiceRoute route) {
         ServiceRouteHTTPMatch http = http(route);
-        boolean plainPath = false;
+        boolean literalPath = false;
         if (http != null) {
-            plainPath = HttpMethods.requirePath(place, " ", http.pathExact(), http.pathPrefix(), http.pathRegex())
+            literalPath = HttpMethods.requirePath(location, " ", http.pathExact(), http.pathPrefix(), http.pathRegex())
                     && http.pathRegex().isEmpty();
-            requireHeaders(place, EntryValidation.list(http.header()));
-            requireParameters(place, EntryValidation.list(http.queryParam()));
-            HttpMethods.require(place + " ", http.methods());
+            requireHeaders(location, EntryValidation.orEmpty(http.header()));
+            requireParameters(location, EntryValidation.orEmpty(http.queryParam()));
+            HttpMethods.require(location + " ", http.methods());
         }
         ServiceRouteDestination destination = route.destination();
         if (destination == null) {
             return;
         }
         EntryValidation.require(
-                destination.prefixRewrite().isEmpty() || plainPath,
-                place + " cannot make use of PrefixRewrite without configuring either PathExact or PathPrefix");
-        for (String condition : EntryValidation.list(destination.retryOn())) {
+                destination.prefixRewrite().isEmpty() || literalPath,
+                location + " cannot make use of PrefixRewrite without configuring either PathExact or PathPrefix");
+        for (String condition : EntryValidation.orEmpty(destination.retryOn())) {
             EntryValidation.require(
                     RETRY_CONDITIONS.contains(condition),
-                    place + " contains an invalid retry condition: " + GoQuote.quote(condition));
+                    location + " contains an invalid retry condition: " + GoQuote.quote(condition));
         }
     }
 
-    private static void requireHeaders(String place, List<ServiceRouteHTTPMatchHeader> headers) {
+    private static void requireHeaders(String location, List<ServiceRouteHTTPMatchHeader> headers) {
         for (int index = 0; index < headers.size(); index++) {
             ServiceRouteHTTPMatchHeader header = headers.get(index);
-            String at = place + " Header[" + index + "]";
+            String at = location + " Header[" + index + "]";
             EntryValidation.require(!header.name().isEmpty(), at + " missing required Name field");
             int parts = EntryValidation.count(
                     header.present(),
@@ -101,10 +101,10 @@ final class RouterRules {
         }
     }
 
-    private static void requireParameters(String place, List<ServiceRouteHTTPMatchQueryParam> parameters) {
+    private static void requireParameters(String location, List<ServiceRouteHTTPMatchQueryParam> parameters) {
         for (int index = 0; index < parameters.size(); index++) {
             ServiceRouteHTTPMatchQueryParam parameter = parameters.get(index);
-            String at = place + " QueryParam[" + index + "]";
+            String at = location + " QueryParam[" + index + "]";
             EntryValidation.require(!parameter.name().isEmpty(), at + " missing required Name field");
             int parts = EntryValidation.count(
                     parameter.present(),

@@ -20,13 +20,13 @@ final class Routes {
                 : reference;
     }
 
-    static @Nullable List<ResourceReference> normalParents(@Nullable List<ResourceReference> parents) {
-        return EntryValidation.each(parents, parent -> withKind(parent, APIGatewayConfigEntry.KIND));
+    static @Nullable List<ResourceReference> normalizeParents(@Nullable List<ResourceReference> parents) {
+        return EntryValidation.mapEach(parents, parent -> withKind(parent, APIGatewayConfigEntry.KIND));
     }
 
     static void requireParents(@Nullable List<ResourceReference> parents) {
         Set<ResourceReference> seen = new HashSet<>();
-        for (ResourceReference parent : EntryValidation.list(parents)) {
+        for (ResourceReference parent : EntryValidation.orEmpty(parents)) {
             EntryValidation.require(
                     parent.kind().equals(APIGatewayConfigEntry.KIND),
                     "unsupported parent kind: " + GoQuote.quote(parent.kind()) + ", must be 'api-gateway'");

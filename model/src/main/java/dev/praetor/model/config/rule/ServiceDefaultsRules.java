@@ -21,23 +21,23 @@ import org.jspecify.annotations.Nullable;
 final class ServiceDefaultsRules {
 
     private static final Set<String> PROTOCOLS = Set.of("", "tcp", "http", "http2", "grpc");
-    private static final Set<String> BALANCES = Set.of("", "exact_balance");
+    private static final Set<String> BALANCE_MODES = Set.of("", "exact_balance");
     private static final int MAX_PORT = 65_535;
     private static final int PERCENT = 100;
 
     private ServiceDefaultsRules() {}
 
-    static ServiceConfigEntry checked(ServiceConfigEntry given) {
-        ServiceConfigEntry entry = ServiceConfigEntryBuilder.from(given)
-                .protocol(given.protocol().toLowerCase(Locale.ROOT))
-                .upstreamConfig(normal(given.upstreamConfig()))
+    static ServiceConfigEntry validate(ServiceConfigEntry input) {
+        ServiceConfigEntry entry = ServiceConfigEntryBuilder.from(input)
+                .protocol(input.protocol().toLowerCase(Locale.ROOT))
+                .upstreamConfig(normalize(input.upstreamConfig()))
                 .build();
         EntryValidation.require(!entry.name().isEmpty(), "Name is required");
         EntryValidation.require(
                 !entry.name().equals(EntryValidation.ALL),
                 "service-defaults name must be the name of a service, and not a wildcard");
         MutualTls.requireMode(entry.mutualTlsMode());
-        EntryValidation.requireNone(errors(entry));
+        EntryValidation.requireNoErrors(errors(entry));
         return entry;
     }
 
@@ -46,7 +46,7 @@ final class ServiceDefaultsRules {
         if (!PROTOCOLS.contains(entry.protocol())) {
             errors.add("invalid value for protocol: " + entry.protocol());
         }
-        if (!BALANCES.contains(entry.balanceInboundConnections())) {
+        if (!BALANCE_MODES.contains(entry.balanceInboundConnections())) {
             errors.add("invalid value for balance_inbound_connections: " + entry.balanceInboundConnections());
         }
         if (entry.upstreamConfig() != null && entry.destination() != null) {
@@ -66,32 +66,32 @@ final class ServiceDefaultsRules {
         return errors;
     }
 
-    private static @Nullable UpstreamConfiguration normal(@Nullable UpstreamConfiguration given) {
-        if (given == null) {
+    private static @Nullable UpstreamConfiguration normalize(@Nullable UpstreamConfiguration input) {
+        if (input == null) {
             return null;
         }
-        UpstreamConfig defaults = given.defaults();
+        UpstreamConfig defaults = input.defaults();
         return new UpstreamConfiguration(
-                EntryValidation.each(given.overrides(), ServiceDefaultsRules::normal),
-                defaults == null ? null : normal(defaults));
+                EntryValidation.mapEach(input.overrides(), ServiceDefaultsRules::normalize),
+                defaults == null ? null : normalize(defaults));
     }
 
-    private static UpstreamConfig normal(UpstreamConfig given) {
-        return UpstreamConfigBuilder.from(given)
-                .protocol(given.protocol().toLowerCase(Locale.ROOT))
-                .connectTimeoutMs(Math.max(0, given.connectTimeoutMs()))
+    private static UpstreamConfig normalize(UpstreamConfig input) {
+        return UpstreamConfigBuilder.from(input)
+                .protocol(input.protocol().toLowerCase(Locale.ROOT))
+                .connectTimeoutMs(Math.max(0, input.connectTimeoutMs()))
                 .build();
     }
 
     private static void addUpstreamErrors(UpstreamConfiguration upstreams, List<String> errors) {
-        for (UpstreamConfig override : EntryValidation.list(upstreams.overrides())) {
+        for (UpstreamConfig override : EntryValidation.orEmpty(upstreams.overrides())) {
             String error = nameError(override);
             if (error.isEmpty()) {
                 error = settingsError(override);
             }
             if (!error.isEmpty()) {
-                String place = override.peer().isEmpty() ? "" : override.peer() + "/";
-                errors.add("error in upstream override for " + place + override.name() + ":: " + error);
+                String peerPrefix = override.peer().isEmpty() ? "" : override.peer() + "/";
+                errors.add("error in upstream override for " + peerPrefix + override.name() + ":: " + error);
             }
         }
         UpstreamConfig defaults = upstreams.defaults();
@@ -124,10 +124,10 @@ final class ServiceDefaultsRules {
                 errors.add(error + " cannot be negative");
             }
         }
-        if (!BALANCES.contains(upstream.balanceOutboundConnections())) {
+        if (!BALANCE_MODES.contains(upstream.balanceOutboundConnections())) {
             errors.add("invalid value for balance_outbound_connections: " + upstream.balanceOutboundConnections());
         }
-        return errors.isEmpty() ? "" : GoErrors.together(errors);
+        return errors.isEmpty() ? "" : GoErrors.format(errors);
     }
 
     private static String checkError(PassiveHealthCheck check) {
@@ -160,7 +160,7 @@ final class ServiceDefaultsRules {
     }
 
     private static void addDestinationErrors(DestinationConfig destination, List<String> errors) {
-        List<String> addresses = EntryValidation.list(destination.addresses());
+        List<String> addresses = EntryValidation.orEmpty(destination.addresses());
         if (addresses.isEmpty()) {
             errors.add("Destination must contain at least one valid address");
         }

@@ -18,20 +18,20 @@ public final class SingleIntentionRules {
         List<String> errors = new ArrayList<>();
         addNameErrors(errors, "SourceName", intention.sourceName());
         addNameErrors(errors, "DestinationName", intention.destinationName());
-        if (EntryValidation.bytes(intention.description()) > EntryValidation.META_VALUE_BYTES) {
+        if (EntryValidation.utf8Length(intention.description()) > EntryValidation.META_VALUE_BYTES) {
             errors.add("Description exceeds maximum length " + EntryValidation.META_VALUE_BYTES);
         }
         errors.addAll(EntryValidation.metaErrors(intention.meta()));
         if (!IntentionRules.ACTIONS.contains(intention.action())) {
             errors.add("Action must be set to 'allow' or 'deny'");
         }
-        if (!EntryValidation.list(intention.permissions()).isEmpty()) {
+        if (!EntryValidation.orEmpty(intention.permissions()).isEmpty()) {
             errors.add("Permissions must not be set when using the legacy APIs");
         }
         if (!intention.sourceType().equals(Intention.CONSUL)) {
             errors.add("SourceType must be set to 'consul'");
         }
-        EntryValidation.requireNone(errors);
+        EntryValidation.requireNoErrors(errors);
     }
 
     private static void addNameErrors(List<String> errors, String field, String name) {

@@ -15,11 +15,11 @@ final class SplitterRules {
 
     private SplitterRules() {}
 
-    static ServiceSplitterConfigEntry checked(ServiceSplitterConfigEntry entry) {
-        List<ServiceSplit> splits = EntryValidation.list(entry.splits());
+    static ServiceSplitterConfigEntry validate(ServiceSplitterConfigEntry entry) {
+        List<ServiceSplit> splits = EntryValidation.orEmpty(entry.splits());
         EntryValidation.require(!entry.name().isEmpty(), "Name is required");
         EntryValidation.require(!splits.isEmpty(), "no splits configured");
-        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
+        EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
         Set<List<String>> seen = new HashSet<>();
         int sum = 0;
         for (ServiceSplit split : splits) {

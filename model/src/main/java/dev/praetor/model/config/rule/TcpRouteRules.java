@@ -8,14 +8,14 @@ final class TcpRouteRules {
 
     private TcpRouteRules() {}
 
-    static TCPRouteConfigEntry checked(TCPRouteConfigEntry given) {
-        TCPRouteConfigEntry entry = TCPRouteConfigEntryBuilder.from(given)
-                .parents(Routes.normalParents(given.parents()))
+    static TCPRouteConfigEntry validate(TCPRouteConfigEntry input) {
+        TCPRouteConfigEntry entry = TCPRouteConfigEntryBuilder.from(input)
+                .parents(Routes.normalizeParents(input.parents()))
                 .build();
         EntryValidation.require(
-                EntryValidation.list(entry.services()).size() <= 1, "tcp-route currently only supports one service");
+                EntryValidation.orEmpty(entry.services()).size() <= 1, "tcp-route currently only supports one service");
         Routes.requireParents(entry.parents());
-        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
+        EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
         return entry;
     }
 }

@@ -11,21 +11,22 @@ final class TerminatingRules {
 
     private TerminatingRules() {}
 
-    static TerminatingGatewayConfigEntry checked(TerminatingGatewayConfigEntry entry) {
-        EntryValidation.requireNone(EntryValidation.metaErrors(entry.meta()));
+    static TerminatingGatewayConfigEntry validate(TerminatingGatewayConfigEntry entry) {
+        EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
         Set<String> names = new HashSet<>();
-        for (LinkedService service : EntryValidation.list(entry.services())) {
-            String shown = GoQuote.quote(service.name());
+        for (LinkedService service : EntryValidation.orEmpty(entry.services())) {
+            String quoted = GoQuote.quote(service.name());
             EntryValidation.require(!service.name().isEmpty(), "Service name cannot be blank.");
             EntryValidation.require(
-                    names.add(service.name()), "Service " + shown + " was specified more than once within a namespace");
+                    names.add(service.name()),
+                    "Service " + quoted + " was specified more than once within a namespace");
             boolean none = service.certFile().isEmpty() && service.keyFile().isEmpty();
             boolean all = !service.certFile().isEmpty()
                     && !service.keyFile().isEmpty()
                     && !service.caFile().isEmpty();
             EntryValidation.require(
                     none || all,
-                    "Service " + shown + " must have a CertFile, CAFile, and KeyFile specified for TLS origination");
+                    "Service " + quoted + " must have a CertFile, CAFile, and KeyFile specified for TLS origination");
         }
         return entry;
     }

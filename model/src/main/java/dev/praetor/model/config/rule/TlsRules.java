@@ -31,27 +31,27 @@ final class TlsRules {
     private TlsRules() {}
 
     /** Returns the first error, or an empty string. */
-    static String error(String lowest, String highest, @Nullable List<String> suites) {
-        for (String version : List.of(lowest, highest)) {
+    static String error(String minVersion, String maxVersion, @Nullable List<String> suites) {
+        for (String version : List.of(minVersion, maxVersion)) {
             if (!version.isEmpty() && !version.equals(ANY) && !VERSIONS.contains(version)) {
                 return "no matching TLS version found for " + version + ", please specify one of [" + ANY + ", "
                         + String.join(", ", VERSIONS) + "]";
             }
         }
-        if (VERSIONS.contains(lowest)
-                && VERSIONS.contains(highest)
-                && VERSIONS.indexOf(highest) < VERSIONS.indexOf(lowest)) {
-            return "configuring max version " + highest + " less than the configured min version " + lowest
+        if (VERSIONS.contains(minVersion)
+                && VERSIONS.contains(maxVersion)
+                && VERSIONS.indexOf(maxVersion) < VERSIONS.indexOf(minVersion)) {
+            return "configuring max version " + maxVersion + " less than the configured min version " + minVersion
                     + " is invalid";
         }
-        if (EntryValidation.list(suites).isEmpty()) {
+        if (EntryValidation.orEmpty(suites).isEmpty()) {
             return "";
         }
-        if (lowest.equals(VERSIONS.getLast())) {
+        if (minVersion.equals(VERSIONS.getLast())) {
             return "configuring CipherSuites is only applicable to connections negotiated with TLS 1.2 or earlier,"
-                    + " TLSMinVersion is set to " + lowest;
+                    + " TLSMinVersion is set to " + minVersion;
         }
-        for (String suite : EntryValidation.list(suites)) {
+        for (String suite : EntryValidation.orEmpty(suites)) {
             if (!SUITES.contains(suite)) {
                 return "no matching Envoy TLS cipher suite found for " + suite;
             }
@@ -59,8 +59,8 @@ final class TlsRules {
         return "";
     }
 
-    static void require(String lowest, String highest, @Nullable List<String> suites) {
-        String error = error(lowest, highest, suites);
+    static void require(String minVersion, String maxVersion, @Nullable List<String> suites) {
+        String error = error(minVersion, maxVersion, suites);
         EntryValidation.require(error.isEmpty(), error);
     }
 }

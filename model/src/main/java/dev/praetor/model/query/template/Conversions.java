@@ -16,17 +16,17 @@ final class Conversions {
             return formula;
         }
         Function<Scope, Object> converted = switch (expected) {
-            case STRING -> scope -> text(formula.in(scope));
+            case STRING -> scope -> text(formula.evaluate(scope));
             case INT ->
                 switch (formula.type()) {
-                    case FLOAT -> scope -> (long) formula.decimal(scope);
+                    case FLOAT -> scope -> (long) formula.evaluateFloat(scope);
                     case STRING ->
-                        parsed(formula, "__builtin_StringToInt", text -> GoNumbers.parseIntOfAnyBase(text, 64));
+                        parsed(formula, "__builtin_StringToInt", text -> GoNumbers.parseIntAnyBase(text, 64));
                     default -> null;
                 };
             case FLOAT ->
                 switch (formula.type()) {
-                    case INT -> scope -> (double) formula.whole(scope);
+                    case INT -> scope -> (double) formula.evaluateInt(scope);
                     case STRING -> parsed(formula, "__builtin_StringToFloat", GoNumbers::parseFloat);
                     default -> null;
                 };
@@ -44,7 +44,7 @@ final class Conversions {
     private static Function<Scope, Object> parsed(Formula formula, String name, Function<String, Object> parser) {
         return scope -> {
             try {
-                return parser.apply(formula.text(scope));
+                return parser.apply(formula.evaluateString(scope));
             } catch (GoParseException invalid) {
                 throw new TemplateException(name + ": " + invalid.getMessage());
             }

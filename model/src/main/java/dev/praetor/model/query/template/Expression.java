@@ -20,9 +20,9 @@ sealed interface Expression {
     record Operation(String operator, Expression left, Expression right, Position position) implements Expression {}
 
     /** {@code condition ? whenTrue : whenFalse}. */
-    record Choice(Expression condition, Expression whenTrue, Expression whenFalse, Position position)
+    record Conditional(Expression condition, Expression whenTrue, Expression whenFalse, Position position)
             implements Expression {}
 
     /** A string with interpolations. */
-    record Joined(List<Expression> parts, Position position) implements Expression {}
+    record Interpolation(List<Expression> parts, Position position) implements Expression {}
 }

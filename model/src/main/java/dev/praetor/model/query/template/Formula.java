@@ -9,23 +9,23 @@ import java.util.function.Function;
  */
 record Formula(Type type, Function<Scope, Object> evaluation) {
 
-    Object in(Scope scope) {
+    Object evaluate(Scope scope) {
         return evaluation.apply(scope);
     }
 
     boolean evaluateCondition(Scope scope) {
-        return (Boolean) in(scope);
+        return (Boolean) evaluate(scope);
     }
 
-    String text(Scope scope) {
-        return (String) in(scope);
+    String evaluateString(Scope scope) {
+        return (String) evaluate(scope);
     }
 
-    long whole(Scope scope) {
-        return (Long) in(scope);
+    long evaluateInt(Scope scope) {
+        return (Long) evaluate(scope);
     }
 
-    double decimal(Scope scope) {
-        return (Double) in(scope);
+    double evaluateFloat(Scope scope) {
+        return (Double) evaluate(scope);
     }
 }

@@ -11,30 +11,31 @@ final class NameChecker {
     static void check(Expression expression) {
         switch (expression) {
             case Expression.Constant _ -> {}
-            case Expression.Variable variable -> variable(variable);
+            case Expression.Variable variable -> checkVariable(variable);
             case Expression.Element element -> {
-                variable(element.target());
+                checkVariable(element.target());
                 check(element.key());
             }
-            case Expression.Call call -> call(call);
-            case Expression.Operation operation -> all(List.of(operation.left(), operation.right()));
-            case Expression.Choice choice -> all(List.of(choice.condition(), choice.whenTrue(), choice.whenFalse()));
-            case Expression.Joined joined -> all(joined.parts());
+            case Expression.Call call -> checkCall(call);
+            case Expression.Operation operation -> checkAll(List.of(operation.left(), operation.right()));
+            case Expression.Conditional choice ->
+                checkAll(List.of(choice.condition(), choice.whenTrue(), choice.whenFalse()));
+            case Expression.Interpolation joined -> checkAll(joined.parts());
         }
     }
 
-    private static void all(List<Expression> expressions) {
+    private static void checkAll(List<Expression> expressions) {
         expressions.forEach(NameChecker::check);
     }
 
-    private static void variable(Expression.Variable variable) {
+    private static void checkVariable(Expression.Variable variable) {
         if (!Scope.VARIABLES.contains(variable.name())) {
             throw new TemplateException(variable.position() + ": unknown variable accessed: " + variable.name());
         }
     }
 
-    private static void call(Expression.Call call) {
-        all(call.arguments());
+    private static void checkCall(Expression.Call call) {
+        checkAll(call.arguments());
         if (!call.function().equals(Scope.MATCH)) {
             throw new TemplateException(call.position() + ": unknown function called: " + call.function());
         }

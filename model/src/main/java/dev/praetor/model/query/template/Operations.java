@@ -23,7 +23,7 @@ final class Operations {
             case "<=" -> comparison(numeric(left, right), left, right, order -> order <= 0);
             case ">" -> comparison(numeric(left, right), left, right, order -> order > 0);
             case ">=" -> comparison(numeric(left, right), left, right, order -> order >= 0);
-            default -> calculation(operator, left, right);
+            default -> arithmetic(operator, left, right);
         };
     }
 
@@ -56,35 +56,37 @@ final class Operations {
         return converted;
     }
 
-    private static Formula comparison(Type type, Formula left, Formula right, IntPredicate holds) {
+    private static Formula comparison(Type type, Formula left, Formula right, IntPredicate predicate) {
         Formula first = operand(1, type, left);
         Formula second = operand(2, type, right);
-        return new Formula(Type.BOOL, scope -> holds.test(order(type, first, second, scope)));
+        return new Formula(Type.BOOL, scope -> predicate.test(order(type, first, second, scope)));
     }
 
     private static int order(Type type, Formula left, Formula right, Scope scope) {
         return switch (type) {
             case BOOL -> Boolean.compare(left.evaluateCondition(scope), right.evaluateCondition(scope));
-            case STRING -> left.text(scope).compareTo(right.text(scope));
-            case INT -> Long.compare(left.whole(scope), right.whole(scope));
-            case FLOAT -> Double.compare(left.decimal(scope), right.decimal(scope));
+            case STRING -> left.evaluateString(scope).compareTo(right.evaluateString(scope));
+            case INT -> Long.compare(left.evaluateInt(scope), right.evaluateInt(scope));
+            case FLOAT -> Double.compare(left.evaluateFloat(scope), right.evaluateFloat(scope));
         };
     }
 
-    private static Formula calculation(String operator, Formula left, Formula right) {
+    private static Formula arithmetic(String operator, Formula left, Formula right) {
         Type type = numeric(left, right);
         Formula first = operand(1, type, left);
         Formula second = operand(2, type, right);
         if (type == Type.INT) {
-            return new Formula(type, scope -> whole(operator, first.whole(scope), second.whole(scope)));
+            return new Formula(
+                    type, scope -> intArithmetic(operator, first.evaluateInt(scope), second.evaluateInt(scope)));
         }
         if (operator.equals("%")) {
             throw new TemplateException("modulo cannot be used with floats");
         }
-        return new Formula(type, scope -> decimal(operator, first.decimal(scope), second.decimal(scope)));
+        return new Formula(
+                type, scope -> floatArithmetic(operator, first.evaluateFloat(scope), second.evaluateFloat(scope)));
     }
 
-    private static long whole(String operator, long left, long right) {
+    private static long intArithmetic(String operator, long left, long right) {
         if (right == 0 && (operator.equals("/") || operator.equals("%"))) {
             throw new TemplateException("__builtin_IntMath: divide by zero");
         }
@@ -97,7 +99,7 @@ final class Operations {
         };
     }
 
-    private static double decimal(String operator, double left, double right) {
+    private static double floatArithmetic(String operator, double left, double right) {
         return switch (operator) {
             case "+" -> left + right;
             case "-" -> left - right;

@@ -56,10 +56,10 @@ final class Parser {
         if (parts.isEmpty()) {
             return new Expression.Constant(Type.STRING, "", start);
         }
-        boolean plain = parts.size() == 1
+        boolean isLiteral = parts.size() == 1
                 && parts.getFirst() instanceof Expression.Constant constant
                 && constant.type() == Type.STRING;
-        return plain ? parts.getFirst() : new Expression.Joined(List.copyOf(parts), start);
+        return isLiteral ? parts.getFirst() : new Expression.Interpolation(List.copyOf(parts), start);
     }
 
     /** Resolves {@code $$} and, inside quotes, backslash escapes. */
@@ -99,12 +99,12 @@ final class Parser {
             throw error(tokens.peek().position(), "expressions nest too deeply");
         }
         depth++;
-        Expression parsed = choice();
+        Expression parsed = conditional();
         depth--;
         return parsed;
     }
 
-    private Expression choice() {
+    private Expression conditional() {
         Position start = tokens.peek().position();
         Expression condition = operations(0);
         if (!tokens.peek().isOperator("?")) {
@@ -113,7 +113,7 @@ final class Parser {
         tokens.read();
         Expression whenTrue = expression();
         requireOperator(":", ":");
-        return new Expression.Choice(condition, whenTrue, expression(), start);
+        return new Expression.Conditional(condition, whenTrue, expression(), start);
     }
 
     /** Parses left-associative operations of this precedence level or higher. */
@@ -146,7 +146,7 @@ final class Parser {
             case IDENTIFIER -> name(tokens.read());
             case OPERATOR ->
                 switch (next.content()) {
-                    case "(" -> bracketed();
+                    case "(" -> parenthesized();
                     case "-" -> negated(new Expression.Constant(Type.INT, 0L, next.position()), "-");
                     case "!" -> negated(new Expression.Constant(Type.BOOL, false, next.position()), "==");
                     default -> throw unexpected("expression", next);
@@ -162,7 +162,7 @@ final class Parser {
         return joined(TokenKind.STRING, TokenKind.CLOSING_QUOTE);
     }
 
-    private Expression bracketed() {
+    private Expression parenthesized() {
         tokens.read();
         Expression inner = expression();
         requireOperator(")", "\")\"");
@@ -182,11 +182,11 @@ final class Parser {
     }
 
     private static Expression constant(Token token) {
-        String written = token.content();
+        String source = token.content();
         return switch (token.kind()) {
             case INTEGER -> new Expression.Constant(Type.INT, number(token), token.position());
-            case FLOAT -> new Expression.Constant(Type.FLOAT, Double.valueOf(written), token.position());
-            default -> new Expression.Constant(Type.BOOL, written.equals("true"), token.position());
+            case FLOAT -> new Expression.Constant(Type.FLOAT, Double.valueOf(source), token.position());
+            default -> new Expression.Constant(Type.BOOL, source.equals("true"), token.position());
         };
     }
 

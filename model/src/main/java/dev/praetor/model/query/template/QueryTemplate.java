@@ -47,7 +47,7 @@ public final class QueryTemplate {
         }
         Map<String, Expression> expressions = new HashMap<>();
         AtomicLong source = new AtomicLong();
-        ServiceTexts.replaced(query.service(), (path, text) -> {
+        ServiceTexts.mapStrings(query.service(), (path, text) -> {
             if (text.indexOf('$') >= 0) {
                 TemplateLimits.checkSource(path, source.addAndGet(text.length()));
                 expressions.put(path, parse(path, text));
@@ -57,7 +57,7 @@ public final class QueryTemplate {
         GoRegexp pattern = pattern(options.regexp());
         Scope scope = scope(query, pattern, query.name(), "");
         Map<String, Formula> formulas = new HashMap<>();
-        ServiceTexts.replaced(query.service(), (path, text) -> {
+        ServiceTexts.mapStrings(query.service(), (path, text) -> {
             Expression expression = expressions.get(path);
             if (expression != null) {
                 formulas.put(path, formula(path, text, expression, scope));
@@ -77,7 +77,7 @@ public final class QueryTemplate {
         try {
             return Parser.parse(text);
         } catch (TemplateException malformed) {
-            throw new TemplateException("Bad format '" + text + "' in Service" + path + ": " + malformed.text());
+            throw new TemplateException("Bad format '" + text + "' in Service" + path + ": " + malformed.message());
         }
     }
 
@@ -85,7 +85,7 @@ public final class QueryTemplate {
         try {
             NameChecker.check(expression);
             Formula formula = Typing.of(expression);
-            formula.in(scope);
+            formula.evaluate(scope);
             return formula;
         } catch (TemplateException invalid) {
             throw evaluationError(path, text, invalid);
@@ -96,7 +96,7 @@ public final class QueryTemplate {
         if (cause.isOverLimit()) {
             return cause;
         }
-        return new TemplateException("Bad evaluation for '" + text + "' in Service" + path + ": " + cause.text());
+        return new TemplateException("Bad evaluation for '" + text + "' in Service" + path + ": " + cause.message());
     }
 
     private static @Nullable GoRegexp pattern(String regexp) {
@@ -134,7 +134,7 @@ public final class QueryTemplate {
      */
     public PreparedQuery render(String name, String segment) {
         Scope scope = scope(query, pattern, name, segment);
-        ServiceQuery service = ServiceTexts.replaced(query.service(), (path, text) -> {
+        ServiceQuery service = ServiceTexts.mapStrings(query.service(), (path, text) -> {
             Formula formula = formulas.get(path);
             return formula == null ? text : value(path, text, formula, scope);
         });
@@ -148,7 +148,7 @@ public final class QueryTemplate {
 
     private static String value(String path, String text, Formula formula, Scope scope) {
         try {
-            return formula.text(scope);
+            return formula.evaluateString(scope);
         } catch (TemplateException invalid) {
             throw evaluationError(path, text, invalid);
         }

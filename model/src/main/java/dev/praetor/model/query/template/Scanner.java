@@ -29,7 +29,7 @@ final class Scanner {
     Token peek() {
         if (ready.isEmpty()) {
             if (inExpression) {
-                part();
+                scanExpressionToken();
             } else {
                 text();
             }
@@ -51,7 +51,7 @@ final class Scanner {
     }
 
     /** Consumes a token of ASCII characters on one line. */
-    private Token taken(TokenKind kind, int length) {
+    private Token consume(TokenKind kind, int length) {
         Token token = new Token(kind, text.substring(at, at + length), position());
         at += length;
         column += length;
@@ -89,11 +89,11 @@ final class Scanner {
             add(new Token(quoted ? TokenKind.STRING : TokenKind.LITERAL, text.substring(start, at), from));
         }
         if (at == text.length()) {
-            add(taken(TokenKind.END_OF_TEXT, 0));
+            add(consume(TokenKind.END_OF_TEXT, 0));
             return;
         }
         boolean begins = text.charAt(at) == '$';
-        add(begins ? taken(TokenKind.BEGIN, 2) : taken(TokenKind.CLOSING_QUOTE, 1));
+        add(begins ? consume(TokenKind.BEGIN, 2) : consume(TokenKind.CLOSING_QUOTE, 1));
         depth += begins ? 1 : 0;
         inExpression = true;
     }
@@ -110,26 +110,26 @@ final class Scanner {
     }
 
     /** A token within an expression. */
-    private void part() {
+    private void scanExpressionToken() {
         while (at < text.length() && " \t\r\n".indexOf(text.charAt(at)) >= 0) {
             character();
         }
         if (at == text.length()) {
-            add(taken(TokenKind.END_OF_TEXT, 0));
+            add(consume(TokenKind.END_OF_TEXT, 0));
             return;
         }
         char next = text.charAt(at);
         if (next == '}') {
             depth--;
             inExpression = false;
-            add(taken(TokenKind.END, 1));
+            add(consume(TokenKind.END, 1));
         } else if (next == '"') {
             inExpression = false;
-            add(taken(TokenKind.OPENING_QUOTE, 1));
+            add(consume(TokenKind.OPENING_QUOTE, 1));
         } else if (LONG_OPERATORS.stream().anyMatch(operator -> text.startsWith(operator, at))) {
-            add(taken(TokenKind.OPERATOR, 2));
+            add(consume(TokenKind.OPERATOR, 2));
         } else if (OPERATORS.indexOf(next) >= 0) {
-            add(taken(TokenKind.OPERATOR, 1));
+            add(consume(TokenKind.OPERATOR, 1));
         } else if (isDigit(next)) {
             number();
         } else {
@@ -149,8 +149,8 @@ final class Scanner {
             point = text.charAt(end) == '.' ? end : point;
             end++;
         }
-        boolean pointless = point < 0 || point == end - 1 && end < text.length() && text.charAt(end) != '.';
-        add(taken(pointless ? TokenKind.INTEGER : TokenKind.FLOAT, (pointless && point >= 0 ? point : end) - at));
+        boolean isInteger = point < 0 || point == end - 1 && end < text.length() && text.charAt(end) != '.';
+        add(consume(isInteger ? TokenKind.INTEGER : TokenKind.FLOAT, (isInteger && point >= 0 ? point : end) - at));
     }
 
     private void word() {

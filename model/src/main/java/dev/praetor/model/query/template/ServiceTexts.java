@@ -19,26 +19,26 @@ final class ServiceTexts {
     /**
      * Returns a copy with every string mapped, in the order in which errors are reported.
      *
-     * @param change receives the path, such as {@code .Tags[0]}, and the string
+     * @param mapper receives the path, such as {@code .Tags[0]}, and the string
      */
-    static ServiceQuery replaced(ServiceQuery service, BinaryOperator<String> change) {
+    static ServiceQuery mapStrings(ServiceQuery service, BinaryOperator<String> mapper) {
         return new ServiceQueryBuilder()
-                .service(change.apply(".Service", service.service()))
-                .samenessGroup(change.apply(".SamenessGroup", service.samenessGroup()))
-                .failover(failover(service.failover(), change))
+                .service(mapper.apply(".Service", service.service()))
+                .samenessGroup(mapper.apply(".SamenessGroup", service.samenessGroup()))
+                .failover(failover(service.failover(), mapper))
                 .onlyPassing(service.onlyPassing())
-                .ignoreCheckIds(list(".IgnoreCheckIDs", service.ignoreCheckIds(), change))
-                .near(change.apply(".Near", service.near()))
-                .tags(list(".Tags", service.tags(), change))
-                .nodeMeta(map(".NodeMeta", service.nodeMeta(), change))
-                .serviceMeta(map(".ServiceMeta", service.serviceMeta(), change))
+                .ignoreCheckIds(list(".IgnoreCheckIDs", service.ignoreCheckIds(), mapper))
+                .near(mapper.apply(".Near", service.near()))
+                .tags(list(".Tags", service.tags(), mapper))
+                .nodeMeta(map(".NodeMeta", service.nodeMeta(), mapper))
+                .serviceMeta(map(".ServiceMeta", service.serviceMeta(), mapper))
                 .connect(service.connect())
-                .peer(change.apply(".Peer", service.peer()))
+                .peer(mapper.apply(".Peer", service.peer()))
                 .build();
     }
 
-    private static QueryFailoverOptions failover(QueryFailoverOptions failover, BinaryOperator<String> change) {
-        List<String> datacenters = list(".Failover.Datacenters", failover.datacenters(), change);
+    private static QueryFailoverOptions failover(QueryFailoverOptions failover, BinaryOperator<String> mapper) {
+        List<String> datacenters = list(".Failover.Datacenters", failover.datacenters(), mapper);
         List<QueryFailoverTarget> targets = failover.targets();
         if (targets == null) {
             return new QueryFailoverOptions(failover.nearestN(), datacenters, null);
@@ -47,31 +47,31 @@ final class ServiceTexts {
         for (QueryFailoverTarget target : targets) {
             String path = ".Failover.Targets[" + changed.size() + "]";
             changed.add(new QueryFailoverTarget(
-                    change.apply(path + ".Peer", target.peer()),
-                    change.apply(path + ".Datacenter", target.datacenter())));
+                    mapper.apply(path + ".Peer", target.peer()),
+                    mapper.apply(path + ".Datacenter", target.datacenter())));
         }
         return new QueryFailoverOptions(failover.nearestN(), datacenters, List.copyOf(changed));
     }
 
     private static @Nullable List<String> list(
-            String path, @Nullable List<String> strings, BinaryOperator<String> change) {
+            String path, @Nullable List<String> strings, BinaryOperator<String> mapper) {
         if (strings == null) {
             return null;
         }
         List<String> changed = new ArrayList<>(strings.size());
         for (String text : strings) {
-            changed.add(change.apply(path + "[" + changed.size() + "]", text));
+            changed.add(mapper.apply(path + "[" + changed.size() + "]", text));
         }
         return List.copyOf(changed);
     }
 
     private static @Nullable Map<String, String> map(
-            String path, @Nullable Map<String, String> strings, BinaryOperator<String> change) {
+            String path, @Nullable Map<String, String> strings, BinaryOperator<String> mapper) {
         if (strings == null) {
             return null;
         }
         Map<String, String> changed = new TreeMap<>(strings);
-        changed.replaceAll((key, text) -> change.apply(path + "[" + key + "]", text));
+        changed.replaceAll((key, text) -> mapper.apply(path + "[" + key + "]", text));
         return Map.copyOf(changed);
     }
 }

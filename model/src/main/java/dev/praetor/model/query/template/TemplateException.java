@@ -26,7 +26,7 @@ public final class TemplateException extends RuntimeException {
     }
 
     /** The message, which is never null. */
-    public String text() {
+    public String message() {
         return String.valueOf(getMessage());
     }
 }

@@ -20,30 +20,30 @@ final class Typing {
             case Expression.Element element -> throw element(element);
             case Expression.Call call -> match(call);
             case Expression.Operation operation -> operation(operation);
-            case Expression.Choice choice -> choice(choice);
-            case Expression.Joined joined -> joined(joined);
+            case Expression.Conditional choice -> choice(choice);
+            case Expression.Interpolation joined -> joined(joined);
         };
     }
 
-    private static TemplateException at(Position position, String message) {
+    private static TemplateException errorAt(Position position, String message) {
         return new TemplateException("At column " + position.column() + ", line " + position.line() + ": " + message);
     }
 
     private static TemplateException element(Expression.Element element) {
         of(element.key());
-        return at(element.position(), "invalid index operation into non-indexable type: TypeString");
+        return errorAt(element.position(), "invalid index operation into non-indexable type: TypeString");
     }
 
     private static Formula match(Expression.Call call) {
         Formula argument = of(call.arguments().getFirst());
         Formula number = Conversions.to(Type.INT, argument);
         if (number == null) {
-            throw at(
+            throw errorAt(
                     call.position(),
                     "match: argument 1 should be type int, got "
                             + argument.type().description());
         }
-        return new Formula(Type.STRING, scope -> scope.group(number.whole(scope)));
+        return new Formula(Type.STRING, scope -> scope.group(number.evaluateInt(scope)));
     }
 
     private static Formula operation(Expression.Operation operation) {
@@ -52,17 +52,17 @@ final class Typing {
         try {
             return Operations.of(operation.operator(), left, right);
         } catch (TemplateException e) {
-            throw at(operation.position(), e.text());
+            throw errorAt(operation.position(), e.message());
         }
     }
 
-    private static Formula choice(Expression.Choice choice) {
+    private static Formula choice(Expression.Conditional choice) {
         Formula condition = of(choice.condition());
         Formula whenTrue = of(choice.whenTrue());
         Formula whenFalse = of(choice.whenFalse());
-        Formula decided = Conversions.to(Type.BOOL, condition);
-        if (decided == null) {
-            throw at(
+        Formula boolCondition = Conversions.to(Type.BOOL, condition);
+        if (boolCondition == null) {
+            throw errorAt(
                     choice.position(),
                     "condition must be type bool, not " + condition.type().description());
         }
@@ -71,21 +71,21 @@ final class Typing {
         Formula first = Conversions.to(type, whenTrue);
         Formula second = Conversions.to(type, whenFalse);
         if (first == null || second == null) {
-            throw at(
+            throw errorAt(
                     choice.position(),
                     "true and false expression types must match; have "
                             + whenTrue.type().description() + " and "
                             + whenFalse.type().description());
         }
         return new Formula(type, scope -> {
-            boolean holds = decided.evaluateCondition(scope);
-            Object one = first.in(scope);
-            Object other = second.in(scope);
-            return holds ? one : other;
+            boolean isTrue = boolCondition.evaluateCondition(scope);
+            Object one = first.evaluate(scope);
+            Object other = second.evaluate(scope);
+            return isTrue ? one : other;
         });
     }
 
-    private static Formula joined(Expression.Joined joined) {
+    private static Formula joined(Expression.Interpolation joined) {
         List<Formula> parts = new ArrayList<>();
         for (Expression part : joined.parts()) {
             Formula text = Conversions.to(Type.STRING, of(part));
@@ -95,7 +95,7 @@ final class Typing {
         }
         return new Formula(Type.STRING, scope -> {
             StringBuilder text = new StringBuilder();
-            parts.forEach(part -> text.append(part.text(scope)));
+            parts.forEach(part -> text.append(part.evaluateString(scope)));
             return text.toString();
         });
     }

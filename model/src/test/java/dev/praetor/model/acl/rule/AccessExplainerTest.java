@@ -15,9 +15,9 @@ class AccessExplainerTest {
 
     private final long seed = Long.getLong("praetor.seed", 1);
 
-    private static Authorizer authorizer(List<NamedRules> policies, String more, boolean allowByDefault)
+    private static Authorizer authorizer(List<NamedRules> policies, String extraRules, boolean allowByDefault)
             throws RulesException {
-        RuleSet added = RuleSet.parse(more);
+        RuleSet added = RuleSet.parse(extraRules);
         return Authorizer.of(
                 Stream.concat(policies.stream().map(NamedRules::rules), Stream.of(added))
                         .toList(),
@@ -47,27 +47,28 @@ class AccessExplainerTest {
         for (int round = 0; round < 100; round++) {
             NaiveAuthorizer naive = NaiveAuthorizer.random(random);
             List<NamedRules> policies = new ArrayList<>();
-            for (String text : naive.strings()) {
+            for (String text : naive.ruleSources()) {
                 policies.add(new NamedRules("policy-" + policies.size(), RuleSet.parse(text)));
             }
             AccessExplainer explainer = new AccessExplainer(policies, naive.allowByDefault());
             Authorizer authorizer = authorizer(policies, "", naive.allowByDefault());
             for (AccessCheck request : requests()) {
                 AccessExplanation explanation = explainer.explain(request);
-                String what = "seed %d round %d: %s with %s: %s".formatted(seed, round, request, naive, explanation);
+                String description =
+                        "seed %d round %d: %s with %s: %s".formatted(seed, round, request, naive, explanation);
                 boolean allowed = request.isAllowedBy(authorizer);
-                assertThat(explanation.allowed()).as(what).isEqualTo(allowed);
+                assertThat(explanation.allowed()).as(description).isEqualTo(allowed);
                 assertThat(explanation.policy().isEmpty())
-                        .as(what)
+                        .as(description)
                         .isEqualTo(explanation.rule().isEmpty());
                 boolean byDefault = explanation.rule().isEmpty() ? naive.allowByDefault() : !allowed;
                 assertThat(request.isAllowedBy(authorizer(List.of(), explanation.rule(), byDefault)))
-                        .as(what)
+                        .as(description)
                         .isEqualTo(allowed);
                 boolean helps =
                         request.isAllowedBy(authorizer(policies, explanation.missing(), naive.allowByDefault()));
                 assertThat(helps)
-                        .as(what)
+                        .as(description)
                         .isEqualTo(allowed || !explanation.missing().isEmpty());
             }
         }

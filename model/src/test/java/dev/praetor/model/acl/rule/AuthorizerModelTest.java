@@ -17,7 +17,7 @@ class AuthorizerModelTest {
 
     private static Authorizer authorizer(NaiveAuthorizer naive) throws RulesException {
         List<RuleSet> policies = new ArrayList<>();
-        for (String text : naive.strings()) {
+        for (String text : naive.ruleSources()) {
             policies.add(RuleSet.parse(text));
         }
         return Authorizer.of(policies, naive.allowByDefault());
@@ -31,30 +31,33 @@ class AuthorizerModelTest {
             Authorizer authorizer = authorizer(naive);
             for (Resource resource : Resource.values()) {
                 for (Access access : Access.values()) {
-                    String what = "seed %d round %d: %s:%s with %s".formatted(seed, round, resource, access, naive);
-                    checkNames(authorizer, naive, resource, access, what);
+                    String description =
+                            "seed %d round %d: %s:%s with %s".formatted(seed, round, resource, access, naive);
+                    checkNames(authorizer, naive, resource, access, description);
                 }
             }
         }
     }
 
     private static void checkNames(
-            Authorizer authorizer, NaiveAuthorizer naive, Resource resource, Access access, String what) {
+            Authorizer authorizer, NaiveAuthorizer naive, Resource resource, Access access, String description) {
         int allowed = 0;
         for (String name : NaiveAuthorizer.NAMES) {
             boolean expected = naive.allows(resource, access, name);
             allowed += expected ? 1 : 0;
             if (authorizer.allows(resource, access, name) != expected
                     || authorizer.allows(resource, access, name.getBytes(StandardCharsets.UTF_8)) != expected) {
-                throw new AssertionError(what + " on '" + name + "' should be " + expected);
+                throw new AssertionError(description + " on '" + name + "' should be " + expected);
             }
         }
-        assertThat(authorizer.allowsAny(resource, access)).as(what).isEqualTo(allowed > 0);
-        assertThat(authorizer.allowsAll(resource, access)).as(what).isEqualTo(allowed == NaiveAuthorizer.NAMES.size());
+        assertThat(authorizer.allowsAny(resource, access)).as(description).isEqualTo(allowed > 0);
+        assertThat(authorizer.allowsAll(resource, access))
+                .as(description)
+                .isEqualTo(allowed == NaiveAuthorizer.NAMES.size());
     }
 
     @Test
-    void findsTheNextNameThatIsAllowed() throws RulesException {
+    void findsTheNextAllowedName() throws RulesException {
         Random random = new Random(seed);
         // Also extend each name with the lowest byte, and with characters below and above all those in rules.
         List<byte[]> names = NaiveAuthorizer.NAMES.stream()
@@ -70,7 +73,7 @@ class AuthorizerModelTest {
                 byte[] expected = null;
                 for (byte[] name : names.reversed()) {
                     expected = authorizer.allows(Resource.KEY, access, name) ? name : expected;
-                    byte[] found = allowed.from(name);
+                    byte[] found = allowed.firstAllowed(name);
                     assertThat(found == null || authorizer.allows(Resource.KEY, access, found))
                             .isTrue();
                     assertThat(names.stream()
@@ -109,8 +112,8 @@ class AuthorizerModelTest {
         Random random = new Random(seed);
         int equal = 0;
         for (int round = 0; round < 1_000; round++) {
-            NaiveAuthorizer one = fewRights(random);
-            NaiveAuthorizer other = fewRights(random);
+            NaiveAuthorizer one = smallPolicy(random);
+            NaiveAuthorizer other = smallPolicy(random);
             boolean expected = NaiveAuthorizer.NAMES.stream()
                     .allMatch(name -> allSame(one, other, Resource.KEY, name)
                             && allSame(one, other, Resource.SERVICE, name)
@@ -126,7 +129,7 @@ class AuthorizerModelTest {
         assertThat(equal).isPositive();
     }
 
-    private static NaiveAuthorizer fewRights(Random random) {
+    private static NaiveAuthorizer smallPolicy(Random random) {
         List<NaiveAuthorizer.Line> lines = NaiveAuthorizer.random(random).policies().stream()
                 .flatMap(List::stream)
                 .filter(line -> line.resource() == Resource.KEY || line.resource() == Resource.SERVICE)

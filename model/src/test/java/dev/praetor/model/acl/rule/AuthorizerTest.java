@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 /** Tests authorization decisions (semantics.md 11.2 and 11.3). */
 class AuthorizerTest {
 
-    private static Authorizer denying(String... policies) {
+    private static Authorizer defaultDeny(String... policies) {
         return Authorizer.of(parse(policies), false);
     }
 
-    private static Authorizer allowing(String... policies) {
+    private static Authorizer defaultAllow(String... policies) {
         return Authorizer.of(parse(policies), true);
     }
 
@@ -32,7 +32,7 @@ class AuthorizerTest {
 
     @Test
     void exactRuleWinsOverLongestPrefix() {
-        Authorizer authorizer = denying("""
+        Authorizer authorizer = defaultDeny("""
             key_prefix "" { policy = "read" }
             key_prefix "app/" { policy = "write" }
             key "app/secret" { policy = "deny" }
@@ -46,11 +46,11 @@ class AuthorizerTest {
     }
 
     @Test
-    void denialWinsAmongPoliciesThenTheHigherLevel() {
-        assertThat(denying("key \"a\" { policy = \"write\" }", "key \"a\" { policy = \"deny\" }")
+    void denyWinsOverOtherPoliciesOtherwiseTheHigherLevel() {
+        assertThat(defaultDeny("key \"a\" { policy = \"write\" }", "key \"a\" { policy = \"deny\" }")
                         .allows(Resource.KEY, Access.READ, "a"))
                 .isFalse();
-        Authorizer lists = denying("key \"a\" { policy = \"read\" }", "key \"a\" { policy = \"list\" }");
+        Authorizer lists = defaultDeny("key \"a\" { policy = \"read\" }", "key \"a\" { policy = \"list\" }");
         assertThat(lists.allows(Resource.KEY, Access.LIST, "a")).isTrue();
         assertThat(lists.allows(Resource.KEY, Access.WRITE, "a")).isFalse();
     }
@@ -62,14 +62,14 @@ class AuthorizerTest {
                 .isTrue();
         assertThat(Authorizer.everything().allows(Resource.ACL, Access.WRITE, ""))
                 .isTrue();
-        assertThat(allowing("acl = \"read\"").allows(Resource.ACL, Access.READ, ""))
+        assertThat(defaultAllow("acl = \"read\"").allows(Resource.ACL, Access.READ, ""))
                 .isTrue();
         assertThat(Authorizer.nothing().allows(Resource.KEY, Access.READ, "a")).isFalse();
     }
 
     @Test
     void meshAndPeeringFallBackToOperator() {
-        Authorizer authorizer = allowing("operator = \"read\" mesh = \"write\"");
+        Authorizer authorizer = defaultAllow("operator = \"read\" mesh = \"write\"");
         assertThat(authorizer.allows(Resource.MESH, Access.WRITE, "")).isTrue();
         assertThat(authorizer.allows(Resource.PEERING, Access.WRITE, "")).isFalse();
         assertThat(authorizer.allows(Resource.PEERING, Access.READ, "")).isTrue();
@@ -78,7 +78,7 @@ class AuthorizerTest {
 
     @Test
     void intentionsFollowTheRuleOfTheirService() {
-        Authorizer authorizer = denying("service \"a\" { policy = \"write\" }", """
+        Authorizer authorizer = defaultDeny("service \"a\" { policy = \"write\" }", """
             service "b" { policy = "deny" intentions = "write" }
             """);
         assertThat(authorizer.allows(Resource.INTENTION, Access.READ, "a")).isTrue();
@@ -89,17 +89,17 @@ class AuthorizerTest {
 
     @Test
     void wildcardIntentionsNeedAnyReadAndAllWrite() {
-        Authorizer some = denying("service \"a\" { policy = \"read\" intentions = \"write\" }");
+        Authorizer some = defaultDeny("service \"a\" { policy = \"read\" intentions = \"write\" }");
         assertThat(some.allows(Resource.INTENTION, Access.READ, "*")).isTrue();
         assertThat(some.allows(Resource.INTENTION, Access.WRITE, "*")).isFalse();
-        assertThat(allowing("service \"a\" { policy = \"read\" intentions = \"write\" }")
+        assertThat(defaultAllow("service \"a\" { policy = \"read\" intentions = \"write\" }")
                         .allows(Resource.INTENTION, Access.WRITE, "*"))
                 .isTrue();
     }
 
     @Test
     void keyTreeIsWritableOnlyIfEveryKeyIs() {
-        Authorizer authorizer = denying("""
+        Authorizer authorizer = defaultDeny("""
             key_prefix "a/" { policy = "write" }
             key "a/b/locked" { policy = "read" }
             """);
@@ -109,13 +109,13 @@ class AuthorizerTest {
         assertThat(authorizer.allowsKeyTree("a/b/locked2")).isTrue();
         assertThat(authorizer.allowsKeyTree("a/c")).isTrue();
         assertThat(authorizer.allowsKeyTree("a")).isFalse();
-        assertThat(denying("key \"a\" { policy = \"write\" }").allowsKeyTree("a"))
+        assertThat(defaultDeny("key \"a\" { policy = \"write\" }").allowsKeyTree("a"))
                 .isFalse();
     }
 
     @Test
     void allowsAllAndAnyCoverEveryPossibleName() {
-        Authorizer authorizer = denying("node_prefix \"\" { policy = \"read\" } node \"a\" { policy = \"write\" }");
+        Authorizer authorizer = defaultDeny("node_prefix \"\" { policy = \"read\" } node \"a\" { policy = \"write\" }");
         assertThat(authorizer.allowsAll(Resource.NODE, Access.READ)).isTrue();
         assertThat(authorizer.allowsAll(Resource.NODE, Access.WRITE)).isFalse();
         assertThat(authorizer.allowsAny(Resource.NODE, Access.WRITE)).isTrue();
@@ -124,7 +124,7 @@ class AuthorizerTest {
 
     @Test
     void namesAreComparedByTheirBytes() {
-        Authorizer authorizer = denying("key_prefix \"é\" { policy = \"read\" } key \"😀\" { policy = \"read\" }");
+        Authorizer authorizer = defaultDeny("key_prefix \"é\" { policy = \"read\" } key \"😀\" { policy = \"read\" }");
         assertThat(authorizer.allows(Resource.KEY, Access.READ, "éa")).isTrue();
         assertThat(authorizer.allows(Resource.KEY, Access.READ, "è")).isFalse();
         assertThat(authorizer.allows(Resource.KEY, Access.READ, "😀")).isTrue();
@@ -137,15 +137,15 @@ class AuthorizerTest {
 
     @Test
     void equivalentPoliciesGiveEqualAuthorizers() {
-        Authorizer one = denying("key_prefix \"a\" { policy = \"read\" }", "node \"x\" { policy = \"write\" }");
-        Authorizer other = denying("""
+        Authorizer one = defaultDeny("key_prefix \"a\" { policy = \"read\" }", "node \"x\" { policy = \"write\" }");
+        Authorizer other = defaultDeny("""
             node "x" { policy = "write" }
             node "y" { policy = "deny" }
             key "ab" { policy = "read" }
             key_prefix "a" { policy = "read" }
             """);
         assertThat(one).isEqualTo(other).hasSameHashCodeAs(other);
-        assertThat(one).isNotEqualTo(denying("key_prefix \"a\" { policy = \"list\" }"));
-        assertThat(denying()).isEqualTo(Authorizer.nothing());
+        assertThat(one).isNotEqualTo(defaultDeny("key_prefix \"a\" { policy = \"list\" }"));
+        assertThat(defaultDeny()).isEqualTo(Authorizer.nothing());
     }
 }

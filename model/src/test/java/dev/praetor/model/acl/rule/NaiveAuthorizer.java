@@ -86,7 +86,7 @@ record NaiveAuthorizer(List<List<Line>> policies, boolean allowByDefault) {
         return levels.get(random.nextInt(mayBeList ? 4 : 3));
     }
 
-    List<String> strings() {
+    List<String> ruleSources() {
         return policies.stream()
                 .map(lines -> lines.stream().map(Line::text).collect(Collectors.joining()))
                 .toList();

@@ -14,7 +14,7 @@ class RuleSetTest {
 
     private static String parseError(String rules) {
         return catchThrowableOfType(RulesException.class, () -> RuleSet.parse(rules))
-                .text();
+                .message();
     }
 
     private static Authorizer authorizer(String rules) throws RulesException {

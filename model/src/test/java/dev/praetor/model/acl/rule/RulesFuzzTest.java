@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Any input either parses or is rejected with a message. Set the seed with {@code -Dpraetor.seed=N}. */
 class RulesFuzzTest {
 
-    private static final List<String> PIECES = List.of(
+    private static final List<String> FRAGMENTS = List.of(
             "key \"a\" {",
             "service_prefix \"\" {",
             "policy = \"read\"",
@@ -55,15 +55,15 @@ class RulesFuzzTest {
     @Test
     void parsesOrRejectsAnyInput() {
         Random random = new Random(seed);
-        int read = 0;
+        int parsed = 0;
         for (int round = 0; round < 50_000; round++) {
             StringBuilder text = new StringBuilder(random.nextInt(8) == 0 ? "{" : "");
             for (int length = random.nextInt(10) + 1; length > 0; length--) {
-                text.append(PIECES.get(random.nextInt(PIECES.size()))).append(random.nextInt(4) == 0 ? "" : " ");
+                text.append(FRAGMENTS.get(random.nextInt(FRAGMENTS.size()))).append(random.nextInt(4) == 0 ? "" : " ");
             }
-            read += isRead(text.toString(), round) ? 1 : 0;
+            parsed += parses(text.toString(), round) ? 1 : 0;
         }
-        assertThat(read).isPositive();
+        assertThat(parsed).isPositive();
     }
 
     @Test
@@ -71,22 +71,22 @@ class RulesFuzzTest {
         Random random = new Random(seed);
         for (int round = 0; round < 10_000; round++) {
             StringBuilder text = new StringBuilder(
-                    String.join("\n", NaiveAuthorizer.random(random).strings()));
-            for (int damage = random.nextInt(3); damage > 0 && !text.isEmpty(); damage--) {
+                    String.join("\n", NaiveAuthorizer.random(random).ruleSources()));
+            for (int mutations = random.nextInt(3); mutations > 0 && !text.isEmpty(); mutations--) {
                 int at = random.nextInt(text.length());
-                String piece = random.nextBoolean() ? "" : PIECES.get(random.nextInt(PIECES.size()));
-                text.replace(at, Math.min(text.length(), at + random.nextInt(4)), piece);
+                String fragment = random.nextBoolean() ? "" : FRAGMENTS.get(random.nextInt(FRAGMENTS.size()));
+                text.replace(at, Math.min(text.length(), at + random.nextInt(4)), fragment);
             }
-            isRead(text.toString(), round);
+            parses(text.toString(), round);
         }
     }
 
-    private boolean isRead(String text, int round) {
+    private boolean parses(String text, int round) {
         try {
             RuleSet.parse(text);
             return true;
         } catch (RulesException rejected) {
-            assertThat(rejected.text()).isNotEmpty();
+            assertThat(rejected.message()).isNotEmpty();
             return false;
         } catch (RuntimeException | StackOverflowError crash) {
             throw new AssertionError("seed " + seed + " round " + round + ": " + text, crash);

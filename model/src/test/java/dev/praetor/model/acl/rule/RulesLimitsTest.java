@@ -28,7 +28,7 @@ class RulesLimitsTest {
     }
 
     @Test
-    void readsRulesWhoseNamesGrowByALetterEach() throws RulesException {
+    void readsDeeplyNestedPrefixes() throws RulesException {
         StringBuilder text = new StringBuilder();
         StringBuilder name = new StringBuilder();
         while (text.length() < MEGABYTE) {

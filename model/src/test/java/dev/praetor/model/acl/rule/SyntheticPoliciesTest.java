@@ -47,18 +47,19 @@ class SyntheticPoliciesTest {
 
     @Test
     void reportsInvalidVariables() {
-        assertThat(SyntheticPolicies.error(PolicyTemplate.SERVICE, "A b"))
+        assertThat(SyntheticPolicies.validationError(PolicyTemplate.SERVICE, "A b"))
                 .isEqualTo("service identity \"A b\" has an invalid name. "
                         + "Only lowercase alphanumeric characters, '-' and '_' are allowed");
-        assertThat(SyntheticPolicies.error(PolicyTemplate.NODE, ""))
+        assertThat(SyntheticPolicies.validationError(PolicyTemplate.NODE, ""))
                 .isEqualTo("node identity \"\"  has an invalid name. "
                         + "Only lowercase alphanumeric characters, '-' and '_' are allowed");
-        assertThat(SyntheticPolicies.error(PolicyTemplate.API_GATEWAY, ""))
+        assertThat(SyntheticPolicies.validationError(PolicyTemplate.API_GATEWAY, ""))
                 .isEqualTo("1 error occurred:\n\t* name is required\n\n");
-        assertThat(SyntheticPolicies.error(PolicyTemplate.API_GATEWAY, null))
+        assertThat(SyntheticPolicies.validationError(PolicyTemplate.API_GATEWAY, null))
                 .isEqualTo("1 error occurred:\n\t* Invalid type. Expected: object, given: null\n\n");
-        assertThat(SyntheticPolicies.error(PolicyTemplate.SERVICE, "web")).isNull();
-        assertThat(SyntheticPolicies.error(PolicyTemplate.DNS, null)).isNull();
+        assertThat(SyntheticPolicies.validationError(PolicyTemplate.SERVICE, "web"))
+                .isNull();
+        assertThat(SyntheticPolicies.validationError(PolicyTemplate.DNS, null)).isNull();
     }
 
     @Test

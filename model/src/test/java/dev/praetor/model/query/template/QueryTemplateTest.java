@@ -40,7 +40,7 @@ class QueryTemplateTest {
             assertThat(QueryTemplate.compile(query)).isNotNull();
             return "no error";
         } catch (TemplateException rejected) {
-            return rejected.text();
+            return rejected.message();
         }
     }
 

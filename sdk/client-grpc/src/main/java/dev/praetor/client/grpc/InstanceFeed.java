@@ -37,7 +37,7 @@ final class InstanceFeed implements AutoCloseable {
     private final NameResolver.Listener2 listener;
     private final Executor offloadExecutor;
     /** Bounds the wait for the first result by the call timeout. The watch alone would wait forever. */
-    private final Balancer first;
+    private final Balancer firstResultBalancer;
 
     private final Watch<List<Instance>> instances;
 
@@ -51,7 +51,7 @@ final class InstanceFeed implements AutoCloseable {
         this.listener = listener;
         this.offloadExecutor = Objects.requireNonNullElse(channel.getOffloadExecutor(), Runnable::run);
         // Changes are delivered in this order, so the balancer is never behind the watch.
-        this.first = services.balancer(service, Balancing.RANDOM);
+        this.firstResultBalancer = services.balancer(service, Balancing.RANDOM);
         this.instances = services.watch(service);
     }
 
@@ -67,32 +67,32 @@ final class InstanceFeed implements AutoCloseable {
     }
 
     private synchronized void lookUp() {
-        StatusOr<List<EquivalentAddressGroup>> now = addresses();
-        channel.getSynchronizationContext().execute(() -> publish(now));
+        StatusOr<List<EquivalentAddressGroup>> current = addresses();
+        channel.getSynchronizationContext().execute(() -> publish(current));
     }
 
     /** Returns an error instead of an empty list, so that failed calls name the service. */
     private StatusOr<List<EquivalentAddressGroup>> addresses() {
-        List<Instance> now;
+        List<Instance> current;
         try {
-            first.next();
-            now = instances.current();
+            firstResultBalancer.next();
+            current = instances.current();
         } catch (NoInstanceException none) {
-            long silent = instances.silence().toSeconds();
+            long outageSeconds = instances.silence().toSeconds();
             return unavailable("No healthy instance of " + service + " is known"
-                    + (silent == 0 ? "." : ", and no agent has responded for " + silent + " s."));
+                    + (outageSeconds == 0 ? "." : ", and no agent has responded for " + outageSeconds + " s."));
         } catch (PraetorException failure) {
             return unavailable("Cannot look up the instances of " + service + ". " + failure.getMessage());
         }
         List<EquivalentAddressGroup> addresses = new ArrayList<>();
-        for (Instance instance : now) {
+        for (Instance instance : current) {
             List<SocketAddress> found = addresses(instance);
             if (!found.isEmpty()) {
                 addresses.add(new EquivalentAddressGroup(found));
             }
         }
         return addresses.isEmpty()
-                ? unavailable("No healthy instance of " + service + " has an address: " + now)
+                ? unavailable("No healthy instance of " + service + " has an address: " + current)
                 : StatusOr.fromValue(addresses);
     }
 
@@ -113,13 +113,13 @@ final class InstanceFeed implements AutoCloseable {
         }
     }
 
-    private void publish(StatusOr<List<EquivalentAddressGroup>> now) {
-        if (closed || now.equals(published)) {
+    private void publish(StatusOr<List<EquivalentAddressGroup>> current) {
+        if (closed || current.equals(published)) {
             return;
         }
-        published = now;
+        published = current;
         listener.onResult2(
-                ResolutionResult.newBuilder().setAddressesOrError(now).build());
+                ResolutionResult.newBuilder().setAddressesOrError(current).build());
     }
 
     /** Stops publishing. */
@@ -127,6 +127,6 @@ final class InstanceFeed implements AutoCloseable {
     public void close() {
         closed = true;
         instances.close();
-        first.close();
+        firstResultBalancer.close();
     }
 }

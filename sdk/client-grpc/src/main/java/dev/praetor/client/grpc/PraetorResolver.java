@@ -58,9 +58,9 @@ public final class PraetorResolver extends NameResolverProvider {
                     "Invalid target " + target + ". Expected a target such as praetor:///orders.");
         }
         String datacenter = target.getAuthority();
-        PraetorClient present = datacenter == null ? client : client.datacenter(datacenter);
+        PraetorClient targetClient = datacenter == null ? client : client.datacenter(datacenter);
         return new ServiceResolver(
-                present.services(),
+                targetClient.services(),
                 lookup(path.substring(1), target),
                 target.getRawPath().substring(1),
                 channel);

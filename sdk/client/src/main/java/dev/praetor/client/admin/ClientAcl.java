@@ -81,7 +81,7 @@ public record ClientAcl(Cluster cluster) implements Acl {
         Request delete = Request.delete(path);
         AgentResponse response = cluster.send(delete, RetryPolicy.ALWAYS);
         if (!response.isNotFound()) {
-            response.confirm(delete);
+            response.requireConfirmation(delete);
         }
     }
 

@@ -65,7 +65,7 @@ public record ClientConfigEntries(Cluster cluster) implements ConfigEntries {
     @Override
     public void put(ConfigEntry entry) {
         Request write = write(entry);
-        cluster.call(write, RetryPolicy.ONCE).confirm(write);
+        cluster.call(write, RetryPolicy.ONCE).requireConfirmation(write);
     }
 
     @Override
@@ -75,12 +75,12 @@ public record ClientConfigEntries(Cluster cluster) implements ConfigEntries {
         if (response.json() instanceof Boolean written) {
             return written;
         }
-        throw response.unconfirmed(write);
+        throw response.toUncertainException(write);
     }
 
     @Override
     public void delete(String kind, String name) {
         Request delete = Request.delete(path(kind, name));
-        cluster.call(delete, RetryPolicy.ONCE).confirm(delete);
+        cluster.call(delete, RetryPolicy.ONCE).requireConfirmation(delete);
     }
 }

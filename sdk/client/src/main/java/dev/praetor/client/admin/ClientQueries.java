@@ -37,7 +37,7 @@ public record ClientQueries(Cluster cluster) implements PreparedQueries {
                     .text("ID");
         }
         Request update = Request.json("PUT", PATH + "/" + id.get(), body);
-        cluster.call(update, RetryPolicy.ONCE).confirm(update);
+        cluster.call(update, RetryPolicy.ONCE).requireConfirmation(update);
         return id.get();
     }
 
@@ -75,7 +75,7 @@ public record ClientQueries(Cluster cluster) implements PreparedQueries {
         Request execute = Request.get(PATH + "/" + Request.segment(nameOrId) + "/execute");
         AgentResponse response = cluster.send(execute, RetryPolicy.ALWAYS);
         if (response.status() != 200) {
-            throw response.refused(execute);
+            throw response.toRefusedException(execute);
         }
         Fields result = response.object();
         if (response.isFiltered() && result.objects("Nodes").isEmpty()) {
@@ -90,6 +90,6 @@ public record ClientQueries(Cluster cluster) implements PreparedQueries {
     public void delete(String name) {
         idOf(name)
                 .map(id -> Request.delete(PATH + "/" + id))
-                .ifPresent(delete -> cluster.call(delete, RetryPolicy.NEVER).confirm(delete));
+                .ifPresent(delete -> cluster.call(delete, RetryPolicy.NEVER).requireConfirmation(delete));
     }
 }

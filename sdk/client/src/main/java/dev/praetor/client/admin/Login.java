@@ -47,7 +47,7 @@ public final class Login implements Supplier<String> {
             AgentResponse response = calls.call(login, RetryPolicy.ALWAYS);
             if (response.status() != 200) {
                 throw new RefusedException("Login failed with status " + response.status() + ": "
-                        + response.without(credential).excerpt()
+                        + response.redact(credential).excerpt()
                         + ". Check the auth method, its binding rules and the bearer token.");
             }
             return response.object();

@@ -27,7 +27,7 @@ final class Binding<T> implements Decoder<T>, Visibility {
 
     Binding(Settings settings, T defaults) {
         this.settings = settings;
-        this.adapter = JsonAdapters.like(defaults);
+        this.adapter = JsonAdapters.forValue(defaults);
         this.defaults = defaults;
     }
 
@@ -36,7 +36,7 @@ final class Binding<T> implements Decoder<T>, Visibility {
         FieldUsage usage = new FieldUsage();
         T value = defaults;
         try {
-            Object tree = settings.tree(Entry.all(response));
+            Object tree = settings.tree(Entry.parseAll(response));
             if (tree != null) {
                 value = adapter.read(tree, "", defaults);
                 adapter.inspect(tree, "", usage);
@@ -68,7 +68,7 @@ final class Binding<T> implements Decoder<T>, Visibility {
     public Set<Permission> required(@Nullable AgentResponse previous, AgentResponse current) {
         Set<Permission> required = Entry.removed(previous, current, settings::isAffectedBy);
         String children = settings.path().isEmpty() ? settings.key() : settings.key() + "/";
-        boolean found = Entry.all(current).stream().map(Entry::key).anyMatch(settings::isAffectedBy);
+        boolean found = Entry.parseAll(current).stream().map(Entry::key).anyMatch(settings::isAffectedBy);
         if (current.isFiltered()) {
             required.add(Permission.existingKeys(found ? children : settings.topKey()));
         }

@@ -27,7 +27,7 @@ public final class ClientConfiguration implements Configuration {
     @Override
     public <T> Watch<T> watch(String path, T defaultValue) {
         Binding<T> binding = new Binding<>(Settings.of(prefix, path), defaultValue);
-        return cluster.watch(ClientKeys.all(prefix), cluster.listeners(), binding, binding, defaultValue);
+        return cluster.watch(ClientKeys.listRequest(prefix), cluster.listeners(), binding, binding, defaultValue);
     }
 
     @Override

@@ -40,7 +40,7 @@ public record Cluster(
         boolean stale) {
 
     /** Returns a copy that targets another datacenter. */
-    public Cluster in(String other) {
+    public Cluster withDatacenter(String other) {
         return new Cluster(agents, calls, loops, listeners, workers, resources, other, stale);
     }
 
@@ -54,13 +54,13 @@ public record Cluster(
     }
 
     /** Sends a request and returns the response. Throws if the agent rejects the request. */
-    public AgentResponse call(Request request, RetryPolicy repeat) {
-        return calls.callExpectingSuccess(inDatacenter(request), repeat);
+    public AgentResponse call(Request request, RetryPolicy retryPolicy) {
+        return calls.callExpectingSuccess(inDatacenter(request), retryPolicy);
     }
 
     /** Sends a request and returns the response, even if it is a rejection. */
-    public AgentResponse send(Request request, RetryPolicy repeat) {
-        return calls.call(inDatacenter(request), repeat);
+    public AgentResponse send(Request request, RetryPolicy retryPolicy) {
+        return calls.call(inDatacenter(request), retryPolicy);
     }
 
     /** Reads a list. Throws if ACLs made the result misleading. */
@@ -85,18 +85,18 @@ public record Cluster(
     /**
      * Watches the result of a read.
      *
-     * @param calledOn runs the listeners
+     * @param listenerExecutor runs the listeners
      * @param fallback the value to use if no agent responds within the call timeout, or null for none
      */
     public <T> LiveWatch<T> watch(
-            Request read, Executor calledOn, Visibility visibility, Decoder<T> decoder, @Nullable T fallback) {
+            Request read, Executor listenerExecutor, Visibility visibility, Decoder<T> decoder, @Nullable T fallback) {
         LiveWatch<T> watch =
-                new LiveWatch<>(loops, WatchQuery.about(inDatacenter(read)), calledOn, decoder, visibility);
+                new LiveWatch<>(loops, WatchQuery.forRead(inDatacenter(read)), listenerExecutor, decoder, visibility);
         if (workers.isShutdown()) {
-            watch.ended(new EndedException("The client is closed."));
+            watch.onEnd(new EndedException("The client is closed."));
         }
         // Going through the client thread puts this timer after the one that recalls last-known data.
-        agents.thread().execute(() -> agents.thread().after(agents.limit(), () -> watch.timeOut(fallback)));
+        agents.thread().execute(() -> agents.thread().after(agents.timeout(), () -> watch.timeOut(fallback)));
         return watch;
     }
 

@@ -15,15 +15,15 @@ public final class OpenResources {
     /**
      * Registers a resource.
      *
-     * @param giveBack starts releasing the resource
+     * @param releaser starts releasing the resource
      */
-    public void add(Supplier<CompletableFuture<?>> giveBack) {
-        all.add(giveBack);
+    public void add(Supplier<CompletableFuture<?>> releaser) {
+        all.add(releaser);
     }
 
     /** Unregisters a resource that has already been released. */
-    public void remove(Supplier<CompletableFuture<?>> giveBack) {
-        all.remove(giveBack);
+    public void remove(Supplier<CompletableFuture<?>> releaser) {
+        all.remove(releaser);
     }
 
     /** Releases all resources concurrently, waiting at most {@code limit}. */

@@ -17,14 +17,14 @@ final class AsyncCall<T> extends CompletableFuture<T> {
     static <T> CompletableFuture<T> run(Supplier<? extends T> calls, ExecutorService threads) {
         AsyncCall<T> result = new AsyncCall<>();
         try {
-            result.running = threads.submit(() -> result.fill(calls));
+            result.running = threads.submit(() -> result.completeWith(calls));
         } catch (RejectedExecutionException closed) {
             result.completeExceptionally(new EndedException("The client is closed."));
         }
         return result;
     }
 
-    private void fill(Supplier<? extends T> calls) {
+    private void completeWith(Supplier<? extends T> calls) {
         try {
             complete(calls.get());
         } catch (RuntimeException | Error failure) {

@@ -150,11 +150,11 @@ public final class ClientBuilder implements PraetorClient.Builder {
     }
 
     @Override
-    public ClientBuilder timeout(Duration ofOneCall) {
-        if (ofOneCall.isNegative() || ofOneCall.isZero()) {
-            throw new IllegalArgumentException("The timeout must be positive, got " + ofOneCall + ".");
+    public ClientBuilder timeout(Duration callTimeout) {
+        if (callTimeout.isNegative() || callTimeout.isZero()) {
+            throw new IllegalArgumentException("The timeout must be positive, got " + callTimeout + ".");
         }
-        limit = ofOneCall;
+        limit = callTimeout;
         return this;
     }
 
@@ -179,9 +179,9 @@ public final class ClientBuilder implements PraetorClient.Builder {
     /**
      * Builds the client on the given thread and clock.
      *
-     * @param endOfThread called once the client is closed and no longer needs the thread
+     * @param stopThread called once the client is closed and no longer needs the thread
      */
-    public PraetorClient build(ClientThread thread, Runnable endOfThread) {
+    public PraetorClient build(ClientThread thread, Runnable stopThread) {
         Addresses targets = new Addresses(addresses.isEmpty() ? List.of(environment.address()) : addresses);
         TransportSettings settings = transportSettings(targets);
         ExecutorService workers = Workers.start();
@@ -199,18 +199,18 @@ public final class ClientBuilder implements PraetorClient.Builder {
         Agents agents = new Agents(thread, exchanges, targets, new Reachability(thread), limit);
         LastKnown known = new LastKnown(lastKnown, thread, workers, InstantSource.system());
         WatchLoops loops = new WatchLoops(agents, known, new Random());
-        Executor listenerExecutor = listeners == null ? oneThread() : listeners;
-        OpenResources belongings = new OpenResources();
+        Executor listenerExecutor = listeners == null ? newListenerExecutor() : listeners;
+        OpenResources resources = new OpenResources();
         Cluster cluster =
-                new Cluster(agents, new Calls(agents), loops, listenerExecutor, workers, belongings, "", false);
+                new Cluster(agents, new Calls(agents), loops, listenerExecutor, workers, resources, "", false);
         return new ConnectedClient(cluster, new ValueCache(), new ConcurrentHashMap<>(), () -> {
-            belongings.release(RELEASE_TIMEOUT);
+            resources.release(RELEASE_TIMEOUT);
             loops.close();
             logOut(agents);
             agents.exchanges().close();
             direct.close();
             workers.shutdownNow();
-            thread.execute(endOfThread);
+            thread.execute(stopThread);
         });
     }
 
@@ -229,7 +229,7 @@ public final class ClientBuilder implements PraetorClient.Builder {
         String authorization = environment.authorization();
         if (!targets.anySecure()) {
             // Loading the JVM's CAs would dominate startup.
-            return new TransportSettings(PemFiles.trustingNobody(), true, authorization);
+            return new TransportSettings(PemFiles.emptyTrustContext(), true, authorization);
         }
         if (tls != null && serverName.isEmpty()) {
             return new TransportSettings(tls, true, authorization);
@@ -238,13 +238,15 @@ public final class ClientBuilder implements PraetorClient.Builder {
             throw new IllegalArgumentException("tlsServerName cannot be combined with an SSLContext. Use PEM files.");
         }
         TlsSettings files = pemFiles == null ? environment.tls() : pemFiles;
-        TlsSettings named = serverName.isEmpty() ? files : files.withServerName(serverName);
+        TlsSettings effective = serverName.isEmpty() ? files : files.withServerName(serverName);
         return new TransportSettings(
-                named.equals(TlsSettings.DEFAULT) ? null : named.load(), named.verifiesHost(), authorization);
+                effective.equals(TlsSettings.DEFAULT) ? null : effective.load(),
+                effective.verifiesHost(),
+                authorization);
     }
 
     /** Returns a single-thread executor whose thread exits when idle. */
-    private static Executor oneThread() {
+    private static Executor newListenerExecutor() {
         ThreadPoolExecutor thread = new ThreadPoolExecutor(
                 1,
                 1,

@@ -36,9 +36,9 @@ import java.util.function.Supplier;
  * A client, or a view of it for another datacenter or for stale reads. Thread-safe.
  *
  * @param registrations the open registrations by service ID
- * @param end the close action; a no-op for a view
+ * @param onClose the close action; a no-op for a view
  */
-record ConnectedClient(Cluster cluster, ValueCache values, Map<String, Registration> registrations, Runnable end)
+record ConnectedClient(Cluster cluster, ValueCache values, Map<String, Registration> registrations, Runnable onClose)
         implements PraetorClient {
 
     @Override
@@ -113,7 +113,7 @@ record ConnectedClient(Cluster cluster, ValueCache values, Map<String, Registrat
 
     @Override
     public PraetorClient datacenter(String name) {
-        return new ConnectedClient(cluster.in(name), values, registrations, () -> {});
+        return new ConnectedClient(cluster.withDatacenter(name), values, registrations, () -> {});
     }
 
     @Override
@@ -128,7 +128,7 @@ record ConnectedClient(Cluster cluster, ValueCache values, Map<String, Registrat
 
     @Override
     public void close() {
-        end.run();
+        onClose.run();
     }
 
     @Override

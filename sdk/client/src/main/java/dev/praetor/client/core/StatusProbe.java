@@ -13,26 +13,26 @@ import java.time.Duration;
 final class StatusProbe {
 
     /** Leaves a margin so that a failed check still returns within one second. */
-    private static final Duration LIMIT = Duration.ofMillis(900);
+    private static final Duration TIMEOUT = Duration.ofMillis(900);
 
     private StatusProbe() {}
 
     static Status of(Cluster cluster) {
         Agents agents = cluster.agents();
-        Calls hurried =
-                new Calls(new Agents(agents.thread(), agents.exchanges(), agents.addresses(), agents.contact(), LIMIT));
+        Calls probeCalls = new Calls(
+                new Agents(agents.thread(), agents.exchanges(), agents.addresses(), agents.reachability(), TIMEOUT));
         String leader = "";
         boolean reachable = true;
         try {
-            Object response = hurried.callExpectingSuccess(
-                            cluster.inDatacenter(Request.get("/v1/status/leader")), RetryPolicy.ALWAYS)
+            Object response = probeCalls
+                    .callExpectingSuccess(cluster.inDatacenter(Request.get("/v1/status/leader")), RetryPolicy.ALWAYS)
                     .json();
             reachable = response instanceof String;
             leader = response instanceof String address ? address : "";
-        } catch (PraetorException silent) {
+        } catch (PraetorException unreachable) {
             reachable = false;
         }
         String address = agents.addresses().get(agents.addresses().latest()).toString();
-        return new Status(reachable, address, leader, agents.contact().silence());
+        return new Status(reachable, address, leader, agents.reachability().outageDuration());
     }
 }

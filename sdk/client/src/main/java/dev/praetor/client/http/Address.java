@@ -34,7 +34,7 @@ public record Address(String url) {
                 || uri.getUserInfo() != null
                 || uri.getQuery() != null
                 || NUMBER.matcher(uri.getHost()).matches()) {
-            throw wrong();
+            throw invalidAddress();
         }
         return new Address(full);
     }
@@ -43,13 +43,13 @@ public record Address(String url) {
     private static URI withoutUnderscores(String text) {
         try {
             return URI.create(text.replace('_', 'z'));
-        } catch (IllegalArgumentException noUri) {
-            throw wrong();
+        } catch (IllegalArgumentException malformed) {
+            throw invalidAddress();
         }
     }
 
     /** The message omits the input, which may contain a password. */
-    private static IllegalArgumentException wrong() {
+    private static IllegalArgumentException invalidAddress() {
         return new IllegalArgumentException(
                 "Invalid address. Expected a value such as 127.0.0.1:8500, https://consul.example.com:8501 or"
                         + " unix:///run/consul/http.sock.");
@@ -65,7 +65,7 @@ public record Address(String url) {
     }
 
     /** Whether the JDK's HTTP client can reach it: it supports neither Unix sockets nor underscores in host names. */
-    boolean suitsJdkClient() {
+    boolean isSupportedByJdkClient() {
         return !isSocket() && (url.indexOf('_') < 0 || host().indexOf('_') < 0);
     }
 

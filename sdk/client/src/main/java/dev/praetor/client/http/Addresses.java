@@ -28,13 +28,13 @@ public final class Addresses {
     }
 
     /** Returns the address at an index, wrapping around. */
-    public Address get(int number) {
-        return all.get(Math.floorMod(number, all.size()));
+    public Address get(int index) {
+        return all.get(Math.floorMod(index, all.size()));
     }
 
     /** Records a response, so that later requests try this address first. */
-    public void answered(int number) {
-        latest = Math.floorMod(number, all.size());
+    public void recordResponse(int index) {
+        latest = Math.floorMod(index, all.size());
     }
 
     @Override

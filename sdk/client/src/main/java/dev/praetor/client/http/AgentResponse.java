@@ -35,7 +35,7 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
     }
 
     /** Returns a copy whose body does not contain a secret. */
-    public AgentResponse without(String secret) {
+    public AgentResponse redact(String secret) {
         return secret.isEmpty() || !text().contains(secret)
                 ? this
                 : new AgentResponse(
@@ -66,7 +66,7 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
         if (status == 200 && json() instanceof List<?> list) {
             return list;
         }
-        throw unreadable();
+        throw toUnreadableException();
     }
 
     /** Returns the objects in the body of a successful read of a list. */
@@ -120,13 +120,13 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
         if (status == 200 || request.isRead() && isMiss()) {
             return this;
         }
-        throw refused(request);
+        throw toRefusedException(request);
     }
 
     /** Throws unless this is an agent's confirmation of a write: status 200 with no body, {@code true} or {@code {}}. */
-    public void confirm(Request request) {
+    public void requireConfirmation(Request request) {
         if (!Set.of("", "true", "{}").contains(requireSuccess(request).text())) {
-            throw unconfirmed(request);
+            throw toUncertainException(request);
         }
     }
 
@@ -141,7 +141,7 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
     }
 
     /** Returns an exception that carries the agent's error message. */
-    public RefusedException refused(Request request) {
+    public RefusedException toRefusedException(Request request) {
         String advice = switch (status) {
             case 403 -> " Use an ACL token with the required permissions.";
             case 200, 404 -> isNotFound() ? "" : CHECK_ADDRESS;
@@ -154,12 +154,12 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
     }
 
     /** Returns the exception for a read response that no agent would send. */
-    public UnreadableException unreadable() {
+    public UnreadableException toUnreadableException() {
         return new UnreadableException("Unexpected response (" + status + "): " + excerpt() + "." + CHECK_ADDRESS);
     }
 
     /** Returns the exception for a response that neither confirms nor rejects a write. */
-    public UncertainException unconfirmed(Request request) {
+    public UncertainException toUncertainException(Request request) {
         return new UncertainException(
                 request + " was not confirmed; the response was " + status + ": " + excerpt() + "." + CHECK_ADDRESS);
     }

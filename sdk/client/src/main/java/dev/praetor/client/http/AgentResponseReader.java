@@ -18,17 +18,19 @@ final class AgentResponseReader {
 
     /** Reads the response. Fails if it is truncated. */
     static AgentResponse read(InputStream in) throws IOException {
-        String[] first = line(in).split(" ", 3);
-        if (first.length < 2 || !first[0].startsWith("HTTP/1.") || !first[1].matches("[1-5][0-9][0-9]")) {
+        String[] statusLine = readLine(in).split(" ", 3);
+        if (statusLine.length < 2
+                || !statusLine[0].startsWith("HTTP/1.")
+                || !statusLine[1].matches("[1-5][0-9][0-9]")) {
             throw new IOException("the response is not HTTP");
         }
-        Map<String, String> headers = headers(in);
-        return new AgentResponse(Integer.parseInt(first[1]), headers, body(in, headers));
+        Map<String, String> headers = readHeaders(in);
+        return new AgentResponse(Integer.parseInt(statusLine[1]), headers, readBody(in, headers));
     }
 
-    private static Map<String, String> headers(InputStream in) throws IOException {
+    private static Map<String, String> readHeaders(InputStream in) throws IOException {
         Map<String, String> headers = new HashMap<>();
-        for (String line = line(in); !line.isEmpty(); line = line(in)) {
+        for (String line = readLine(in); !line.isEmpty(); line = readLine(in)) {
             int colon = line.indexOf(':');
             if (colon < 1 || headers.size() == MAX_HEADERS) {
                 throw new IOException("the response has invalid or too many headers");
@@ -40,28 +42,28 @@ final class AgentResponseReader {
         return headers;
     }
 
-    private static byte[] body(InputStream in, Map<String, String> headers) throws IOException {
+    private static byte[] readBody(InputStream in, Map<String, String> headers) throws IOException {
         if ("chunked".equalsIgnoreCase(headers.get("transfer-encoding"))) {
-            return chunks(in);
+            return readChunks(in);
         }
         String length = headers.get("content-length");
-        return length == null ? in.readAllBytes() : exactly(in, number(length, 10));
+        return length == null ? in.readAllBytes() : readExactly(in, parseLength(length, 10));
     }
 
-    private static byte[] chunks(InputStream in) throws IOException {
+    private static byte[] readChunks(InputStream in) throws IOException {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         while (true) {
-            String size = line(in).split(";", 2)[0].strip();
-            byte[] chunk = exactly(in, number(size, 16));
+            String size = readLine(in).split(";", 2)[0].strip();
+            byte[] chunk = readExactly(in, parseLength(size, 16));
             if (chunk.length == 0) {
                 return all.toByteArray();
             }
             all.writeBytes(chunk);
-            line(in);
+            readLine(in);
         }
     }
 
-    private static int number(String text, int radix) throws IOException {
+    private static int parseLength(String text, int radix) throws IOException {
         try {
             int number = Integer.parseInt(text, radix);
             if (number >= 0) {
@@ -73,7 +75,7 @@ final class AgentResponseReader {
         throw new IOException("the response has an invalid length");
     }
 
-    private static byte[] exactly(InputStream in, int length) throws IOException {
+    private static byte[] readExactly(InputStream in, int length) throws IOException {
         byte[] bytes = in.readNBytes(length);
         if (bytes.length < length) {
             throw new IOException("the response was truncated");
@@ -81,7 +83,7 @@ final class AgentResponseReader {
         return bytes;
     }
 
-    private static String line(InputStream in) throws IOException {
+    private static String readLine(InputStream in) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int next = in.read(); next != '\n'; next = in.read()) {
             if (next < 0 || line.size() == MAX_LINE_BYTES) {

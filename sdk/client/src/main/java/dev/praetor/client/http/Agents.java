@@ -8,13 +8,13 @@ import java.util.List;
  * The connection state shared by calls, watches and registrations.
  *
  * @param thread the client's event loop
- * @param contact tracks outages for {@code status()}
- * @param limit the timeout of one call
+ * @param reachability tracks outages for {@code status()}
+ * @param timeout the timeout of one call
  */
 public record Agents(
-        ClientThread thread, Exchanges exchanges, Addresses addresses, Reachability contact, Duration limit) {
+        ClientThread thread, Exchanges exchanges, Addresses addresses, Reachability reachability, Duration timeout) {
     /** Returns a copy that uses only one agent and tracks its reachability separately. */
-    public Agents only(Address address) {
-        return new Agents(thread, exchanges, new Addresses(List.of(address)), new Reachability(thread), limit);
+    public Agents withOnly(Address address) {
+        return new Agents(thread, exchanges, new Addresses(List.of(address)), new Reachability(thread), timeout);
     }
 }

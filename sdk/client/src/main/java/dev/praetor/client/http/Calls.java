@@ -30,21 +30,21 @@ public final class Calls {
     private final ClientThread thread;
     private final Exchanges exchanges;
     private final Addresses addresses;
-    private final Reachability contact;
-    private final Duration limit;
+    private final Reachability reachability;
+    private final Duration timeout;
 
     /** Uses the call timeout of {@code agents}. */
     public Calls(Agents agents) {
         this.thread = agents.thread();
         this.exchanges = agents.exchanges();
         this.addresses = agents.addresses();
-        this.contact = agents.contact();
-        this.limit = agents.limit();
+        this.reachability = agents.reachability();
+        this.timeout = agents.timeout();
     }
 
     /** Returns the call timeout. */
-    public Duration limit() {
-        return limit;
+    public Duration timeout() {
+        return timeout;
     }
 
     /**
@@ -52,13 +52,13 @@ public final class Calls {
      *
      * @throws PraetorException if there is no response or the thread is interrupted
      */
-    public AgentResponse call(Request request, RetryPolicy repeat) {
-        return await(begin(request, repeat));
+    public AgentResponse call(Request request, RetryPolicy retryPolicy) {
+        return await(begin(request, retryPolicy));
     }
 
     /** Like {@link #call}, but throws unless the request succeeded or read something that does not exist. */
-    public AgentResponse callExpectingSuccess(Request request, RetryPolicy repeat) {
-        return call(request, repeat).requireSuccess(request);
+    public AgentResponse callExpectingSuccess(Request request, RetryPolicy retryPolicy) {
+        return call(request, retryPolicy).requireSuccess(request);
     }
 
     /** Waits for one of this client's futures. An interrupt cancels the future and leaves the interrupt status set. */
@@ -71,28 +71,28 @@ public final class Calls {
             throw new EndedException(
                     "The thread was interrupted while waiting for the cluster. A write may have been applied.");
         } catch (ExecutionException failed) {
-            if (Failures.unwrapped(failed) instanceof PraetorException known) {
+            if (Failures.unwrap(failed) instanceof PraetorException clientException) {
                 // The exception was created on the client thread; point its stack trace at the caller.
-                known.fillInStackTrace();
-                throw known;
+                clientException.fillInStackTrace();
+                throw clientException;
             }
             throw new IllegalStateException(failed);
         }
     }
 
     /** Sends a request asynchronously. Cancelling the future aborts it. */
-    public CompletableFuture<AgentResponse> begin(Request request, RetryPolicy repeat) {
-        return begin(new Call(request, repeat, false));
+    public CompletableFuture<AgentResponse> begin(Request request, RetryPolicy retryPolicy) {
+        return begin(new Call(request, retryPolicy, false));
     }
 
     /** Like {@link #call}, but returns a response with any status instead of retrying. */
-    public AgentResponse callRaw(Request request, RetryPolicy repeat) {
-        return await(begin(new Call(request, repeat, true)));
+    public AgentResponse callRaw(Request request, RetryPolicy retryPolicy) {
+        return await(begin(new Call(request, retryPolicy, true)));
     }
 
     private CompletableFuture<AgentResponse> begin(Call call) {
-        exchanges.endAtClose(call.result);
-        thread.execute(call::next);
+        exchanges.failOnClose(call.result);
+        thread.execute(call::attempt);
         return call.result;
     }
 
@@ -101,9 +101,9 @@ public final class Calls {
 
         final CompletableFuture<AgentResponse> result = new CompletableFuture<>();
         private final Request request;
-        private final RetryPolicy repeat;
-        private final long began = thread.nanoTime();
-        private final int first = addresses.latest();
+        private final RetryPolicy retryPolicy;
+        private final long startedAt = thread.nanoTime();
+        private final int firstIndex = addresses.latest();
         private final Map<Address, String> failures = new LinkedHashMap<>();
         private final Set<Address> misconfigured = new HashSet<>();
         private final boolean raw;
@@ -111,52 +111,52 @@ public final class Calls {
         private int attempts;
         private boolean repeated;
 
-        Call(Request request, RetryPolicy repeat, boolean raw) {
+        Call(Request request, RetryPolicy retryPolicy, boolean raw) {
             this.raw = raw;
             this.request = request;
-            this.repeat = repeat;
+            this.retryPolicy = retryPolicy;
         }
 
-        void next() {
+        void attempt() {
             if (result.isDone()) {
                 return;
             }
-            if (attempts > 0 && left().compareTo(Duration.ZERO) <= 0) {
+            if (attempts > 0 && remainingTime().compareTo(Duration.ZERO) <= 0) {
                 result.completeExceptionally(exhausted(repeated));
                 return;
             }
-            int number = first + attempts;
-            int leftInRound = addresses.size() - attempts % addresses.size();
+            int index = firstIndex + attempts;
+            int remainingInRound = addresses.size() - attempts % addresses.size();
             attempts++;
-            CompletableFuture<AgentResponse> sent =
-                    exchanges.send(addresses.get(number), request, left().dividedBy(leftInRound));
+            CompletableFuture<AgentResponse> sent = exchanges.send(
+                    addresses.get(index), request, remainingTime().dividedBy(remainingInRound));
             Futures.whenDone(result, (response, failure) -> sent.cancel(true));
             Futures.whenDone(sent, (response, failure) -> {
                 if (failure != null) {
-                    failed(number, Failures.unwrapped(failure));
+                    failed(index, Failures.unwrap(failure));
                 } else if (!raw && ServerFailure.isTemporary(request, response)) {
                     responded = true;
-                    failed(number, new ServerFailure(response));
+                    failed(index, new ServerFailure(response));
                 } else {
-                    addresses.answered(number);
-                    contact.found();
+                    addresses.recordResponse(index);
+                    reachability.recordSuccess();
                     result.complete(response);
                 }
             });
         }
 
-        private Duration left() {
-            Duration left = limit.minus(thread.since(began));
-            return left.isNegative() ? Duration.ZERO : left;
+        private Duration remainingTime() {
+            Duration remaining = timeout.minus(thread.since(startedAt));
+            return remaining.isNegative() ? Duration.ZERO : remaining;
         }
 
-        private void failed(int number, Throwable failure) {
+        private void failed(int index, Throwable failure) {
             if (failure instanceof EndedException || result.isDone()) {
                 result.completeExceptionally(failure);
                 return;
             }
-            contact.lost();
-            Address address = addresses.get(number);
+            reachability.recordFailure();
+            Address address = addresses.get(index);
             RefusedException permanent = Failures.permanent(address, failure);
             if (permanent != null && misconfigured.add(address) && misconfigured.size() == addresses.size()) {
                 result.completeExceptionally(repeated ? exhausted(true) : permanent);
@@ -164,24 +164,24 @@ public final class Calls {
             }
             // The last attempt gets only the remaining time, so its timeout must not hide an earlier cause.
             if (!(failure instanceof HttpTimeoutException) || !failures.containsKey(address)) {
-                failures.put(address, Failures.words(failure));
+                failures.put(address, Failures.describe(failure));
             }
-            boolean uncertain = repeat != RetryPolicy.ALWAYS
+            boolean uncertain = retryPolicy != RetryPolicy.ALWAYS
                     && permanent == null
                     && !Failures.neverSent(failure)
-                    && !(failure instanceof ServerFailure answered && answered.didNothing());
-            if (uncertain && (repeat == RetryPolicy.NEVER || repeated)) {
+                    && !(failure instanceof ServerFailure serverFailure && serverFailure.hadNoEffect());
+            if (uncertain && (retryPolicy == RetryPolicy.NEVER || repeated)) {
                 result.completeExceptionally(exhausted(true));
                 return;
             }
             repeated |= uncertain;
             boolean endOfRound = attempts % addresses.size() == 0;
-            if (left().compareTo(endOfRound ? RETRY_DELAY : Duration.ZERO) <= 0) {
+            if (remainingTime().compareTo(endOfRound ? RETRY_DELAY : Duration.ZERO) <= 0) {
                 result.completeExceptionally(exhausted(repeated));
             } else if (endOfRound) {
-                thread.after(RETRY_DELAY, this::next);
+                thread.after(RETRY_DELAY, this::attempt);
             } else {
-                next();
+                attempt();
             }
         }
 

@@ -23,7 +23,7 @@ public final class Exchanges implements AutoCloseable {
     private final Token token;
     private final MetricsReporter metrics;
     /** The abort actions of the pending requests. */
-    private final Set<Runnable> open = ConcurrentHashMap.newKeySet();
+    private final Set<Runnable> aborts = ConcurrentHashMap.newKeySet();
 
     private volatile boolean closed;
 
@@ -44,13 +44,13 @@ public final class Exchanges implements AutoCloseable {
     }
 
     /** Sends a request. Cancelling the future closes the connection. */
-    public CompletableFuture<AgentResponse> send(Address address, Request request, Duration limit) {
+    public CompletableFuture<AgentResponse> send(Address address, Request request, Duration timeout) {
         CompletableFuture<AgentResponse> result = new CompletableFuture<>();
-        endAtClose(result);
+        failOnClose(result);
         ClientThread.Timer timer = thread.after(
-                limit,
+                timeout,
                 () -> result.completeExceptionally(
-                        new HttpTimeoutException("no response within " + limit.toMillis() + " ms")));
+                        new HttpTimeoutException("no response within " + timeout.toMillis() + " ms")));
         Futures.whenDone(result, (response, failure) -> timer.cancel());
         Futures.whenDone(token.secret(), (secret, failure) -> {
             if (failure == null) {
@@ -64,7 +64,7 @@ public final class Exchanges implements AutoCloseable {
 
     /** An unavailable cluster may accept a later login. Any other failure is permanent. */
     private static Throwable loginFailure(Throwable failure) {
-        Throwable cause = Failures.unwrapped(failure);
+        Throwable cause = Failures.unwrap(failure);
         return cause instanceof RefusedException
                         || cause instanceof EndedException
                         || !(cause instanceof Exception temporary)
@@ -86,12 +86,12 @@ public final class Exchanges implements AutoCloseable {
     }
 
     /** Fails a future with an {@link EndedException} when the client is closed, or immediately if it already is. */
-    public void endAtClose(CompletableFuture<?> result) {
-        Runnable end = () -> result.completeExceptionally(closed());
-        open.add(end);
-        Futures.whenDone(result, (response, failure) -> open.remove(end));
+    public void failOnClose(CompletableFuture<?> result) {
+        Runnable abort = () -> result.completeExceptionally(closed());
+        aborts.add(abort);
+        Futures.whenDone(result, (response, failure) -> aborts.remove(abort));
         if (closed) {
-            end.run();
+            abort.run();
         }
     }
 
@@ -123,7 +123,7 @@ public final class Exchanges implements AutoCloseable {
                         renew(address, request, secret, response, result);
                     } else {
                         // A proxy's error page may echo the request headers.
-                        result.complete(response.status() >= 400 ? response.without(secret) : response);
+                        result.complete(response.status() >= 400 ? response.redact(secret) : response);
                     }
                 }));
     }
@@ -142,7 +142,7 @@ public final class Exchanges implements AutoCloseable {
                     } else if (failure != null && token.isLogin()) {
                         result.completeExceptionally(loginFailure(failure));
                     } else {
-                        result.complete(rejection.without(refused));
+                        result.complete(rejection.redact(refused));
                     }
                 }));
     }
@@ -155,7 +155,7 @@ public final class Exchanges implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        open.forEach(Runnable::run);
+        aborts.forEach(Runnable::run);
         transport.close();
     }
 }

@@ -17,9 +17,9 @@ public final class Failures {
     private Failures() {}
 
     /** Strips the wrapper exceptions that futures add. */
-    public static Throwable unwrapped(Throwable failure) {
+    public static Throwable unwrap(Throwable failure) {
         boolean wrapper = failure instanceof CompletionException || failure instanceof ExecutionException;
-        return wrapper && failure.getCause() != null ? unwrapped(failure.getCause()) : failure;
+        return wrapper && failure.getCause() != null ? unwrap(failure.getCause()) : failure;
     }
 
     /** Returns whether the request definitely did not reach an agent. */
@@ -39,7 +39,7 @@ public final class Failures {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             String advice = advice(cause);
             if (advice != null) {
-                return new RefusedException("Cannot connect to " + address + ": " + words(cause) + ". " + advice);
+                return new RefusedException("Cannot connect to " + address + ": " + describe(cause) + ". " + advice);
             }
         }
         return null;
@@ -63,16 +63,16 @@ public final class Failures {
     }
 
     /** Returns a short description for use in a message. */
-    public static String words(Throwable failure) {
-        Throwable bare = unwrapped(failure);
-        if (bare instanceof UnresolvedAddressException) {
+    public static String describe(Throwable failure) {
+        Throwable root = unwrap(failure);
+        if (root instanceof UnresolvedAddressException) {
             return "host unknown";
         }
-        if (bare instanceof ConnectException) {
-            boolean unknown = bare.getCause() instanceof UnresolvedAddressException
-                    || bare.getCause() != null && bare.getCause().getCause() instanceof UnresolvedAddressException;
+        if (root instanceof ConnectException) {
+            boolean unknown = root.getCause() instanceof UnresolvedAddressException
+                    || root.getCause() != null && root.getCause().getCause() instanceof UnresolvedAddressException;
             return unknown ? "host unknown" : "connection refused";
         }
-        return bare.getMessage() == null ? bare.getClass().getSimpleName() : bare.getMessage();
+        return root.getMessage() == null ? root.getClass().getSimpleName() : root.getMessage();
     }
 }

@@ -8,6 +8,6 @@ final class NotSentException extends IOException {
     private static final long serialVersionUID = 1;
 
     NotSentException(Exception cause) {
-        super(Failures.words(cause), cause);
+        super(Failures.describe(cause), cause);
     }
 }

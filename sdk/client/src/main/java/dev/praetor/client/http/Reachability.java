@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 public final class Reachability {
 
     private final ClientThread clock;
-    private volatile @Nullable Long lostAt;
+    private volatile @Nullable Long unreachableSince;
 
     /** Starts in the reachable state. */
     public Reachability(ClientThread clock) {
@@ -16,25 +16,25 @@ public final class Reachability {
     }
 
     /** Records a response. */
-    public void found() {
-        lostAt = null;
+    public void recordSuccess() {
+        unreachableSince = null;
     }
 
     /** Records a failed request. */
-    public void lost() {
-        if (lostAt == null) {
-            lostAt = clock.nanoTime();
+    public void recordFailure() {
+        if (unreachableSince == null) {
+            unreachableSince = clock.nanoTime();
         }
     }
 
     /** Returns whether the most recent request failed. */
-    public boolean isLost() {
-        return lostAt != null;
+    public boolean isUnreachable() {
+        return unreachableSince != null;
     }
 
     /** Returns the duration of the current outage, or zero if there is none. */
-    public Duration silence() {
-        Long since = lostAt;
+    public Duration outageDuration() {
+        Long since = unreachableSince;
         return since == null ? Duration.ZERO : clock.since(since);
     }
 }

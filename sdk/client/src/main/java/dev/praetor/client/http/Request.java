@@ -38,12 +38,12 @@ public record Request(String method, String target, byte[] body) {
     public Request with(String parameter, String value) {
         String separator = target.indexOf('?') < 0 ? "?" : "&";
         String assigned =
-                value.isEmpty() ? parameter : parameter + "=" + encoded(value).replace("/", "%2F");
+                value.isEmpty() ? parameter : parameter + "=" + encode(value).replace("/", "%2F");
         return new Request(method, target + separator + assigned, body);
     }
 
     /** Percent-encodes a string for use in a path, keeping slashes. */
-    public static String encoded(String text) {
+    public static String encode(String text) {
         StringBuilder out = new StringBuilder();
         for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
             if (each >= '0' && each <= '9'
@@ -72,11 +72,11 @@ public record Request(String method, String target, byte[] body) {
         if (name.isEmpty()) {
             throw new IllegalArgumentException("The name or ID must not be empty.");
         }
-        return encoded(name);
+        return encode(name);
     }
 
     /** Returns a copy with the datacenter and consistency parameters of another request. */
-    public Request routedLike(Request other) {
+    public Request withRoutingOf(Request other) {
         Request routed = this;
         for (String parameter : other.parameters()) {
             if (parameter.equals("stale") || parameter.startsWith("dc=")) {

@@ -51,12 +51,12 @@ public final class ServerFailure extends IOException {
     }
 
     /** Returns whether the agent is rate limiting. */
-    public boolean isBusy() {
+    public boolean isRateLimited() {
         return status == 429;
     }
 
     /** Returns whether the request definitely had no effect. */
-    boolean didNothing() {
-        return isBusy() || String.valueOf(getMessage()).contains("No cluster leader");
+    boolean hadNoEffect() {
+        return isRateLimited() || String.valueOf(getMessage()).contains("No cluster leader");
     }
 }

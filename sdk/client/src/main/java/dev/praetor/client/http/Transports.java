@@ -27,7 +27,7 @@ public final class Transports implements Transport {
         if (token.chars().anyMatch(each -> each < ' ' || each == 0x7f || each > 0xff)) {
             throw new IllegalArgumentException(INVALID_TOKEN);
         }
-        return (address.suitsJdkClient() ? tcp : sockets).send(address, request, token);
+        return (address.isSupportedByJdkClient() ? tcp : sockets).send(address, request, token);
     }
 
     @Override

@@ -12,11 +12,11 @@ public interface JsonAdapter<T> {
     /**
      * Converts a tree to a value.
      *
-     * @param place the tree's path for error messages, such as {@code pool.size}; empty for the root
+     * @param path the tree's path for error messages, such as {@code pool.size}; empty for the root
      * @param defaults supplies the members that the tree lacks, or null if there are no defaults
      * @throws JsonException if the tree does not match the type; the message gives the path and the value
      */
-    T read(Object tree, String place, @Nullable T defaults);
+    T read(Object tree, String path, @Nullable T defaults);
 
     /** Returns the substitute for a missing value: null, zero or an empty container. */
     default @Nullable T absent() {
@@ -24,5 +24,5 @@ public interface JsonAdapter<T> {
     }
 
     /** Adds the paths of a tree that {@link #read} has accepted to {@code usage}. */
-    default void inspect(Object tree, String place, FieldUsage usage) {}
+    default void inspect(Object tree, String path, FieldUsage usage) {}
 }

@@ -25,7 +25,7 @@ public final class JsonAdapters {
     private static final Map<Type, JsonAdapter<?>> SCALARS = scalars();
 
     /** Caching the adapters supports recursive records, such as a record with a list of itself. */
-    private final Map<Type, JsonAdapter<?>> known = new HashMap<>(SCALARS);
+    private final Map<Type, JsonAdapter<?>> cache = new HashMap<>(SCALARS);
 
     private JsonAdapters() {}
 
@@ -44,10 +44,10 @@ public final class JsonAdapters {
      * if it is empty.
      */
     @SuppressWarnings("unchecked") // The adapter is chosen by the value's own class.
-    public static <T> JsonAdapter<T> like(T example) {
+    public static <T> JsonAdapter<T> forValue(T example) {
         if (example instanceof Collection<?> elements) {
             JsonAdapter<?> element =
-                    like(elements.isEmpty() ? "" : elements.iterator().next());
+                    forValue(elements.isEmpty() ? "" : elements.iterator().next());
             return (JsonAdapter<T>)
                     (example instanceof Set ? setOf(element) : new ListAdapter<>(element, List::copyOf));
         }
@@ -63,43 +63,43 @@ public final class JsonAdapters {
      *
      * @throws JsonException if the string does not match the type; the message gives the path and the value
      */
-    public static <T> T read(JsonAdapter<T> form, String text) {
-        String bare = text.strip();
-        Object quoted = bare.startsWith("\"") ? JsonText.read(bare) : null;
-        return form.read(quoted != null ? quoted : form instanceof ScalarAdapter ? bare : text, "", null);
+    public static <T> T read(JsonAdapter<T> adapter, String text) {
+        String stripped = text.strip();
+        Object quoted = stripped.startsWith("\"") ? JsonText.read(stripped) : null;
+        return adapter.read(quoted != null ? quoted : adapter instanceof ScalarAdapter ? stripped : text, "", null);
     }
 
     JsonAdapter<?> find(Type type) {
-        JsonAdapter<?> form = known.get(type);
-        if (form != null) {
-            return form;
+        JsonAdapter<?> adapter = cache.get(type);
+        if (adapter != null) {
+            return adapter;
         }
-        if (type instanceof Class<?> plain) {
-            return plain(plain);
+        if (type instanceof Class<?> rawClass) {
+            return forClass(rawClass);
         }
         if (type instanceof ParameterizedType generic) {
-            return generic(generic);
+            return forParameterizedType(generic);
         }
-        throw unknown(type);
+        throw unsupportedType(type);
     }
 
-    private JsonAdapter<?> plain(Class<?> type) {
+    private JsonAdapter<?> forClass(Class<?> type) {
         if (type.isRecord()) {
-            RecordAdapter<?> form = new RecordAdapter<>(type.asSubclass(Record.class));
-            known.put(type, form);
-            form.findParts(this);
-            return form;
+            RecordAdapter<?> adapter = new RecordAdapter<>(type.asSubclass(Record.class));
+            cache.put(type, adapter);
+            adapter.resolveComponents(this);
+            return adapter;
         }
         if (type == Map.class || type == List.class) {
             return new TreeAdapter(type);
         }
         if (type.isEnum()) {
-            return enumeration(type);
+            return forEnum(type);
         }
-        throw unknown(type);
+        throw unsupportedType(type);
     }
 
-    private JsonAdapter<?> generic(ParameterizedType type) {
+    private JsonAdapter<?> forParameterizedType(ParameterizedType type) {
         Type[] arguments = type.getActualTypeArguments();
         Type raw = type.getRawType();
         if (raw == List.class || raw == Collection.class) {
@@ -114,16 +114,16 @@ public final class JsonAdapters {
         if (raw == Map.class && arguments[0] == String.class) {
             return arguments[1] == Object.class ? new TreeAdapter(Map.class) : new MapAdapter<>(find(arguments[1]));
         }
-        throw unknown(type);
+        throw unsupportedType(type);
     }
 
-    private static IllegalArgumentException unknown(Type type) {
+    private static IllegalArgumentException unsupportedType(Type type) {
         return new IllegalArgumentException("Cannot map to JSON: " + type.getTypeName()
                 + ". Use a record, Map, List, enum, number, string or duration. A record's components may also be"
                 + " sets and optionals, and its maps need string keys. For other types, use Key.of.");
     }
 
-    private static JsonAdapter<?> enumeration(Class<?> type) {
+    private static JsonAdapter<?> forEnum(Class<?> type) {
         Object[] constants = type.getEnumConstants();
         Function<String, Object> parse = text -> Arrays.stream(constants)
                 .filter(constant -> ((Enum<?>) constant).name().equals(text))
@@ -134,48 +134,54 @@ public final class JsonAdapters {
     }
 
     private static Map<Type, JsonAdapter<?>> scalars() {
-        Map<Type, JsonAdapter<?>> forms = new HashMap<>();
-        number(forms, "an integer", int.class, Integer.class, text -> new BigDecimal(text).intValueExact(), 0);
-        number(forms, "an integer", long.class, Long.class, text -> new BigDecimal(text).longValueExact(), 0L);
-        number(forms, "an integer", short.class, Short.class, text -> new BigDecimal(text).shortValueExact(), (short)
+        Map<Type, JsonAdapter<?>> adapters = new HashMap<>();
+        addNumber(adapters, "an integer", int.class, Integer.class, text -> new BigDecimal(text).intValueExact(), 0);
+        addNumber(adapters, "an integer", long.class, Long.class, text -> new BigDecimal(text).longValueExact(), 0L);
+        addNumber(
+                adapters,
+                "an integer",
+                short.class,
+                Short.class,
+                text -> new BigDecimal(text).shortValueExact(),
+                (short) 0);
+        addNumber(adapters, "an integer", byte.class, Byte.class, text -> new BigDecimal(text).byteValueExact(), (byte)
                 0);
-        number(forms, "an integer", byte.class, Byte.class, text -> new BigDecimal(text).byteValueExact(), (byte) 0);
-        number(forms, "a number", double.class, Double.class, JsonAdapters::finite, 0.0);
-        number(forms, "a number", float.class, Float.class, text -> (float) finite(text), 0.0f);
-        forms.put(
+        addNumber(adapters, "a number", double.class, Double.class, JsonAdapters::parseFinite, 0.0);
+        addNumber(adapters, "a number", float.class, Float.class, text -> (float) parseFinite(text), 0.0f);
+        adapters.put(
                 BigDecimal.class, new ScalarAdapter<>("a number", Number.class, value -> value, BigDecimal::new, null));
-        forms.put(
+        adapters.put(
                 BigInteger.class,
                 new ScalarAdapter<>("an integer", Number.class, value -> value, BigInteger::new, null));
-        forms.put(
+        adapters.put(
                 boolean.class,
                 new ScalarAdapter<>("true or false", Boolean.class, value -> value, JsonAdapters::parseBoolean, false));
-        forms.put(
+        adapters.put(
                 Boolean.class,
                 new ScalarAdapter<>("true or false", Boolean.class, value -> value, JsonAdapters::parseBoolean, null));
-        forms.put(String.class, text("a string", text -> text));
-        forms.put(
+        adapters.put(String.class, stringAdapter("a string", text -> text));
+        adapters.put(
                 Duration.class,
                 new ScalarAdapter<>(
                         "a duration such as 1m30s", String.class, DurationText::write, DurationText::read, null));
-        forms.put(Instant.class, text("a time such as 2026-01-31T12:00:00Z", Instant::parse));
-        forms.put(URI.class, text("a URI", URI::create));
-        forms.put(UUID.class, text("a UUID", UUID::fromString));
-        return forms;
+        adapters.put(Instant.class, stringAdapter("a time such as 2026-01-31T12:00:00Z", Instant::parse));
+        adapters.put(URI.class, stringAdapter("a URI", URI::create));
+        adapters.put(UUID.class, stringAdapter("a UUID", UUID::fromString));
+        return adapters;
     }
 
-    private static <T> void number(
-            Map<Type, JsonAdapter<?>> forms,
-            String words,
+    private static <T> void addNumber(
+            Map<Type, JsonAdapter<?>> adapters,
+            String description,
             Class<T> primitive,
             Class<T> boxed,
             Function<String, T> parse,
             T zero) {
-        forms.put(primitive, new ScalarAdapter<T>(words, Number.class, value -> value, parse, zero));
-        forms.put(boxed, new ScalarAdapter<T>(words, Number.class, value -> value, parse, null));
+        adapters.put(primitive, new ScalarAdapter<T>(description, Number.class, value -> value, parse, zero));
+        adapters.put(boxed, new ScalarAdapter<T>(description, Number.class, value -> value, parse, null));
     }
 
-    private static <T> ScalarAdapter<T> text(String expected, Function<String, T> parse) {
+    private static <T> ScalarAdapter<T> stringAdapter(String expected, Function<String, T> parse) {
         return new ScalarAdapter<>(expected, String.class, Object::toString, parse, null);
     }
 
@@ -186,7 +192,7 @@ public final class JsonAdapters {
         throw new IllegalArgumentException(text);
     }
 
-    private static double finite(String text) {
+    private static double parseFinite(String text) {
         double value = new BigDecimal(text).doubleValue();
         if (Double.isInfinite(value)) {
             throw new ArithmeticException(text);

@@ -10,12 +10,12 @@ public final class JsonException extends RuntimeException {
     }
 
     /** Returns the exception for a type mismatch. */
-    static JsonException mismatch(String place, String expected, Object found) {
+    static JsonException mismatch(String path, String expected, Object found) {
         return new JsonException(
-                (place.isEmpty() ? "" : place + ": ") + "expected " + expected + ", got " + shown(found));
+                (path.isEmpty() ? "" : path + ": ") + "expected " + expected + ", got " + excerpt(found));
     }
 
-    private static String shown(Object found) {
+    private static String excerpt(Object found) {
         String text = JsonText.write(found);
         return text.length() <= 100 ? text : text.substring(0, 100) + "…";
     }

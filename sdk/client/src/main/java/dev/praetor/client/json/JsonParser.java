@@ -19,7 +19,7 @@ final class JsonParser {
             Pattern.compile("-?(?:0|[1-9][0-9]{0,999})(?:\\.[0-9]{1,999})?(?:[eE][+-]?[0-9]{1,9})?");
 
     private final String text;
-    private int at;
+    private int position;
     private int depth;
 
     JsonParser(String text) {
@@ -27,9 +27,9 @@ final class JsonParser {
     }
 
     @Nullable
-    Object whole() {
+    Object parseDocument() {
         Object value = value();
-        if (next() != END) {
+        if (peek() != END) {
             throw unexpected("end of input");
         }
         return value;
@@ -38,21 +38,21 @@ final class JsonParser {
     private static final char END = '\uffff';
 
     /** Skips whitespace and returns the next character without consuming it. */
-    private char next() {
-        while (at < text.length() && " \t\r\n".indexOf(text.charAt(at)) >= 0) {
-            at++;
+    private char peek() {
+        while (position < text.length() && " \t\r\n".indexOf(text.charAt(position)) >= 0) {
+            position++;
         }
-        return at < text.length() ? text.charAt(at) : END;
+        return position < text.length() ? text.charAt(position) : END;
     }
 
     private @Nullable Object value() {
-        return switch (next()) {
+        return switch (peek()) {
             case '{' -> object();
             case '[' -> array();
             case '"' -> string();
-            case 't' -> word("true", true);
-            case 'f' -> word("false", false);
-            case 'n' -> word("null", null);
+            case 't' -> literal("true", true);
+            case 'f' -> literal("false", false);
+            case 'n' -> literal("null", null);
             default -> number();
         };
     }
@@ -60,15 +60,15 @@ final class JsonParser {
     private Map<String, @Nullable Object> object() {
         enter();
         Map<String, @Nullable Object> members = new LinkedHashMap<>();
-        while (more(members.isEmpty(), '}')) {
-            if (next() != '"') {
+        while (hasMore(members.isEmpty(), '}')) {
+            if (peek() != '"') {
                 throw unexpected("a quoted name");
             }
             String name = string();
-            if (next() != ':') {
+            if (peek() != ':') {
                 throw unexpected("':'");
             }
-            at++;
+            position++;
             members.put(name, value());
         }
         return members;
@@ -77,24 +77,24 @@ final class JsonParser {
     private List<@Nullable Object> array() {
         enter();
         List<@Nullable Object> elements = new ArrayList<>();
-        while (more(elements.isEmpty(), ']')) {
+        while (hasMore(elements.isEmpty(), ']')) {
             elements.add(value());
         }
         return elements;
     }
 
     private void enter() {
-        at++;
+        position++;
         if (++depth > MAX_DEPTH) {
             throw new JsonException("JSON is nested more than " + MAX_DEPTH + " levels deep");
         }
     }
 
     /** Returns whether another element follows, consuming the comma or the closing bracket. */
-    private boolean more(boolean first, char end) {
-        char next = next();
+    private boolean hasMore(boolean first, char end) {
+        char next = peek();
         if (next == end) {
-            at++;
+            position++;
             depth--;
             return false;
         }
@@ -102,80 +102,83 @@ final class JsonParser {
             if (next != ',') {
                 throw unexpected("',' or '" + end + "'");
             }
-            at++;
+            position++;
         }
         return true;
     }
 
     private String string() {
         StringBuilder out = new StringBuilder();
-        int from = ++at;
-        while (at < text.length()) {
-            char next = text.charAt(at);
+        int from = ++position;
+        while (position < text.length()) {
+            char next = text.charAt(position);
             if (next == '"') {
-                out.append(text, from, at++);
+                out.append(text, from, position++);
                 return out.toString();
             }
             if (next < ' ') {
                 throw unexpected("control characters to be escaped");
             }
             if (next == '\\') {
-                out.append(text, from, at++);
-                out.append(escaped());
-                from = at;
+                out.append(text, from, position++);
+                out.append(readEscape());
+                from = position;
             } else {
-                at++;
+                position++;
             }
         }
         throw unexpected("'\"'");
     }
 
-    private char escaped() {
-        char kind = at < text.length() ? text.charAt(at) : END;
+    private char readEscape() {
+        char kind = position < text.length() ? text.charAt(position) : END;
         if (kind == 'u') {
             return unicode();
         }
-        int place = "\"\\/bfnrt".indexOf(kind);
-        if (place < 0) {
+        int index = "\"\\/bfnrt".indexOf(kind);
+        if (index < 0) {
             throw unexpected("an escape sequence");
         }
-        at++;
-        return "\"\\/\b\f\n\r\t".charAt(place);
+        position++;
+        return "\"\\/\b\f\n\r\t".charAt(index);
     }
 
     private char unicode() {
         int value = 0;
         for (int digits = 0; digits < 4; digits++) {
-            at++;
-            int digit = at < text.length() && text.charAt(at) < 128 ? Character.digit(text.charAt(at), 16) : -1;
+            position++;
+            int digit = position < text.length() && text.charAt(position) < 128
+                    ? Character.digit(text.charAt(position), 16)
+                    : -1;
             if (digit < 0) {
                 throw unexpected("a hexadecimal digit");
             }
             value = value * 16 + digit;
         }
-        at++;
+        position++;
         return (char) value;
     }
 
-    private @Nullable Object word(String word, @Nullable Object value) {
-        if (!text.startsWith(word, at)) {
+    private @Nullable Object literal(String word, @Nullable Object value) {
+        if (!text.startsWith(word, position)) {
             throw unexpected("a value");
         }
-        at += word.length();
+        position += word.length();
         return value;
     }
 
     private BigDecimal number() {
-        Matcher number = NUMBER.matcher(text).region(at, text.length());
+        Matcher number = NUMBER.matcher(text).region(position, text.length());
         if (!number.lookingAt()) {
             throw unexpected("a value");
         }
-        at = number.end();
+        position = number.end();
         return new BigDecimal(number.group());
     }
 
     private JsonException unexpected(String expected) {
-        String found = at < text.length() ? "'" + text.charAt(at) + "'" : "end of input";
-        return new JsonException("invalid JSON: expected " + expected + " at character " + (at + 1) + ", got " + found);
+        String found = position < text.length() ? "'" + text.charAt(position) + "'" : "end of input";
+        return new JsonException(
+                "invalid JSON: expected " + expected + " at character " + (position + 1) + ", got " + found);
     }
 }

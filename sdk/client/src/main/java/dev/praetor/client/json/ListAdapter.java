@@ -17,17 +17,17 @@ record ListAdapter<E, C extends Collection<E>>(JsonAdapter<E> element, Function<
     }
 
     @Override
-    public C read(Object tree, String place, @Nullable C defaults) {
-        if (!(Composite.openedList(tree, place) instanceof Collection<?> elements)) {
-            throw JsonException.mismatch(place, "a list", tree);
+    public C read(Object tree, String path, @Nullable C defaults) {
+        if (!(Composite.openedList(tree, path) instanceof Collection<?> elements)) {
+            throw JsonException.mismatch(path, "a list", tree);
         }
         List<E> values = new ArrayList<>();
         for (Object each : elements) {
-            String here = place + "[" + values.size() + "]";
+            String elementPath = path + "[" + values.size() + "]";
             if (each == null) {
-                throw new JsonException(here + ": a list must not contain null");
+                throw new JsonException(elementPath + ": a list must not contain null");
             }
-            values.add(element.read(each, here, null));
+            values.add(element.read(each, elementPath, null));
         }
         return collect.apply(values);
     }
@@ -38,11 +38,11 @@ record ListAdapter<E, C extends Collection<E>>(JsonAdapter<E> element, Function<
     }
 
     @Override
-    public void inspect(Object tree, String place, FieldUsage usage) {
+    public void inspect(Object tree, String path, FieldUsage usage) {
         // Removing an element does not restore a default, so only unknown fields count.
         FieldUsage unknownOnly = new FieldUsage(new HashSet<>(), usage.unknown());
-        for (Object each : (Collection<?>) Composite.openedList(tree, place)) {
-            element.inspect(each, place + "[]", unknownOnly);
+        for (Object each : (Collection<?>) Composite.openedList(tree, path)) {
+            element.inspect(each, path + "[]", unknownOnly);
         }
     }
 }

@@ -17,15 +17,15 @@ record MapAdapter<V>(JsonAdapter<V> value) implements JsonAdapter<Map<String, V>
     }
 
     @Override
-    public Map<String, V> read(Object tree, String place, @Nullable Map<String, V> defaults) {
-        if (!(Composite.opened(tree, place) instanceof Map<?, ?> members)) {
-            throw JsonException.mismatch(place, "an object", tree);
+    public Map<String, V> read(Object tree, String path, @Nullable Map<String, V> defaults) {
+        if (!(Composite.opened(tree, path) instanceof Map<?, ?> members)) {
+            throw JsonException.mismatch(path, "an object", tree);
         }
         Map<String, V> values = new LinkedHashMap<>();
         members.forEach((key, each) -> {
             if (each != null) {
                 String name = String.valueOf(key);
-                values.put(name, value.read(each, Composite.part(place, name), null));
+                values.put(name, value.read(each, Composite.part(path, name), null));
             }
         });
         return Collections.unmodifiableMap(values);
@@ -37,12 +37,12 @@ record MapAdapter<V>(JsonAdapter<V> value) implements JsonAdapter<Map<String, V>
     }
 
     @Override
-    public void inspect(Object tree, String place, FieldUsage usage) {
+    public void inspect(Object tree, String path, FieldUsage usage) {
         // Removing an entry does not restore a default, so only unknown fields count.
         FieldUsage unknownOnly = new FieldUsage(new HashSet<>(), usage.unknown());
-        ((Map<?, ?>) Composite.opened(tree, place)).forEach((key, each) -> {
+        ((Map<?, ?>) Composite.opened(tree, path)).forEach((key, each) -> {
             if (each != null) {
-                value.inspect(each, Composite.part(place, String.valueOf(key)), unknownOnly);
+                value.inspect(each, Composite.part(path, String.valueOf(key)), unknownOnly);
             }
         });
     }

@@ -13,8 +13,8 @@ record OptionalAdapter<V>(JsonAdapter<V> value) implements JsonAdapter<Optional<
 
     @Override
     @SuppressWarnings("NullableOptional") // Null means there are no defaults; empty means the default is empty.
-    public Optional<V> read(Object tree, String place, @Nullable Optional<V> defaults) {
-        return Optional.of(value.read(tree, place, null));
+    public Optional<V> read(Object tree, String path, @Nullable Optional<V> defaults) {
+        return Optional.of(value.read(tree, path, null));
     }
 
     @Override
@@ -23,7 +23,7 @@ record OptionalAdapter<V>(JsonAdapter<V> value) implements JsonAdapter<Optional<
     }
 
     @Override
-    public void inspect(Object tree, String place, FieldUsage usage) {
-        value.inspect(tree, place, usage);
+    public void inspect(Object tree, String path, FieldUsage usage) {
+        value.inspect(tree, path, usage);
     }
 }

@@ -22,10 +22,10 @@ final class RecordAdapter<R extends Record> implements JsonAdapter<R> {
 
     private final Class<R> type;
     private final Constructor<R> constructor;
-    /** Filled once, by {@link #findParts}. */
+    /** Filled once, by {@link #resolveComponents}. */
     private final List<Part> parts = new ArrayList<>();
 
-    private record Part(String name, Method accessor, JsonAdapter<Object> form) {}
+    private record Part(String name, Method accessor, JsonAdapter<Object> adapter) {}
 
     RecordAdapter(Class<R> type) {
         this.type = type;
@@ -37,20 +37,20 @@ final class RecordAdapter<R extends Record> implements JsonAdapter<R> {
         } catch (NoSuchMethodException impossible) {
             throw new AssertionError("a record without its constructor: " + type, impossible);
         }
-        open(constructor);
+        makeAccessible(constructor);
     }
 
     /** Looks up the adapters of the components, which may refer back to this record. */
     @SuppressWarnings("unchecked") // Each adapter only receives values of its own component.
-    void findParts(JsonAdapters forms) {
+    void resolveComponents(JsonAdapters adapters) {
         for (RecordComponent component : type.getRecordComponents()) {
-            open(component.getAccessor());
+            makeAccessible(component.getAccessor());
             parts.add(new Part(component.getName(), component.getAccessor(), (JsonAdapter<Object>)
-                    forms.find(component.getGenericType())));
+                    adapters.find(component.getGenericType())));
         }
     }
 
-    private void open(AccessibleObject member) {
+    private void makeAccessible(AccessibleObject member) {
         if (!member.trySetAccessible()) {
             throw new IllegalArgumentException(type.getName() + " is not accessible to this library. Add `opens "
                     + type.getPackageName() + " to dev.praetor.client;` to your module-info.java.");
@@ -62,7 +62,7 @@ final class RecordAdapter<R extends Record> implements JsonAdapter<R> {
         Map<String, @Nullable Object> members = new LinkedHashMap<>();
         for (Part part : parts) {
             Object component = component(part, value);
-            Object tree = component == null ? null : part.form.write(component);
+            Object tree = component == null ? null : part.adapter.write(component);
             if (tree != null) {
                 members.put(part.name, tree);
             }
@@ -75,50 +75,52 @@ final class RecordAdapter<R extends Record> implements JsonAdapter<R> {
     }
 
     @Override
-    public R read(Object tree, String place, @Nullable R defaults) {
-        if (!(Composite.opened(tree, place) instanceof Map<?, ?> members)) {
-            throw JsonException.mismatch(place, "an object", tree);
+    public R read(Object tree, String path, @Nullable R defaults) {
+        if (!(Composite.opened(tree, path) instanceof Map<?, ?> members)) {
+            throw JsonException.mismatch(path, "an object", tree);
         }
         @Nullable Object[] values = new Object[parts.size()];
         for (int i = 0; i < values.length; i++) {
             Part part = parts.get(i);
-            Object standard = defaults == null ? part.form.absent() : component(part, defaults);
-            String field = field(members, part, place);
+            Object defaultValue = defaults == null ? part.adapter.absent() : component(part, defaults);
+            String field = field(members, part, path);
             Object member = field == null ? null : members.get(field);
-            values[i] = member == null ? standard : part.form.read(member, Composite.part(place, part.name), standard);
+            values[i] = member == null
+                    ? defaultValue
+                    : part.adapter.read(member, Composite.part(path, part.name), defaultValue);
         }
         try {
             return call(() -> constructor.newInstance(values));
-        } catch (RuntimeException refused) {
-            throw new JsonException((place.isEmpty() ? "" : place + ": ") + type.getSimpleName()
-                    + " rejected the value: " + refused.getMessage());
+        } catch (RuntimeException rejection) {
+            throw new JsonException((path.isEmpty() ? "" : path + ": ") + type.getSimpleName() + " rejected the value: "
+                    + rejection.getMessage());
         }
     }
 
     /** Returns the field that sets a component. A field that names a component exactly sets no other one. */
-    private @Nullable String field(Map<?, ?> members, Part part, String place) {
+    private @Nullable String field(Map<?, ?> members, Part part, String path) {
         if (members.containsKey(part.name)) {
             return part.name;
         }
         Set<?> candidates = new LinkedHashSet<>(members.keySet());
         parts.forEach(other -> candidates.remove(other.name));
-        return Names.find(candidates, part.name, place);
+        return Names.find(candidates, part.name, path);
     }
 
     @Override
-    public void inspect(Object tree, String place, FieldUsage usage) {
-        Map<?, ?> members = (Map<?, ?>) Composite.opened(tree, place);
+    public void inspect(Object tree, String path, FieldUsage usage) {
+        Map<?, ?> members = (Map<?, ?>) Composite.opened(tree, path);
         Set<?> unknown = new LinkedHashSet<>(members.keySet());
         for (Part part : parts) {
-            String field = field(members, part, place);
+            String field = field(members, part, path);
             Object member = field == null ? null : members.get(field);
             unknown.remove(field);
             if (member != null) {
-                usage.bound().add(Composite.part(place, part.name));
-                part.form.inspect(member, Composite.part(place, part.name), usage);
+                usage.bound().add(Composite.part(path, part.name));
+                part.adapter.inspect(member, Composite.part(path, part.name), usage);
             }
         }
-        unknown.forEach(field -> usage.unknown().add(Composite.part(place, String.valueOf(field))));
+        unknown.forEach(field -> usage.unknown().add(Composite.part(path, String.valueOf(field))));
     }
 
     private interface Reflective<T extends @Nullable Object> {
@@ -130,8 +132,8 @@ final class RecordAdapter<R extends Record> implements JsonAdapter<R> {
         try {
             return call.call();
         } catch (InvocationTargetException thrown) {
-            if (thrown.getCause() instanceof RuntimeException own) {
-                throw own;
+            if (thrown.getCause() instanceof RuntimeException runtimeCause) {
+                throw runtimeCause;
             }
             throw new IllegalStateException(thrown.getCause());
         } catch (ReflectiveOperationException impossible) {

@@ -13,10 +13,11 @@ import org.jspecify.annotations.Nullable;
  */
 record ScalarAdapter<T>(
         String expected,
-        Class<?> inTree,
+        Class<?> treeType,
         Function<T, Object> write,
         Function<String, T> parse,
-        @Nullable T whenAbsent) implements JsonAdapter<T> {
+        @Nullable T whenAbsent)
+        implements JsonAdapter<T> {
 
     @Override
     public @Nullable Object write(T value) {
@@ -24,15 +25,15 @@ record ScalarAdapter<T>(
     }
 
     @Override
-    public T read(Object tree, String place, @Nullable T defaults) {
-        if (tree instanceof String || inTree.isInstance(tree)) {
+    public T read(Object tree, String path, @Nullable T defaults) {
+        if (tree instanceof String || treeType.isInstance(tree)) {
             try {
                 return parse.apply(tree instanceof BigDecimal number ? number.toString() : String.valueOf(tree));
-            } catch (RuntimeException doesNotFit) {
+            } catch (RuntimeException invalid) {
                 // Reported below, with the path.
             }
         }
-        throw JsonException.mismatch(place, expected, tree);
+        throw JsonException.mismatch(path, expected, tree);
     }
 
     @Override

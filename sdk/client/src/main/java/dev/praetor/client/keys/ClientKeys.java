@@ -39,7 +39,7 @@ public record ClientKeys(Cluster cluster) implements Keys {
     }
 
     private static <T> Optional<Versioned<T>> first(AgentResponse response, Key<T> key) {
-        return Entry.all(response).stream().findFirst().map(entry -> entry.as(key));
+        return Entry.parseAll(response).stream().findFirst().map(entry -> entry.toVersioned(key));
     }
 
     @Override
@@ -59,12 +59,12 @@ public record ClientKeys(Cluster cluster) implements Keys {
     }
 
     /** An agent responds with {@code true} or {@code false}; any other body comes from something else. */
-    private boolean tryWrite(Request request, RetryPolicy repeat) {
-        AgentResponse response = cluster.call(request, repeat);
+    private boolean tryWrite(Request request, RetryPolicy retryPolicy) {
+        AgentResponse response = cluster.call(request, retryPolicy);
         if (response.json() instanceof Boolean written) {
             return written;
         }
-        throw response.unconfirmed(request);
+        throw response.toUncertainException(request);
     }
 
     @Override
@@ -97,7 +97,7 @@ public record ClientKeys(Cluster cluster) implements Keys {
 
     @Override
     public SortedMap<String, String> list(String prefix) {
-        return texts(cluster.read(all(prefix), visibility(prefix)));
+        return toStrings(cluster.read(listRequest(prefix), visibility(prefix)));
     }
 
     /** A token may see only part of a prefix, but keys must not disappear and an empty result must be real. */
@@ -112,22 +112,22 @@ public record ClientKeys(Cluster cluster) implements Keys {
     }
 
     /** Returns the request that reads all keys under a prefix. */
-    public static Request all(String prefix) {
+    public static Request listRequest(String prefix) {
         return Request.get(KeyPath.ofPrefix(prefix)).with("recurse", "");
     }
 
-    private static SortedMap<String, String> texts(AgentResponse response) {
+    private static SortedMap<String, String> toStrings(AgentResponse response) {
         SortedMap<String, String> strings = new TreeMap<>();
-        Entry.all(response)
+        Entry.parseAll(response)
                 .forEach(entry -> strings.put(entry.key(), new String(entry.value(), StandardCharsets.UTF_8)));
         return Collections.unmodifiableSortedMap(strings);
     }
 
     @Override
     public void putAll(Map<String, String> values) {
-        ClientTransaction all = new ClientTransaction(cluster);
-        values.forEach(all::put);
-        all.commit();
+        ClientTransaction transaction = new ClientTransaction(cluster);
+        values.forEach(transaction::put);
+        transaction.commit();
     }
 
     @Override
@@ -160,6 +160,6 @@ public record ClientKeys(Cluster cluster) implements Keys {
 
     @Override
     public Watch<SortedMap<String, String>> watchAll(String prefix) {
-        return cluster.watch(all(prefix), visibility(prefix), ClientKeys::texts);
+        return cluster.watch(listRequest(prefix), visibility(prefix), ClientKeys::toStrings);
     }
 }

@@ -56,12 +56,12 @@ public final class ClientTransaction implements Transaction {
 
     @Override
     public Transaction unchanged(Versioned<?> seen) {
-        return add(Operation.unchanged(seen.key().name(), seen.index()));
+        return add(Operation.checkIndex(seen.key().name(), seen.index()));
     }
 
     @Override
     public Transaction under(HeldLock lock) {
-        return add(Operation.held(lock.key(), lock.session()));
+        return add(Operation.checkSession(lock.key(), lock.session()));
     }
 
     @Override
@@ -91,18 +91,18 @@ public final class ClientTransaction implements Transaction {
     }
 
     /** Sends up to 128 operations. Returns a response with status 200, or 409 if the transaction was rolled back. */
-    public static AgentResponse send(Cluster cluster, List<Operation> operations, RetryPolicy repeat) {
+    public static AgentResponse send(Cluster cluster, List<Operation> operations, RetryPolicy retryPolicy) {
         Request request = Request.put("/v1/txn", operations.toString());
-        AgentResponse response = cluster.send(request, repeat);
+        AgentResponse response = cluster.send(request, retryPolicy);
         Map<?, ?> fields = response.json() instanceof Map<?, ?> map ? map : Map.of();
         if (response.status() == 409 && fields.get("Errors") instanceof List) {
             return response;
         }
         if (response.status() != 200) {
-            throw response.refused(request);
+            throw response.toRefusedException(request);
         }
         if (!fields.containsKey("Results")) {
-            throw response.unconfirmed(request);
+            throw response.toUncertainException(request);
         }
         return response;
     }
@@ -116,7 +116,7 @@ public final class ClientTransaction implements Transaction {
 
     private String describeError(@Nullable Object error) {
         if (error instanceof Map<?, ?> fields && fields.get("OpIndex") instanceof BigDecimal number) {
-            return operations.get(number.intValue()).words() + " (" + fields.get("What") + ")";
+            return operations.get(number.intValue()).description() + " (" + fields.get("What") + ")";
         }
         return String.valueOf(error);
     }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public record Entry(String key, byte[] value, String session, long index) {
 
     /** Returns the entries in a response, or an empty list for a 404. */
-    public static List<Entry> all(AgentResponse response) {
+    public static List<Entry> parseAll(AgentResponse response) {
         List<Entry> entries = new ArrayList<>();
         if (response.status() != 404) {
             response.list().forEach(each -> entries.add(of(each)));
@@ -37,8 +37,11 @@ public record Entry(String key, byte[] value, String session, long index) {
             @Nullable AgentResponse previous, AgentResponse current, Predicate<String> relevant) {
         Set<Permission> removed = new HashSet<>();
         if (previous != null) {
-            all(previous).stream().map(Entry::key).filter(relevant).forEach(key -> removed.add(Permission.key(key)));
-            all(current).forEach(entry -> removed.remove(Permission.key(entry.key)));
+            parseAll(previous).stream()
+                    .map(Entry::key)
+                    .filter(relevant)
+                    .forEach(key -> removed.add(Permission.key(key)));
+            parseAll(current).forEach(entry -> removed.remove(Permission.key(entry.key)));
         }
         return removed;
     }
@@ -58,7 +61,7 @@ public record Entry(String key, byte[] value, String session, long index) {
     }
 
     /** Decodes the value and pairs it with the modify index. */
-    <T> Versioned<T> as(Key<T> key) {
+    <T> Versioned<T> toVersioned(Key<T> key) {
         return new Versioned<>(key, key.decode(value), index);
     }
 }

@@ -25,7 +25,7 @@ public final class KeyPath {
 
     /** Returns the path of a prefix, which may be empty. */
     static String ofPrefix(String prefix) {
-        String encoded = Request.encoded(prefix);
+        String encoded = Request.encode(prefix);
         return "/v1/kv/"
                 + (NON_CANONICAL.matcher(prefix).matches()
                         ? encoded.replace("/", "%2F").replace(".", "%2E")

@@ -8,15 +8,15 @@ import java.util.Map;
 /**
  * One operation of a transaction.
  *
- * @param words a description for error messages
+ * @param description a description for error messages
  * @param tree the operation's JSON
  */
-public record Operation(String words, Map<String, Object> tree) {
+public record Operation(String description, Map<String, Object> tree) {
 
-    private static Operation of(String words, String verb, String key, Map<String, ?> more) {
+    private static Operation of(String description, String verb, String key, Map<String, ?> extraFields) {
         Map<String, Object> fields = new LinkedHashMap<>(Map.of("Verb", verb, "Key", key));
-        fields.putAll(more);
-        return new Operation(words + " " + key, Map.of("KV", fields));
+        fields.putAll(extraFields);
+        return new Operation(description + " " + key, Map.of("KV", fields));
     }
 
     private static String encoded(byte[] value) {
@@ -35,12 +35,12 @@ public record Operation(String words, Map<String, Object> tree) {
         return of("delete", "delete", key, Map.of());
     }
 
-    static Operation unchanged(String key, long index) {
+    static Operation checkIndex(String key, long index) {
         return of("unchanged", "check-index", key, Map.of("Index", index));
     }
 
     /** Checks that the session holds the key's lock. */
-    public static Operation held(String key, String session) {
+    public static Operation checkSession(String key, String session) {
         return of("held", "check-session", key, Map.of("Session", session));
     }
 

@@ -30,7 +30,7 @@ final class Acquisition implements AutoCloseable {
     private final Cluster cluster;
     private final String key;
     private final Duration timeout;
-    private final long began;
+    private final long startedAt;
 
     /** The successive holders of the lock. An empty string means it is free. */
     private final BlockingQueue<String> holders = new LinkedBlockingQueue<>();
@@ -43,7 +43,7 @@ final class Acquisition implements AutoCloseable {
         this.cluster = cluster;
         this.key = key;
         this.timeout = timeout;
-        this.began = cluster.agents().thread().nanoTime();
+        this.startedAt = cluster.agents().thread().nanoTime();
     }
 
     /** Returns the lock, or empty on timeout. */
@@ -57,20 +57,20 @@ final class Acquisition implements AutoCloseable {
     }
 
     private Optional<HeldLock> tryOnce() {
-        Session own = session == null || !session.isAlive() ? Session.create(cluster) : session;
-        session = own;
+        Session activeSession = session == null || !session.isAlive() ? Session.create(cluster) : session;
+        session = activeSession;
         // Safe to retry: a second attempt acquires the same lock with a higher fencing token.
         AgentResponse response =
-                ClientTransaction.send(cluster, List.of(Operation.lock(key, own.id())), RetryPolicy.ALWAYS);
+                ClientTransaction.send(cluster, List.of(Operation.lock(key, activeSession.id())), RetryPolicy.ALWAYS);
         if (response.status() == 409) {
             return Optional.empty();
         }
         // Until the session is handed over, close() ends it if this fails.
         long fence = fence(response);
         session = null;
-        Duration waited = cluster.agents().thread().since(began);
+        Duration waited = cluster.agents().thread().since(startedAt);
         cluster.metrics().report(metrics -> metrics.lockAcquired(key, waited));
-        return Optional.of(new ClientLock(cluster, key, fence, own));
+        return Optional.of(new ClientLock(cluster, key, fence, activeSession));
     }
 
     /** Returns the index of the write that acquired the lock. LockIndex is unsuitable because a plain put resets it. */
@@ -81,7 +81,7 @@ final class Acquisition implements AutoCloseable {
                 && results.get(0) instanceof Map<?, ?> result) {
             return Entry.of(result.get("KV")).index();
         }
-        throw response.unreadable();
+        throw response.toUnreadableException();
     }
 
     /** Waits until another attempt could succeed. Returns false on timeout. */
@@ -93,26 +93,26 @@ final class Acquisition implements AutoCloseable {
             watch.onChange(holders::add);
         }
         while (true) {
-            Duration left = timeout.minus(cluster.agents().thread().since(began));
-            if (left.compareTo(Duration.ZERO) <= 0) {
+            Duration remaining = timeout.minus(cluster.agents().thread().since(startedAt));
+            if (remaining.compareTo(Duration.ZERO) <= 0) {
                 return false;
             }
-            String holder = next(free && left.compareTo(RETRY_DELAY) > 0 ? RETRY_DELAY : left);
-            boolean again = free && holder == null;
+            String holder = pollHolder(free && remaining.compareTo(RETRY_DELAY) > 0 ? RETRY_DELAY : remaining);
+            boolean retry = free && holder == null;
             free = holder == null ? free : holder.isEmpty();
-            if (again || holder != null && free) {
+            if (retry || holder != null && free) {
                 return true;
             }
         }
     }
 
     private static String holder(AgentResponse response) {
-        return Entry.all(response).stream().map(Entry::session).findFirst().orElse("");
+        return Entry.parseAll(response).stream().map(Entry::session).findFirst().orElse("");
     }
 
-    private @Nullable String next(Duration limit) {
+    private @Nullable String pollHolder(Duration maxWait) {
         try {
-            return holders.poll(limit.toMillis() + 1, TimeUnit.MILLISECONDS);
+            return holders.poll(maxWait.toMillis() + 1, TimeUnit.MILLISECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new EndedException("The thread was interrupted while waiting for the lock " + key + ".");
@@ -125,7 +125,7 @@ final class Acquisition implements AutoCloseable {
             watch.close();
         }
         if (session != null) {
-            var unused = session.end();
+            var unused = session.destroy();
         }
     }
 }

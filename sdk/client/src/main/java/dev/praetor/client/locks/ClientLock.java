@@ -25,7 +25,7 @@ final class ClientLock implements HeldLock {
     private final long acquiredAt;
     private final AtomicBoolean reported = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
-    private final Supplier<CompletableFuture<?>> giveBack = this::release;
+    private final Supplier<CompletableFuture<?>> releaser = this::release;
 
     ClientLock(Cluster cluster, String key, long fence, Session session) {
         this.cluster = cluster;
@@ -33,8 +33,8 @@ final class ClientLock implements HeldLock {
         this.fence = fence;
         this.session = session;
         this.acquiredAt = cluster.agents().thread().nanoTime();
-        cluster.resources().add(giveBack);
-        session.onDeath(() -> reportEnd(!closed.get()));
+        cluster.resources().add(releaser);
+        session.onExpiry(() -> reportEnd(!closed.get()));
     }
 
     private void reportEnd(boolean lost) {
@@ -56,7 +56,7 @@ final class ClientLock implements HeldLock {
 
     @Override
     public HeldLock onLost(Runnable task) {
-        session.onDeath(() -> {
+        session.onExpiry(() -> {
             if (!closed.get()) {
                 cluster.listeners().execute(task);
             }
@@ -84,14 +84,15 @@ final class ClientLock implements HeldLock {
         Request release = cluster.inDatacenter(Request.put(KeyPath.of(key), "").with("release", session.id()));
         CompletableFuture<AgentResponse> released = cluster.calls().begin(release, RetryPolicy.ALWAYS);
         Futures.whenDone(
-                released, (response, failure) -> Futures.whenDone(session.end(), (ended, lost) -> done.complete(true)));
+                released,
+                (response, failure) -> Futures.whenDone(session.destroy(), (ended, lost) -> done.complete(true)));
         return done;
     }
 
     /** If no agent responds, the cluster releases the lock when the session expires. */
     @Override
     public void close() {
-        cluster.resources().remove(giveBack);
+        cluster.resources().remove(releaser);
         release()
                 .completeOnTimeout(null, RELEASE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();

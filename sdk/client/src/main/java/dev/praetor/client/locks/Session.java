@@ -29,7 +29,7 @@ final class Session {
     private final Cluster cluster;
     private final ClientThread thread;
     private final String id;
-    private final CompletableFuture<Boolean> dead = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> expired = new CompletableFuture<>();
     private volatile long renewedAt;
 
     private Session(Cluster cluster, String id, long createdAt) {
@@ -45,7 +45,7 @@ final class Session {
         // Safe to retry: a session whose response was lost expires on its own.
         AgentResponse response = cluster.call(Request.put("/v1/session/create", SETTINGS), RetryPolicy.ALWAYS);
         if (!(response.json() instanceof Map<?, ?> fields && fields.get("ID") instanceof String id)) {
-            throw response.unreadable();
+            throw response.toUnreadableException();
         }
         Session session = new Session(cluster, id, now);
         session.thread.execute(() -> {
@@ -60,15 +60,15 @@ final class Session {
     }
 
     boolean isAlive() {
-        return !dead.isDone() && left().compareTo(Duration.ZERO) > 0;
+        return !expired.isDone() && remainingTtl().compareTo(Duration.ZERO) > 0;
     }
 
     /** Runs a task when the session expires, or immediately if it already has. */
-    void onDeath(Runnable task) {
-        Futures.whenDone(dead, (yes, failure) -> task.run());
+    void onExpiry(Runnable task) {
+        Futures.whenDone(expired, (ignored, failure) -> task.run());
     }
 
-    private Duration left() {
+    private Duration remainingTtl() {
         return TTL.minus(thread.since(renewedAt));
     }
 
@@ -77,7 +77,7 @@ final class Session {
     }
 
     private void renew() {
-        if (dead.isDone()) {
+        if (expired.isDone()) {
             return;
         }
         long now = thread.nanoTime();
@@ -86,27 +86,27 @@ final class Session {
             if (response != null && response.status() == 200 && response.json() instanceof List) {
                 renewedAt = now;
             } else if (response != null && response.status() == 404) {
-                dead.complete(true);
+                expired.complete(true);
             }
             renewLater();
         });
     }
 
     private void scheduleExpiryCheck() {
-        thread.after(left(), this::checkExpiry);
+        thread.after(remainingTtl(), this::checkExpiry);
     }
 
     private void checkExpiry() {
-        if (left().compareTo(Duration.ZERO) <= 0) {
-            dead.complete(true);
-        } else if (!dead.isDone()) {
+        if (remainingTtl().compareTo(Duration.ZERO) <= 0) {
+            expired.complete(true);
+        } else if (!expired.isDone()) {
             scheduleExpiryCheck();
         }
     }
 
     /** Stops renewing the session and starts destroying it. A lock that was released first is available immediately. */
-    CompletableFuture<AgentResponse> end() {
-        dead.complete(true);
+    CompletableFuture<AgentResponse> destroy() {
+        expired.complete(true);
         return cluster.calls()
                 .begin(cluster.inDatacenter(Request.put("/v1/session/destroy/" + id, "")), RetryPolicy.ALWAYS);
     }

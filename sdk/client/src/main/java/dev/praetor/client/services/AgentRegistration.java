@@ -45,42 +45,42 @@ final class AgentRegistration implements WatchLoopListener {
     private final Definition definition;
     private final WatchLoop loop;
     /** Completes when the first registration succeeds or is rejected. */
-    private final CompletableFuture<Boolean> first = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> firstRegistration = new CompletableFuture<>();
 
     /** The agent syncs a service with the token that registered it, so a new token needs a new registration. */
     private final Runnable tokenChanged = this::registerWithNewToken;
 
-    private boolean again;
+    private boolean previouslyRegistered;
     private boolean registering;
-    private boolean following;
-    private boolean left;
+    private boolean watching;
+    private boolean deregistered;
 
     /**
-     * @param again whether the service was previously registered with another agent
+     * @param previouslyRegistered whether the service was previously registered with another agent
      */
-    AgentRegistration(Cluster cluster, Address address, Definition definition, boolean again) {
+    AgentRegistration(Cluster cluster, Address address, Definition definition, boolean previouslyRegistered) {
         Agents all = cluster.agents();
         this.thread = all.thread();
         this.workers = cluster.workers();
-        this.agent = all.only(address);
+        this.agent = all.withOnly(address);
         this.definition = definition;
-        this.again = again;
-        WatchQuery request = new WatchQuery(path(""), WatchQuery.Mark.HASH);
+        this.previouslyRegistered = previouslyRegistered;
+        WatchQuery request = new WatchQuery(path(""), WatchQuery.CursorType.HASH);
         this.loop = new WatchLoop(agent, request, new Backoff(MAX_BACKOFF, new Random()), (requested, response) -> {});
         loop.add(this);
     }
 
     private String path(String action) {
-        return "/v1/agent/service/" + action + Request.encoded(definition.id());
+        return "/v1/agent/service/" + action + Request.encode(definition.id());
     }
 
-    CompletableFuture<Boolean> first() {
-        return first;
+    CompletableFuture<Boolean> firstRegistration() {
+        return firstRegistration;
     }
 
     /** Returns how long the agent has been unreachable. */
-    Duration silence() {
-        return agent.contact().silence();
+    Duration outageDuration() {
+        return agent.reachability().outageDuration();
     }
 
     private void registerWithNewToken() {
@@ -89,7 +89,7 @@ final class AgentRegistration implements WatchLoopListener {
 
     /** Registers the service, retrying until it succeeds. */
     void register() {
-        if (registering || left) {
+        if (registering || deregistered) {
             return;
         }
         registering = true;
@@ -103,77 +103,78 @@ final class AgentRegistration implements WatchLoopListener {
     }
 
     private void send(List<Boolean> results) {
-        if (left) {
+        if (deregistered) {
             return;
         }
         // Only the checks of an earlier process need replacing. Doing it later would end maintenance mode.
         Request put = Request.put(
-                "/v1/agent/service/register" + (following ? "" : "?replace-existing-checks=true"),
-                definition.json(results, again));
+                "/v1/agent/service/register" + (watching ? "" : "?replace-existing-checks=true"),
+                definition.json(results, previouslyRegistered));
         Futures.whenDone(new Calls(agent).begin(put, RetryPolicy.ONCE), (response, failure) -> {
             registering = false;
             if (failure instanceof RefusedException permanent) {
                 rejected(permanent);
             } else if (failure != null) {
-                tryAgain(Failures.unwrapped(failure), MAX_BACKOFF);
+                scheduleRetry(Failures.unwrap(failure), MAX_BACKOFF);
             } else if (response.status() == 200 && response.text().isEmpty()) {
                 registered();
             } else {
-                rejected(response.refused(put));
+                rejected(response.toRefusedException(put));
             }
         });
     }
 
     private void rejected(RefusedException reason) {
         LOG.log(System.Logger.Level.WARNING, reason.getMessage());
-        first.completeExceptionally(reason);
-        tryAgain(reason, SLOW_RETRY_DELAY);
+        firstRegistration.completeExceptionally(reason);
+        scheduleRetry(reason, SLOW_RETRY_DELAY);
     }
 
-    private void tryAgain(Throwable failure, Duration pause) {
+    private void scheduleRetry(Throwable failure, Duration delay) {
         if (!(failure instanceof EndedException)) {
-            thread.after(pause, this::register);
+            thread.after(delay, this::register);
         }
     }
 
     private void registered() {
-        loop.forget();
-        if (!following && !left) {
-            following = true;
+        loop.forgetLatest();
+        if (!watching && !deregistered) {
+            watching = true;
             agent.exchanges().token().addListener(tokenChanged);
-            loop.ask();
-            for (int number = 0; number < definition.checks().size(); number++) {
-                scheduleHeartbeat(number);
+            loop.poll();
+            for (int index = 0; index < definition.checks().size(); index++) {
+                scheduleHeartbeat(index);
             }
         }
-        again = true;
-        first.complete(true);
+        previouslyRegistered = true;
+        firstRegistration.complete(true);
     }
 
-    private void scheduleHeartbeat(int number) {
-        if (definition.checks().get(number).healthy().isPresent()) {
-            thread.after(definition.checks().get(number).interval(), () -> heartbeat(number));
+    private void scheduleHeartbeat(int index) {
+        if (definition.checks().get(index).healthy().isPresent()) {
+            thread.after(definition.checks().get(index).interval(), () -> heartbeat(index));
         }
     }
 
     /** Evaluates a heartbeat check and reports the result. */
-    private void heartbeat(int number) {
-        if (left) {
+    private void heartbeat(int index) {
+        if (deregistered) {
             return;
         }
-        scheduleHeartbeat(number);
+        scheduleHeartbeat(index);
         Futures.whenDone(
                 CompletableFuture.supplyAsync(
-                        () -> Definition.runCheck(definition.checks().get(number)), workers),
-                (good, error) -> thread.execute(() -> {
-                    if (good != null) {
-                        report(number, good);
+                        () -> Definition.runCheck(definition.checks().get(index)), workers),
+                (passing, error) -> thread.execute(() -> {
+                    if (passing != null) {
+                        report(index, passing);
                     }
                 }));
     }
 
-    private void report(int number, boolean good) {
-        String path = "/v1/agent/check/" + (good ? "pass" : "fail") + "/" + Request.encoded(definition.checkId(number));
+    private void report(int index, boolean passing) {
+        String path =
+                "/v1/agent/check/" + (passing ? "pass" : "fail") + "/" + Request.encode(definition.checkId(index));
         Futures.whenDone(new Calls(agent).begin(Request.put(path, ""), RetryPolicy.ALWAYS), (response, failure) -> {
             if (response != null && response.status() == 404) {
                 register();
@@ -189,29 +190,29 @@ final class AgentRegistration implements WatchLoopListener {
     }
 
     @Override
-    public void warned(PraetorException problem) {
+    public void onWarning(PraetorException problem) {
         LOG.log(System.Logger.Level.WARNING, problem.getMessage());
     }
 
     @Override
-    public void ended(PraetorException reason) {
+    public void onEnd(PraetorException reason) {
         // The client was closed, or the agent does not support this query. Heartbeats still detect a lost registration.
     }
 
     /** Deregisters the service, giving up after {@code limit}. */
-    CompletableFuture<AgentResponse> leave(Duration limit) {
-        left = true;
+    CompletableFuture<AgentResponse> deregister(Duration limit) {
+        deregistered = true;
         agent.exchanges().token().removeListener(tokenChanged);
         loop.stop();
-        Agents hurried = new Agents(thread, agent.exchanges(), agent.addresses(), agent.contact(), limit);
-        return new Calls(hurried).begin(Request.put(path("deregister/"), ""), RetryPolicy.ALWAYS);
+        Agents withTimeout = new Agents(thread, agent.exchanges(), agent.addresses(), agent.reachability(), limit);
+        return new Calls(withTimeout).begin(Request.put(path("deregister/"), ""), RetryPolicy.ALWAYS);
     }
 
     /** Deregisters the service from an unreachable agent once it is back. */
-    void leaveLater() {
-        Futures.whenDone(leave(agent.limit()), (response, failure) -> {
-            if (failure != null && !(Failures.unwrapped(failure) instanceof EndedException)) {
-                thread.after(SLOW_RETRY_DELAY, this::leaveLater);
+    void deregisterLater() {
+        Futures.whenDone(deregister(agent.timeout()), (response, failure) -> {
+            if (failure != null && !(Failures.unwrap(failure) instanceof EndedException)) {
+                thread.after(SLOW_RETRY_DELAY, this::deregisterLater);
             }
         });
     }

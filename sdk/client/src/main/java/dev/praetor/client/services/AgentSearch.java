@@ -23,7 +23,7 @@ final class AgentSearch {
         UnreachableException unreachable = null;
         for (int i = 0; i < addresses.size(); i++) {
             try {
-                if (attempt.test(new Calls(agents.only(addresses.get(first + i))))) {
+                if (attempt.test(new Calls(agents.withOnly(addresses.get(first + i))))) {
                     return true;
                 }
             } catch (UnreachableException failure) {

@@ -20,22 +20,22 @@ import java.util.function.Supplier;
 /**
  * Balances across the instances that a watch reports.
  *
- * @param loads tracks the calls in flight
- * @param lastResort the fallback for when the watch has no instances
- * @param none creates the exception for when there is no instance at all
+ * @param selector tracks the calls in flight
+ * @param fallback the fallback for when the watch has no instances
+ * @param noInstanceException creates the exception for when there is no instance at all
  */
 record ClientBalancer(
         Watch<List<Instance>> watch,
-        InstanceSelector loads,
-        List<Instance> lastResort,
-        Supplier<NoInstanceException> none)
+        InstanceSelector selector,
+        List<Instance> fallback,
+        Supplier<NoInstanceException> noInstanceException)
         implements Balancer {
 
-    private List<Instance> known() {
+    private List<Instance> knownInstances() {
         try {
             return watch.current();
         } catch (RefusedException | UnreadableException problem) {
-            if (lastResort.isEmpty()) {
+            if (fallback.isEmpty()) {
                 throw problem;
             }
             return List.of();
@@ -43,12 +43,12 @@ record ClientBalancer(
     }
 
     private Load choose() {
-        List<Instance> known = known();
-        List<Instance> some = known.isEmpty() ? lastResort : known;
-        if (some.isEmpty()) {
-            throw none.get();
+        List<Instance> known = knownInstances();
+        List<Instance> candidates = known.isEmpty() ? fallback : known;
+        if (candidates.isEmpty()) {
+            throw noInstanceException.get();
         }
-        return loads.choose(some);
+        return selector.choose(candidates);
     }
 
     @Override
@@ -72,7 +72,7 @@ record ClientBalancer(
             throw failure;
         }
         Futures.whenDone(result, (value, failure) -> {
-            if (failure != null && Failures.unwrapped(failure) instanceof ConnectException) {
+            if (failure != null && Failures.unwrap(failure) instanceof ConnectException) {
                 pick.unreachable();
             }
             pick.close();
@@ -81,8 +81,8 @@ record ClientBalancer(
     }
 
     @Override
-    public Balancer orElse(Instance... others) {
-        return new ClientBalancer(watch, loads, List.of(others), none);
+    public Balancer orElse(Instance... fallbackInstances) {
+        return new ClientBalancer(watch, selector, List.of(fallbackInstances), noInstanceException);
     }
 
     @Override

@@ -31,35 +31,35 @@ final class ClientRegistration implements Registration {
     private final Cluster cluster;
     private final ClientThread thread;
     private final Definition definition;
-    private final Map<String, Registration> open;
-    private final Supplier<CompletableFuture<?>> end = this::end;
-    private final Thread atShutdown = new Thread(this::close, "praetor-client-shutdown");
-    private final CompletableFuture<Boolean> first = new CompletableFuture<>();
+    private final Map<String, Registration> registrations;
+    private final Supplier<CompletableFuture<?>> deregister = this::deregister;
+    private final Thread shutdownHook = new Thread(this::close, "praetor-client-shutdown");
+    private final CompletableFuture<Boolean> firstRegistration = new CompletableFuture<>();
 
-    private int number;
-    private AgentRegistration home;
+    private int addressIndex;
+    private AgentRegistration current;
     private boolean closed;
 
-    /** @param open the client's registrations by ID; this one is in it until it is closed */
-    ClientRegistration(Cluster cluster, Definition definition, Map<String, Registration> open) {
-        this.open = open;
+    /** @param registrations the client's registrations by ID; this one is in it until it is closed */
+    ClientRegistration(Cluster cluster, Definition definition, Map<String, Registration> registrations) {
+        this.registrations = registrations;
         this.cluster = cluster;
         this.thread = cluster.agents().thread();
         this.definition = definition;
-        this.number = cluster.agents().addresses().latest();
-        this.home = new AgentRegistration(cluster, addresses().get(number), definition, false);
-        cluster.resources().add(end);
-        open.put(definition.id(), this);
-        Futures.whenDone(home.first(), (done, refused) -> {
-            if (refused == null) {
-                first.complete(true);
+        this.addressIndex = cluster.agents().addresses().latest();
+        this.current = new AgentRegistration(cluster, addresses().get(addressIndex), definition, false);
+        cluster.resources().add(deregister);
+        registrations.put(definition.id(), this);
+        Futures.whenDone(current.firstRegistration(), (done, rejection) -> {
+            if (rejection == null) {
+                firstRegistration.complete(true);
             } else {
-                first.completeExceptionally(refused);
+                firstRegistration.completeExceptionally(rejection);
             }
         });
-        cluster.agents().exchanges().endAtClose(first);
+        cluster.agents().exchanges().failOnClose(firstRegistration);
         thread.execute(() -> {
-            home.register();
+            current.register();
             scheduleFailoverCheck();
         });
     }
@@ -73,13 +73,14 @@ final class ClientRegistration implements Registration {
      *
      * @throws PraetorException if the agent rejects the service; the registration is then closed
      */
-    void awaitFirst() {
+    void awaitFirstRegistration() {
         try {
-            Calls.await(first.copy()
-                    .completeOnTimeout(false, cluster.agents().limit().toMillis(), TimeUnit.MILLISECONDS));
-        } catch (PraetorException refused) {
+            Calls.await(firstRegistration
+                    .copy()
+                    .completeOnTimeout(false, cluster.agents().timeout().toMillis(), TimeUnit.MILLISECONDS));
+        } catch (PraetorException rejection) {
             close();
-            throw refused;
+            throw rejection;
         }
     }
 
@@ -90,11 +91,11 @@ final class ClientRegistration implements Registration {
     }
 
     private void failOverIfUnreachable() {
-        if (!closed && home.silence().compareTo(FAILOVER_AFTER) >= 0) {
-            home.leaveLater();
-            number++;
-            home = new AgentRegistration(cluster, addresses().get(number), definition, true);
-            home.register();
+        if (!closed && current.outageDuration().compareTo(FAILOVER_AFTER) >= 0) {
+            current.deregisterLater();
+            addressIndex++;
+            current = new AgentRegistration(cluster, addresses().get(addressIndex), definition, true);
+            current.register();
         }
         scheduleFailoverCheck();
     }
@@ -106,43 +107,43 @@ final class ClientRegistration implements Registration {
 
     @Override
     public Registration untilShutdown() {
-        Runtime.getRuntime().addShutdownHook(atShutdown);
+        Runtime.getRuntime().addShutdownHook(shutdownHook);
         return this;
     }
 
     /** Starts deregistering the service. */
-    private CompletableFuture<?> end() {
-        CompletableFuture<Object> gone = new CompletableFuture<>();
+    private CompletableFuture<?> deregister() {
+        CompletableFuture<Object> deregistered = new CompletableFuture<>();
         thread.execute(() -> {
             if (closed) {
-                gone.complete(true);
+                deregistered.complete(true);
                 return;
             }
             closed = true;
-            Futures.whenDone(home.leave(DEREGISTER_TIMEOUT), (response, failure) -> {
+            Futures.whenDone(current.deregister(DEREGISTER_TIMEOUT), (response, failure) -> {
                 if (failure != null) {
                     LOG.log(
                             System.Logger.Level.WARNING,
                             "failed to deregister " + id() + "; the cluster will remove it within two minutes: "
-                                    + Failures.words(failure));
+                                    + Failures.describe(failure));
                 }
-                gone.complete(true);
+                deregistered.complete(true);
             });
         });
-        return gone;
+        return deregistered;
     }
 
     @Override
     public void close() {
-        cluster.resources().remove(end);
-        open.remove(id(), this);
-        if (!Thread.currentThread().equals(atShutdown)) {
+        cluster.resources().remove(deregister);
+        registrations.remove(id(), this);
+        if (!Thread.currentThread().equals(shutdownHook)) {
             removeShutdownHook();
         }
-        CompletableFuture<?> gone = end();
-        cluster.agents().exchanges().endAtClose(gone);
+        CompletableFuture<?> deregistered = deregister();
+        cluster.agents().exchanges().failOnClose(deregistered);
         try {
-            Calls.await(gone);
+            Calls.await(deregistered);
         } catch (PraetorException clientClosed) {
             // Closing the client has already deregistered the service.
         }
@@ -150,8 +151,8 @@ final class ClientRegistration implements Registration {
 
     private void removeShutdownHook() {
         try {
-            Runtime.getRuntime().removeShutdownHook(atShutdown);
-        } catch (IllegalStateException alreadyEnding) {
+            Runtime.getRuntime().removeShutdownHook(shutdownHook);
+        } catch (IllegalStateException shuttingDown) {
             // The JVM is shutting down. The hook will run and do nothing.
         }
     }

@@ -35,12 +35,12 @@ public record ClientServices(Cluster cluster, Map<String, Registration> registra
     @Override
     public Registration register(Service service) {
         ClientRegistration registration = new ClientRegistration(cluster, Definition.of(service), registrations);
-        registration.awaitFirst();
+        registration.awaitFirstRegistration();
         return registration;
     }
 
     private static Request all(Lookup lookup) {
-        Request request = Request.get("/v1/health/service/" + Request.encoded(lookup.service()));
+        Request request = Request.get("/v1/health/service/" + Request.encode(lookup.service()));
         for (String tag : lookup.tags()) {
             request = request.with("tag", tag);
         }
@@ -143,7 +143,7 @@ public record ClientServices(Cluster cluster, Map<String, Registration> registra
             if (response.isNotFound()) {
                 return false;
             }
-            response.confirm(request);
+            response.requireConfirmation(request);
             return true;
         });
     }
@@ -170,7 +170,7 @@ public record ClientServices(Cluster cluster, Map<String, Registration> registra
 
     /** Skips the catalog lookup if the cluster is known to be unreachable, so that the balancer fails fast. */
     private String hint() {
-        if (!cluster.agents().contact().isLost()) {
+        if (!cluster.agents().reachability().isUnreachable()) {
             try {
                 return "Registered services: " + list().keySet() + " (healthy or not). Register it, or use orElse.";
             } catch (RefusedException denied) {

@@ -25,26 +25,26 @@ record Definition(Service service, String id, List<Check> checks) {
         List<Check> checks = service.checks().isEmpty() ? List.of(Check.heartbeat(() -> true)) : service.checks();
         // Rejects a check without a target before anything is sent.
         checks.forEach(check -> check.definition(service));
-        return new Definition(service, service.id().isEmpty() ? ownId(service) : service.id(), checks);
+        return new Definition(service, service.id().isEmpty() ? defaultId(service) : service.id(), checks);
     }
 
-    private static String ownId(Service service) {
-        String host = service.address().isEmpty() ? ownHost() : service.address();
-        long place = service.port() == 0 ? ProcessHandle.current().pid() : service.port();
-        return service.name() + "-" + host + "-" + place;
+    private static String defaultId(Service service) {
+        String host = service.address().isEmpty() ? localHostName() : service.address();
+        long suffix = service.port() == 0 ? ProcessHandle.current().pid() : service.port();
+        return service.name() + "-" + host + "-" + suffix;
     }
 
-    private static String ownHost() {
+    private static String localHostName() {
         try {
             return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException withoutName) {
+        } catch (UnknownHostException unknownHost) {
             return "localhost";
         }
     }
 
     /** Returns the ID of a check, unique per agent. */
-    String checkId(int number) {
-        return "service:" + id + ":" + number;
+    String checkId(int index) {
+        return "service:" + id + ":" + index;
     }
 
     /** Returns whether each check passes, as far as this process knows. Runs user code. */
@@ -64,10 +64,10 @@ record Definition(Service service, String id, List<Check> checks) {
      * Returns the body of the registration request.
      *
      * @param results the result of {@link #runCheck}
-     * @param again whether this is a re-registration; if so, all checks start as passing because the service is
+     * @param reregistration whether this is a re-registration; if so, all checks start as passing because the service is
      *     running
      */
-    String json(List<Boolean> results, boolean again) {
+    String json(List<Boolean> results, boolean reregistration) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("ID", id);
         fields.put("Name", service.name());
@@ -78,23 +78,23 @@ record Definition(Service service, String id, List<Check> checks) {
         if (service.passingWeight() != 1 || service.warningWeight() != 1) {
             fields.put("Weights", Map.of("Passing", service.passingWeight(), "Warning", service.warningWeight()));
         }
-        List<Object> all = new ArrayList<>();
-        for (int number = 0; number < checks.size(); number++) {
-            all.add(check(number, results.get(number), again));
+        List<Object> checkDefinitions = new ArrayList<>();
+        for (int index = 0; index < checks.size(); index++) {
+            checkDefinitions.add(check(index, results.get(index), reregistration));
         }
-        fields.put("Checks", all);
+        fields.put("Checks", checkDefinitions);
         return JsonText.write(fields);
     }
 
-    private Map<String, Object> check(int number, boolean good, boolean again) {
-        Check check = checks.get(number);
+    private Map<String, Object> check(int index, boolean passing, boolean reregistration) {
+        Check check = checks.get(index);
         Map<String, Object> fields = new LinkedHashMap<>();
         Map<String, Object> definition = check.definition(service);
-        fields.put("CheckID", checkId(number));
+        fields.put("CheckID", checkId(index));
         fields.put("Name", definition.getOrDefault("Name", ""));
         fields.put("DeregisterCriticalServiceAfter", DEREGISTER_AFTER);
         fields.putAll(definition);
-        if (good && (check.healthy().isPresent() || again)) {
+        if (passing && (check.healthy().isPresent() || reregistration)) {
             fields.putIfAbsent("Status", "passing");
         }
         return fields;

@@ -15,11 +15,11 @@ final class InstanceSelector {
 
     private final Balancing strategy;
     private final LongSupplier clock;
-    private final AtomicInteger turn = new AtomicInteger();
-    private volatile Present present = new Present(List.of(), List.of());
+    private final AtomicInteger counter = new AtomicInteger();
+    private volatile Snapshot snapshot = new Snapshot(List.of(), List.of());
 
     /** The loads, with the instance list they were built from. */
-    private record Present(List<Instance> instances, List<Load> loads) {}
+    private record Snapshot(List<Instance> instances, List<Load> loads) {}
 
     /** The identity of an instance, which does not depend on its tags or weight. */
     private record Identity(String id, String host, int port) {
@@ -35,64 +35,64 @@ final class InstanceSelector {
 
     /** Chooses from a non-empty list of instances. */
     Load choose(List<Instance> instances) {
-        List<Load> all = of(instances);
+        List<Load> all = loadsOf(instances);
         List<Load> reachable = all;
         for (Load load : all) {
-            if (!load.count().isReachable()) {
+            if (!load.stats().isReachable()) {
                 reachable =
-                        all.stream().filter(each -> each.count().isReachable()).toList();
+                        all.stream().filter(each -> each.stats().isReachable()).toList();
                 break;
             }
         }
-        List<Load> some = reachable.isEmpty() ? all : reachable;
+        List<Load> candidates = reachable.isEmpty() ? all : reachable;
         return switch (strategy) {
-            case ROUND_ROBIN -> some.get(Math.floorMod(turn.getAndIncrement(), some.size()));
-            case RANDOM -> byWeight(some);
-            case LEAST_IN_FLIGHT -> leastInFlight(some);
+            case ROUND_ROBIN -> candidates.get(Math.floorMod(counter.getAndIncrement(), candidates.size()));
+            case RANDOM -> byWeight(candidates);
+            case LEAST_IN_FLIGHT -> leastInFlight(candidates);
         };
     }
 
     /** An instance keeps its count while it stays in the list, and restarts at 0 if it leaves and returns. */
-    private List<Load> of(List<Instance> instances) {
-        Present known = present;
-        if (known.instances.equals(instances)) {
-            return known.loads;
+    private List<Load> loadsOf(List<Instance> instances) {
+        Snapshot current = snapshot;
+        if (current.instances.equals(instances)) {
+            return current.loads;
         }
         synchronized (this) {
-            Map<Identity, InstanceStats> before = new HashMap<>();
-            present.loads.forEach(load -> before.put(Identity.of(load.instance()), load.count()));
+            Map<Identity, InstanceStats> previousStats = new HashMap<>();
+            snapshot.loads.forEach(load -> previousStats.put(Identity.of(load.instance()), load.stats()));
             List<Load> loads = new ArrayList<>();
             for (Instance instance : instances) {
-                InstanceStats old = before.get(Identity.of(instance));
+                InstanceStats old = previousStats.get(Identity.of(instance));
                 loads.add(new Load(instance, old == null ? new InstanceStats(clock) : old));
             }
-            present = new Present(instances, List.copyOf(loads));
-            return present.loads;
+            snapshot = new Snapshot(instances, List.copyOf(loads));
+            return snapshot.loads;
         }
     }
 
-    private static Load byWeight(List<Load> some) {
+    private static Load byWeight(List<Load> candidates) {
         long all = 0;
-        for (Load load : some) {
+        for (Load load : candidates) {
             all += load.instance().weight();
         }
-        long place = ThreadLocalRandom.current().nextLong(all);
-        for (Load load : some) {
-            place -= load.instance().weight();
-            if (place < 0) {
+        long offset = ThreadLocalRandom.current().nextLong(all);
+        for (Load load : candidates) {
+            offset -= load.instance().weight();
+            if (offset < 0) {
                 return load;
             }
         }
-        return some.get(0);
+        return candidates.get(0);
     }
 
     /** Rotates the starting point so that ties are broken round-robin. */
-    private Load leastInFlight(List<Load> some) {
-        int first = turn.getAndIncrement();
-        Load best = some.get(Math.floorMod(first, some.size()));
-        for (int i = 1; i < some.size(); i++) {
-            Load other = some.get(Math.floorMod(first + i, some.size()));
-            if (other.count().inFlight() < best.count().inFlight()) {
+    private Load leastInFlight(List<Load> candidates) {
+        int first = counter.getAndIncrement();
+        Load best = candidates.get(Math.floorMod(first, candidates.size()));
+        for (int i = 1; i < candidates.size(); i++) {
+            Load other = candidates.get(Math.floorMod(first + i, candidates.size()));
+            if (other.stats().inFlight() < best.stats().inFlight()) {
                 best = other;
             }
         }

@@ -33,7 +33,7 @@ final class InstanceStats {
     }
 
     /** Excludes the instance for 10 seconds. */
-    void unreachable() {
+    void markUnreachable() {
         unreachableAt = clock.getAsLong();
     }
 

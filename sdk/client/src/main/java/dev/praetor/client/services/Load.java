@@ -5,21 +5,21 @@ import dev.praetor.client.Pick;
 import java.net.URI;
 
 /** An instance and its call statistics, which survive changes to its tags or weight. */
-record Load(Instance instance, InstanceStats count) {
+record Load(Instance instance, InstanceStats stats) {
 
     /** Counts a call as in flight until the returned pick is closed. */
     Pick pick() {
-        count.begin();
-        return new Counted(this);
+        stats.begin();
+        return new CountedPick(this);
     }
 
     /** Uses a plain flag instead of an atomic one so that escape analysis can remove the allocation. */
-    private static final class Counted implements Pick {
+    private static final class CountedPick implements Pick {
 
         private final Load load;
         private boolean closed;
 
-        Counted(Load load) {
+        CountedPick(Load load) {
             this.load = load;
         }
 
@@ -35,14 +35,14 @@ record Load(Instance instance, InstanceStats count) {
 
         @Override
         public void unreachable() {
-            load.count.unreachable();
+            load.stats.markUnreachable();
         }
 
         @Override
         public void close() {
             if (!closed) {
                 closed = true;
-                load.count.end();
+                load.stats.end();
             }
         }
     }

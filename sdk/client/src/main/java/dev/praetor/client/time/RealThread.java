@@ -27,17 +27,17 @@ public final class RealThread implements ClientThread, AutoCloseable {
 
     @Override
     public void execute(Runnable task) {
-        thread.execute(logged(task));
+        thread.execute(logFailures(task));
     }
 
     @Override
     public Timer after(Duration delay, Runnable task) {
-        ScheduledFuture<?> waiting = thread.schedule(logged(task), delay.toNanos(), TimeUnit.NANOSECONDS);
-        return () -> waiting.cancel(false);
+        ScheduledFuture<?> scheduled = thread.schedule(logFailures(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+        return () -> scheduled.cancel(false);
     }
 
     /** A failing task is a bug in the client. Logs it and keeps the thread running. */
-    private static Runnable logged(Runnable task) {
+    private static Runnable logFailures(Runnable task) {
         return () -> {
             try {
                 task.run();

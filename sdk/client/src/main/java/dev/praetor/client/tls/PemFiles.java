@@ -33,7 +33,7 @@ public final class PemFiles {
     private PemFiles() {}
 
     /** Returns a context that trusts no certificate. */
-    public static SSLContext trustingNobody() {
+    public static SSLContext emptyTrustContext() {
         return context(new KeyManager[0]);
     }
 
@@ -53,7 +53,7 @@ public final class PemFiles {
         try {
             PrivateKey privateKey = PemKey.read(key, chain[0].getPublicKey().getAlgorithm());
             requirePair(chain[0], privateKey);
-            KeyStore store = empty();
+            KeyStore store = emptyKeyStore();
             store.setKeyEntry("client", privateKey, NO_PASSWORD, chain);
             KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             managers.init(store, NO_PASSWORD);
@@ -82,7 +82,7 @@ public final class PemFiles {
     /** Trusts the CAs in the given files, or the JVM's CAs if there are no files. */
     static X509TrustManager trust(List<Path> cas) {
         try {
-            KeyStore store = empty();
+            KeyStore store = emptyKeyStore();
             for (Path file : cas) {
                 for (Certificate each : certificates(file)) {
                     store.setCertificateEntry("ca-" + store.size(), each);
@@ -96,7 +96,7 @@ public final class PemFiles {
         }
     }
 
-    private static KeyStore empty() throws IOException, GeneralSecurityException {
+    private static KeyStore emptyKeyStore() throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, NO_PASSWORD);
         return store;

@@ -44,15 +44,15 @@ final class PemKey {
             throw new IllegalArgumentException(file + " contains no unencrypted private key.");
         }
         byte[] key = Base64.getMimeDecoder().decode(pem.group(2));
-        byte[] whole = switch (pem.group(1)) {
-            case "RSA " -> wrapped(RSA, key);
-            case "EC " -> wrapped(join(EC, curve(key)), key);
+        byte[] pkcs8 = switch (pem.group(1)) {
+            case "RSA " -> wrapInPkcs8(RSA, key);
+            case "EC " -> wrapInPkcs8(join(EC, curve(key)), key);
             default -> key;
         };
-        return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(whole));
+        return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
     }
 
-    private static byte[] wrapped(byte[] algorithm, byte[] key) {
+    private static byte[] wrapInPkcs8(byte[] algorithm, byte[] key) {
         byte[] version = {2, 1, 0};
         return element(SEQUENCE, join(version, element(SEQUENCE, algorithm), element(OCTETS, key)));
     }
@@ -75,7 +75,7 @@ final class PemKey {
         }
     }
 
-    static byte[] element(int kind, byte[] content) {
+    static byte[] element(int tag, byte[] content) {
         // DER requires the shortest encoding of a length (X.690, section 10.1), and Java 17 enforces it.
         int size = content.length;
         byte[] length;
@@ -86,7 +86,7 @@ final class PemKey {
         } else {
             length = new byte[] {(byte) 0x82, (byte) (size >> 8), (byte) size};
         }
-        return join(new byte[] {(byte) kind}, length, content);
+        return join(new byte[] {(byte) tag}, length, content);
     }
 
     private static byte[] join(byte[]... parts) {

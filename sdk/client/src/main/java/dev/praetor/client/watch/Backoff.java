@@ -14,22 +14,22 @@ public final class Backoff {
     /** The minimum delay after a 429, which gives the agent time to shed connections. */
     private static final Duration BUSY_DELAY = Duration.ofSeconds(5);
 
-    private final Duration longest;
+    private final Duration maxDelay;
     private final RandomGenerator random;
     private Duration next = MIN_DELAY;
 
     /** Starts at the minimum delay. */
-    public Backoff(Duration longest, RandomGenerator random) {
-        this.longest = longest;
+    public Backoff(Duration maxDelay, RandomGenerator random) {
+        this.maxDelay = maxDelay;
         this.random = random;
     }
 
     /** Records a failure and returns the time to wait. */
     public Duration afterFailure(boolean busy) {
-        Duration all = busy && next.compareTo(BUSY_DELAY) < 0 ? BUSY_DELAY : next;
-        Duration doubled = all.multipliedBy(2);
-        next = doubled.compareTo(longest) < 0 ? doubled : longest;
-        return Duration.ofNanos(all.toNanos() / 2 + random.nextLong(all.toNanos() / 2 + 1));
+        Duration delay = busy && next.compareTo(BUSY_DELAY) < 0 ? BUSY_DELAY : next;
+        Duration doubled = delay.multipliedBy(2);
+        next = doubled.compareTo(maxDelay) < 0 ? doubled : maxDelay;
+        return Duration.ofNanos(delay.toNanos() / 2 + random.nextLong(delay.toNanos() / 2 + 1));
     }
 
     /** Returns to the minimum delay. */

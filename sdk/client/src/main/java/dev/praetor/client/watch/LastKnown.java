@@ -37,27 +37,27 @@ public final class LastKnown {
     private final Executor writer;
     private final InstantSource clock;
     private final Map<String, Entry> entries = new TreeMap<>();
-    private final Set<String> followed = new HashSet<>();
-    private boolean due;
+    private final Set<String> watched = new HashSet<>();
+    private boolean writeScheduled;
 
     /**
      * A cached response.
      *
-     * @param answer the body, or empty for a 404
-     * @param wanted when a watch last used the entry
+     * @param body the body, or empty for a 404
+     * @param lastUsed when a watch last used the entry
      */
-    private record Entry(String answer, Instant wanted) {
+    private record Entry(String body, Instant lastUsed) {
 
         static @Nullable Entry of(@Nullable Object tree) {
             return tree instanceof Map<?, ?> map
                             && map.get("answer") instanceof String response
-                            && map.get("wanted") instanceof String expected
-                    ? new Entry(response, Instant.parse(expected))
+                            && map.get("wanted") instanceof String timestamp
+                    ? new Entry(response, Instant.parse(timestamp))
                     : null;
         }
 
         Map<String, String> tree() {
-            return Map.of("answer", answer, "wanted", wanted.toString());
+            return Map.of("answer", body, "wanted", lastUsed.toString());
         }
     }
 
@@ -102,49 +102,53 @@ public final class LastKnown {
     /** Marks a query as watched and returns its cached response, or null if there is none. */
     @Nullable
     AgentResponse begin(WatchQuery request) {
-        followed.add(request.target());
+        watched.add(request.target());
         Entry entry = entries.get(request.target());
         if (entry == null) {
             return null;
         }
-        return entry.answer.isEmpty()
+        return entry.body.isEmpty()
                 ? new AgentResponse(404, Map.of(), new byte[0])
-                : new AgentResponse(200, Map.of(), entry.answer.getBytes(StandardCharsets.UTF_8));
+                : new AgentResponse(200, Map.of(), entry.body.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Marks a query as no longer watched. */
     void end(WatchQuery request) {
-        followed.remove(request.target());
-        entries.computeIfPresent(request.target(), (target, entry) -> new Entry(entry.answer, clock.instant()));
+        watched.remove(request.target());
+        entries.computeIfPresent(request.target(), (target, entry) -> new Entry(entry.body, clock.instant()));
     }
 
     /** Caches a response. */
-    void keep(WatchQuery request, AgentResponse response) {
+    void store(WatchQuery request, AgentResponse response) {
         if (directory == null || !request.isCacheable()) {
             return;
         }
         entries.put(request.target(), new Entry(response.status() == 200 ? response.text() : "", clock.instant()));
-        if (!due) {
-            due = true;
+        if (!writeScheduled) {
+            writeScheduled = true;
             thread.after(WRITE_DELAY, () -> write(directory));
         }
     }
 
     private void write(Path directory) {
-        due = false;
-        String all = JsonText.write(unexpiredEntries());
+        writeScheduled = false;
+        String json = JsonText.write(unexpiredEntries());
         writer.execute(() -> {
             try {
                 Files.createDirectories(directory);
                 // Temporary files are created with owner-only permissions.
-                Path whole = Files.createTempFile(directory, "praetor", ".tmp");
-                Files.writeString(whole, all);
-                Files.move(whole, file(directory), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            } catch (IOException full) {
+                Path temporary = Files.createTempFile(directory, "praetor", ".tmp");
+                Files.writeString(temporary, json);
+                Files.move(
+                        temporary,
+                        file(directory),
+                        StandardCopyOption.ATOMIC_MOVE,
+                        StandardCopyOption.REPLACE_EXISTING);
+            } catch (IOException failure) {
                 LOG.log(
                         System.Logger.Level.WARNING,
                         "the last-known data in " + directory + " cannot be written",
-                        full);
+                        failure);
             }
         });
     }
@@ -152,8 +156,8 @@ public final class LastKnown {
     /** Drops expired entries. Watched entries count as just used, however long ago they changed. */
     private Map<String, Object> unexpiredEntries() {
         Instant now = clock.instant();
-        entries.replaceAll((target, entry) -> followed.contains(target) ? new Entry(entry.answer, now) : entry);
-        entries.values().removeIf(entry -> entry.wanted.isBefore(now.minus(RETENTION)));
+        entries.replaceAll((target, entry) -> watched.contains(target) ? new Entry(entry.body, now) : entry);
+        entries.values().removeIf(entry -> entry.lastUsed.isBefore(now.minus(RETENTION)));
         Map<String, Object> trees = new TreeMap<>();
         entries.forEach((target, entry) -> trees.put(target, entry.tree()));
         return trees;

@@ -30,7 +30,7 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
     private final Decoder<T> decoder;
     private final Visibility visibility;
     private final Executor listeners;
-    private final WatchLoops.Following following;
+    private final WatchLoops.Subscription subscription;
     private final List<WatchReader<T>> readers = new ArrayList<>();
     private final List<Consumer<? super PraetorException>> problemListeners = new ArrayList<>();
 
@@ -60,7 +60,7 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
         this.decoder = decoder;
         this.visibility = visibility;
         this.listeners = listeners;
-        this.following = loops.follow(request, this);
+        this.subscription = loops.subscribe(request, this);
     }
 
     @Override
@@ -79,19 +79,19 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
         try {
             T next = decoder.decode(response, warning -> decodingProblem = warning);
             accepted = response;
-            take(next, false);
+            publish(next, false);
         } catch (PraetorException unreadable) {
             decodingProblem = unreadable;
         } catch (RuntimeException unexpected) {
             decodingProblem = new UnreadableException("Cannot decode the agent's response: " + unexpected);
         }
-        recovered();
+        onRecovery();
     }
 
     @Override
-    public void recovered() {
+    public void onRecovery() {
         if (decodingProblem != null) {
-            warned(decodingProblem);
+            onWarning(decodingProblem);
             return;
         }
         synchronized (this) {
@@ -111,15 +111,15 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
             }
         }
         if (substitute != null) {
-            take(substitute, true);
+            publish(substitute, true);
         }
-        warned(new UnreachableException("The watch has no value from the cluster yet (" + following.lastFailure()
+        onWarning(new UnreachableException("The watch has no value from the cluster yet (" + subscription.lastFailure()
                 + "). It keeps trying. Start an agent, or set CONSUL_HTTP_ADDR."));
     }
 
-    private void take(T next, boolean isFallback) {
+    private void publish(T next, boolean isFallback) {
         Numbered<T> newest;
-        List<WatchReader<T>> now;
+        List<WatchReader<T>> snapshot;
         synchronized (this) {
             problem = ended || decodingProblem != null ? problem : null;
             fallback = isFallback;
@@ -130,12 +130,12 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
             if (ended || latest != null && latest.value().equals(next)) {
                 return;
             }
-            newest = new Numbered<>(next, latest == null ? 1 : latest.number() + 1);
+            newest = new Numbered<>(next, latest == null ? 1 : latest.sequence() + 1);
             latest = newest;
             wake();
-            now = List.copyOf(readers);
+            snapshot = List.copyOf(readers);
         }
-        now.forEach(reader -> reader.offer(newest));
+        snapshot.forEach(reader -> reader.offer(newest));
     }
 
     /** The caller must hold the lock. */
@@ -145,27 +145,27 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
     }
 
     @Override
-    public void warned(PraetorException found) {
-        List<Consumer<? super PraetorException>> now;
+    public void onWarning(PraetorException newProblem) {
+        List<Consumer<? super PraetorException>> snapshot;
         synchronized (this) {
-            if (problem != null && Objects.equals(problem.getMessage(), found.getMessage())) {
+            if (problem != null && Objects.equals(problem.getMessage(), newProblem.getMessage())) {
                 return;
             }
-            fallbackRevoked |= fallback && !(found instanceof UnreachableException);
-            problem = found;
+            fallbackRevoked |= fallback && !(newProblem instanceof UnreachableException);
+            problem = newProblem;
             wake();
-            now = List.copyOf(problemListeners);
+            snapshot = List.copyOf(problemListeners);
         }
-        if (now.isEmpty()) {
-            LOG.log(System.Logger.Level.WARNING, found.getMessage());
+        if (snapshot.isEmpty()) {
+            LOG.log(System.Logger.Level.WARNING, newProblem.getMessage());
         }
-        now.forEach(listener -> notifyListener(listener, found));
+        snapshot.forEach(listener -> notifyListener(listener, newProblem));
     }
 
-    private void notifyListener(Consumer<? super PraetorException> listener, PraetorException found) {
+    private void notifyListener(Consumer<? super PraetorException> listener, PraetorException newProblem) {
         listeners.execute(() -> {
             try {
-                listener.accept(found);
+                listener.accept(newProblem);
             } catch (RuntimeException error) {
                 LOG.log(System.Logger.Level.WARNING, "a listener failed", error);
             }
@@ -173,15 +173,15 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
     }
 
     @Override
-    public void ended(PraetorException reason) {
+    public void onEnd(PraetorException reason) {
         if (!(reason instanceof EndedException)) {
-            warned(reason);
+            onWarning(reason);
         }
         finish(reason);
     }
 
     private void finish(@Nullable PraetorException reason) {
-        List<WatchReader<T>> now;
+        List<WatchReader<T>> snapshot;
         synchronized (this) {
             if (ended) {
                 return;
@@ -189,9 +189,9 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
             ended = true;
             problem = reason;
             wake();
-            now = List.copyOf(readers);
+            snapshot = List.copyOf(readers);
         }
-        now.forEach(reader -> reader.end(reason instanceof EndedException ? null : reason));
+        snapshot.forEach(reader -> reader.end(reason instanceof EndedException ? null : reason));
     }
 
     @Override
@@ -223,7 +223,7 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
                 if (ended && problem != null && !(problem instanceof EndedException)) {
                     throw problem;
                 }
-                if (ended || latest != null && latest.number() > seen && !fallbackRevoked) {
+                if (ended || latest != null && latest.sequence() > seen && !fallbackRevoked) {
                     return ended ? null : latest;
                 }
                 change = changed;
@@ -236,7 +236,7 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
     public Watch<T> onChange(Consumer<? super T> listener) {
         add(new WatchReader<>(listeners, Long.MAX_VALUE) {
             @Override
-            void take(T next) {
+            void consume(T next) {
                 listener.accept(next);
             }
         });
@@ -244,16 +244,16 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
     }
 
     private void add(WatchReader<T> reader) {
-        Numbered<T> known;
+        Numbered<T> current;
         synchronized (this) {
             readers.add(reader);
-            known = fallbackRevoked ? null : latest;
+            current = fallbackRevoked ? null : latest;
             if (ended) {
                 reader.end(problem instanceof EndedException ? null : problem);
             }
         }
-        if (known != null) {
-            reader.offer(known);
+        if (current != null) {
+            reader.offer(current);
         }
     }
 
@@ -263,13 +263,13 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
 
     @Override
     public Watch<T> onProblem(Consumer<? super PraetorException> listener) {
-        PraetorException known;
+        PraetorException current;
         synchronized (this) {
             problemListeners.add(listener);
-            known = problem;
+            current = problem;
         }
-        if (known != null && !(known instanceof EndedException)) {
-            notifyListener(listener, known);
+        if (current != null && !(current instanceof EndedException)) {
+            notifyListener(listener, current);
         }
         return this;
     }
@@ -285,7 +285,7 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
 
     @Override
     public Duration silence() {
-        return following.silence();
+        return subscription.outageDuration();
     }
 
     @Override
@@ -295,7 +295,7 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
 
     @Override
     public void close() {
-        following.close();
+        subscription.close();
         finish(null);
     }
 }

@@ -49,7 +49,7 @@ public record PermissionCheck(Agents agents) {
         CompletableFuture<?> done = CompletableFuture.completedFuture(true);
         for (Permission prefix : required.stream().filter(Permission::isPrefix).toList()) {
             Request keys =
-                    Request.get("/v1/kv/" + Request.encoded(prefix.name())).with("keys", "");
+                    Request.get("/v1/kv/" + Request.encode(prefix.name())).with("keys", "");
             done = done.thenCompose(previous -> send(read, keys)).thenAccept(response -> {
                 if (response.isFiltered() || response.status() == 403) {
                     missing.add(prefix);
@@ -83,6 +83,6 @@ public record PermissionCheck(Agents agents) {
     }
 
     private CompletableFuture<AgentResponse> send(Request read, Request probe) {
-        return new Calls(agents).begin(probe.routedLike(read), RetryPolicy.ALWAYS);
+        return new Calls(agents).begin(probe.withRoutingOf(read), RetryPolicy.ALWAYS);
     }
 }

@@ -20,7 +20,7 @@ final class QueryRateLimiter {
     }
 
     /** Takes a token and returns how long to wait before sending the query. */
-    Duration take(long now) {
+    Duration acquire(long now) {
         long oldest = now - BURST * REFILL_NANOS;
         emptyAt = (emptyAt - oldest < 0 ? oldest : emptyAt) + REFILL_NANOS;
         return Duration.ofNanos(Math.max(0, emptyAt - now));

@@ -10,19 +10,19 @@ import org.jspecify.annotations.Nullable;
 final class SubscriberReader<T> extends WatchReader<T> implements Flow.Subscription {
 
     private final Flow.Subscriber<? super T> subscriber;
-    private final Consumer<WatchReader<T>> leave;
+    private final Consumer<WatchReader<T>> onCancel;
 
     /**
-     * @param leave called when the subscriber cancels
+     * @param onCancel called when the subscriber cancels
      */
-    SubscriberReader(Executor executor, Flow.Subscriber<? super T> subscriber, Consumer<WatchReader<T>> leave) {
+    SubscriberReader(Executor executor, Flow.Subscriber<? super T> subscriber, Consumer<WatchReader<T>> onCancel) {
         super(executor, 0);
         this.subscriber = subscriber;
-        this.leave = leave;
+        this.onCancel = onCancel;
     }
 
     @Override
-    void take(T value) {
+    void consume(T value) {
         subscriber.onNext(value);
     }
 
@@ -38,7 +38,7 @@ final class SubscriberReader<T> extends WatchReader<T> implements Flow.Subscript
     @Override
     public void request(long count) {
         if (count > 0) {
-            want(count);
+            addDemand(count);
             return;
         }
         cancel();
@@ -47,7 +47,7 @@ final class SubscriberReader<T> extends WatchReader<T> implements Flow.Subscript
 
     @Override
     public void cancel() {
-        leave.accept(this);
-        silence();
+        onCancel.accept(this);
+        mute();
     }
 }

@@ -25,12 +25,12 @@ final class WatchIterator<T> implements Iterator<T> {
 
     @Override
     public T next() {
-        Numbered<T> taken = hasNext() ? next : null;
-        if (taken == null) {
+        Numbered<T> current = hasNext() ? next : null;
+        if (current == null) {
             throw new NoSuchElementException("the watch is closed");
         }
-        seen = taken.number();
+        seen = current.sequence();
         next = null;
-        return taken.value();
+        return current.value();
     }
 }

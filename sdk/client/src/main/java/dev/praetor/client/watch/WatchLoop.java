@@ -42,15 +42,15 @@ public final class WatchLoop {
     private final PermissionCheck permissions;
     private final ClientThread thread;
     private final Addresses addresses;
-    private final WatchQuery question;
-    private final Reachability contact;
-    private final QueryRateLimiter allowance;
-    private final Backoff pace;
-    private final BiConsumer<WatchQuery, AgentResponse> kept;
-    private final List<WatchLoopListener> followers = new ArrayList<>();
+    private final WatchQuery query;
+    private final Reachability reachability;
+    private final QueryRateLimiter rateLimiter;
+    private final Backoff backoff;
+    private final BiConsumer<WatchQuery, AgentResponse> onChange;
+    private final List<WatchLoopListener> listeners = new ArrayList<>();
 
     private int address;
-    private String mark = "";
+    private String cursor = "";
     private @Nullable AgentResponse latest;
     private @Nullable PraetorException end;
     private @Nullable PraetorException problem;
@@ -58,32 +58,33 @@ public final class WatchLoop {
     private volatile String lastFailure = "no response";
 
     /** The listeners that have not received {@link #latest}, because they are new or a permission is missing. */
-    private final Set<WatchLoopListener> behind = new HashSet<>();
+    private final Set<WatchLoopListener> pendingListeners = new HashSet<>();
 
     private Future<?> pending = new CompletableFuture<>();
-    private ClientThread.Timer next = () -> {};
+    private ClientThread.Timer timer = () -> {};
 
     /**
      * Creates an idle loop.
      *
-     * @param kept receives each changed response
+     * @param onChange receives each changed response
      */
-    public WatchLoop(Agents agents, WatchQuery request, Backoff pace, BiConsumer<WatchQuery, AgentResponse> kept) {
+    public WatchLoop(
+            Agents agents, WatchQuery request, Backoff backoff, BiConsumer<WatchQuery, AgentResponse> onChange) {
         this.agents = agents;
         this.permissions = new PermissionCheck(agents);
         this.thread = agents.thread();
         this.addresses = agents.addresses();
-        this.question = request;
-        this.contact = new Reachability(thread);
-        this.allowance = new QueryRateLimiter(thread.nanoTime());
-        this.pace = pace;
-        this.kept = kept;
+        this.query = request;
+        this.reachability = new Reachability(thread);
+        this.rateLimiter = new QueryRateLimiter(thread.nanoTime());
+        this.backoff = backoff;
+        this.onChange = onChange;
         this.address = addresses.latest();
     }
 
     /** Returns how long this query has been failing, or zero if it is not. Thread-safe. */
-    public Duration silence() {
-        return contact.silence();
+    public Duration outageDuration() {
+        return reachability.outageDuration();
     }
 
     /** Describes the most recent failure. Thread-safe. */
@@ -92,53 +93,53 @@ public final class WatchLoop {
     }
 
     /** Adds a listener and sends it the current result, if there is one. */
-    public void add(WatchLoopListener follower) {
-        followers.add(follower);
+    public void add(WatchLoopListener listener) {
+        listeners.add(listener);
         if (end != null) {
-            follower.ended(end);
-        } else if (latest != null && required(follower, latest).isEmpty()) {
-            follower.onResponse(latest);
+            listener.onEnd(end);
+        } else if (latest != null && required(listener, latest).isEmpty()) {
+            listener.onResponse(latest);
         } else if (latest != null) {
-            behind.add(follower);
+            pendingListeners.add(listener);
             stop();
-            mark = "";
-            next = thread.after(Duration.ZERO, this::ask);
+            cursor = "";
+            timer = thread.after(Duration.ZERO, this::poll);
         } else if (problem != null) {
-            follower.warned(problem);
+            listener.onWarning(problem);
         }
     }
 
     /** Removes a listener and returns whether any remain. */
-    boolean remove(WatchLoopListener follower) {
-        followers.remove(follower);
-        behind.remove(follower);
-        return !followers.isEmpty();
+    boolean remove(WatchLoopListener listener) {
+        listeners.remove(listener);
+        pendingListeners.remove(listener);
+        return !listeners.isEmpty();
     }
 
     /** Publishes a response cached by an earlier process, unless an agent has already responded. */
-    void recall(AgentResponse earlier) {
+    void publishCached(AgentResponse cached) {
         if (latest == null) {
-            latest = earlier;
-            notifyFollowers(follower -> follower.onResponse(earlier));
+            latest = cached;
+            notifyListeners(listener -> listener.onResponse(cached));
         }
     }
 
     /** Treats the next response as a change, regardless of its content. */
-    public void forget() {
+    public void forgetLatest() {
         latest = null;
     }
 
     /** Sends the query and keeps repeating it until {@link #stop}. */
-    public void ask() {
-        if (mark.isEmpty()) {
-            send(question.plain(), agents.limit());
+    public void poll() {
+        if (cursor.isEmpty()) {
+            send(query.nonBlocking(), agents.timeout());
         } else {
-            send(question.after(mark, behind.isEmpty() ? WatchQuery.WAIT : DENIED_WAIT), BLOCKING_TIMEOUT);
+            send(query.blocking(cursor, pendingListeners.isEmpty() ? WatchQuery.WAIT : DENIED_WAIT), BLOCKING_TIMEOUT);
         }
     }
 
-    private void send(Request request, Duration limit) {
-        send(request, limit, Set.of(), Set.of());
+    private void send(Request request, Duration timeout) {
+        send(request, timeout, Set.of(), Set.of());
     }
 
     /**
@@ -147,18 +148,21 @@ public final class WatchLoop {
      * @param checked the permissions that were checked just before this request
      * @param missing those of {@code checked} that the token lacks
      */
-    private void send(Request request, Duration limit, Set<Permission> checked, Set<Permission> missing) {
-        await(agents.exchanges().send(addresses.get(address), request, limit), response -> {
+    private void send(Request request, Duration timeout, Set<Permission> checked, Set<Permission> missing) {
+        await(agents.exchanges().send(addresses.get(address), request, timeout), response -> {
             if (ServerFailure.isTemporary(request, response)) {
                 failed(new ServerFailure(response));
             } else if (response.status() == 403 || response.status() == 500) {
                 // Permissions are granted and datacenters join, so the query may succeed later.
-                warn(response.refused(request));
+                warn(response.toRefusedException(request));
                 failed(new IOException("status " + response.status()));
             } else if (response.status() != 200 && response.status() != 404) {
-                end(response.refused(request));
+                end(response.toRefusedException(request));
             } else if (isForeign(response)) {
-                warn(response.status() == 404 ? response.refused(request) : response.unreadable());
+                warn(
+                        response.status() == 404
+                                ? response.toRefusedException(request)
+                                : response.toUnreadableException());
                 failed(new IOException("not an agent"));
             } else if (hasNoLeader(response) && (!request.has("stale") || response.isEmpty())) {
                 failed(new IOException("no cluster leader"));
@@ -175,7 +179,7 @@ public final class WatchLoop {
             if (failure == null) {
                 then.accept(result);
             } else if (!step.isCancelled()) {
-                failed(Failures.unwrapped(failure));
+                failed(Failures.unwrap(failure));
             }
         });
     }
@@ -186,26 +190,26 @@ public final class WatchLoop {
      */
     private void verify(AgentResponse response, Set<Permission> checked, Set<Permission> missing) {
         if (!response.hasSameContent(latest)) {
-            behind.addAll(followers);
+            pendingListeners.addAll(listeners);
         }
         Set<Permission> required = new HashSet<>();
-        behind.forEach(follower -> required.addAll(required(follower, response)));
+        pendingListeners.forEach(listener -> required.addAll(required(listener, response)));
         if (checked.containsAll(required)) {
-            answered(response, missing);
+            onSuccess(response, missing);
         } else {
             await(
-                    permissions.missing(question.plain(), required),
-                    lacking -> send(question.plain(), agents.limit(), required, lacking));
+                    permissions.missing(query.nonBlocking(), required),
+                    lacking -> send(query.nonBlocking(), agents.timeout(), required, lacking));
         }
     }
 
-    private Set<Permission> required(WatchLoopListener follower, AgentResponse response) {
-        return permissions.mayBeFiltered(response) ? follower.required(response) : Set.of();
+    private Set<Permission> required(WatchLoopListener listener, AgentResponse response) {
+        return permissions.mayBeFiltered(response) ? listener.required(response) : Set.of();
     }
 
     /** A proxy's own page must neither empty a list nor replace the last known data. */
     private boolean isForeign(AgentResponse response) {
-        return question.mark() == WatchQuery.Mark.INDEX
+        return query.cursorType() == WatchQuery.CursorType.INDEX
                 && !response.hasQueryHeaders()
                 && (response.status() == 404 || !(response.json() instanceof List));
     }
@@ -216,46 +220,46 @@ public final class WatchLoop {
                 && !response.header("x-consul-query-backend").equals("streaming");
     }
 
-    private void answered(AgentResponse response, Set<Permission> missing) {
-        contact.found();
-        agents.contact().found();
-        addresses.answered(address);
-        pace.reset();
+    private void onSuccess(AgentResponse response, Set<Permission> missing) {
+        reachability.recordSuccess();
+        agents.reachability().recordSuccess();
+        addresses.recordResponse(address);
+        backoff.reset();
         if (problem != null) {
-            notifyFollowers(WatchLoopListener::recovered);
+            notifyListeners(WatchLoopListener::onRecovery);
         }
         problem = null;
         permanentFailures = 0;
-        mark = question.markOf(response);
-        next = thread.after(allowance.take(thread.nanoTime()), this::ask);
-        boolean changed = !response.hasSameContent(latest) || !behind.isEmpty();
+        cursor = query.cursorOf(response);
+        timer = thread.after(rateLimiter.acquire(thread.nanoTime()), this::poll);
+        boolean changed = !response.hasSameContent(latest) || !pendingListeners.isEmpty();
         latest = response;
-        notifyFollowers(follower -> deliver(follower, response, missing));
-        if (changed && behind.isEmpty()) {
-            kept.accept(question, response);
-            agents.exchanges().metrics().report(metrics -> metrics.watchUpdated(question.name()));
+        notifyListeners(listener -> deliver(listener, response, missing));
+        if (changed && pendingListeners.isEmpty()) {
+            onChange.accept(query, response);
+            agents.exchanges().metrics().report(metrics -> metrics.watchUpdated(query.name()));
         }
     }
 
-    private void deliver(WatchLoopListener follower, AgentResponse response, Set<Permission> missing) {
-        if (!behind.contains(follower)) {
+    private void deliver(WatchLoopListener listener, AgentResponse response, Set<Permission> missing) {
+        if (!pendingListeners.contains(listener)) {
             return;
         }
         Set<Permission> lacking = new HashSet<>(missing);
         if (!lacking.isEmpty()) {
-            lacking.retainAll(required(follower, response));
+            lacking.retainAll(required(listener, response));
         }
         if (lacking.isEmpty()) {
-            behind.remove(follower);
-            follower.onResponse(response);
+            pendingListeners.remove(listener);
+            listener.onResponse(response);
         } else {
             reportFailure();
-            follower.warned(PermissionCheck.denied(lacking));
+            listener.onWarning(PermissionCheck.denied(lacking));
         }
     }
 
     private void reportFailure() {
-        agents.exchanges().metrics().report(metrics -> metrics.watchFailed(question.name()));
+        agents.exchanges().metrics().report(metrics -> metrics.watchFailed(query.name()));
     }
 
     /**
@@ -267,29 +271,29 @@ public final class WatchLoop {
             end(closed);
             return;
         }
-        contact.lost();
-        agents.contact().lost();
-        mark = "";
-        lastFailure = addresses.get(address) + ": " + Failures.words(failure);
+        reachability.recordFailure();
+        agents.reachability().recordFailure();
+        cursor = "";
+        lastFailure = addresses.get(address) + ": " + Failures.describe(failure);
         reportFailure();
         RefusedException permanent = Failures.permanent(addresses.get(address), failure);
         permanentFailures = permanent == null ? 0 : permanentFailures + 1;
         if (permanent != null && permanentFailures >= addresses.size()) {
             warn(permanent);
         }
-        boolean busy = failure instanceof ServerFailure answered && answered.isBusy();
+        boolean busy = failure instanceof ServerFailure serverFailure && serverFailure.isRateLimited();
         if (busy) {
             warn(new UnreachableException(lastFailure));
         }
         address++;
-        next = thread.after(pace.afterFailure(busy), this::ask);
+        timer = thread.after(backoff.afterFailure(busy), this::poll);
     }
 
     /** Warns only once until the next successful response. */
-    private void warn(PraetorException found) {
+    private void warn(PraetorException newProblem) {
         if (problem == null) {
-            problem = found;
-            notifyFollowers(follower -> follower.warned(found));
+            problem = newProblem;
+            notifyListeners(listener -> listener.onWarning(newProblem));
         }
     }
 
@@ -297,17 +301,17 @@ public final class WatchLoop {
     void end(PraetorException reason) {
         stop();
         end = reason;
-        notifyFollowers(follower -> follower.ended(reason));
+        notifyListeners(listener -> listener.onEnd(reason));
     }
 
     /** Iterates over a copy because listeners may remove themselves. */
-    private void notifyFollowers(Consumer<WatchLoopListener> news) {
-        List.copyOf(followers).forEach(news);
+    private void notifyListeners(Consumer<WatchLoopListener> notification) {
+        List.copyOf(listeners).forEach(notification);
     }
 
     /** Stops the loop and closes the connection of the pending query. */
     public void stop() {
-        next.cancel();
+        timer.cancel();
         pending.cancel(true);
     }
 }

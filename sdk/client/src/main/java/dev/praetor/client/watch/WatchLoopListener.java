@@ -11,10 +11,10 @@ public interface WatchLoopListener {
     void onResponse(AgentResponse response);
 
     /** Called with an error that the user should see. The loop continues. */
-    void warned(PraetorException problem);
+    void onWarning(PraetorException problem);
 
     /** Called when the query is invalid or the client is closed. No further responses follow. */
-    void ended(PraetorException reason);
+    void onEnd(PraetorException reason);
 
     /** Returns the permissions that the token needs before this listener may receive a filtered response. */
     default Set<Permission> required(AgentResponse response) {
@@ -22,5 +22,5 @@ public interface WatchLoopListener {
     }
 
     /** Called when the query succeeds again after a warning, even if its result has not changed. */
-    default void recovered() {}
+    default void onRecovery() {}
 }

@@ -32,43 +32,43 @@ public final class WatchLoops implements AutoCloseable {
     }
 
     /** One listener's subscription to a query. */
-    public final class Following implements AutoCloseable {
+    public final class Subscription implements AutoCloseable {
 
         private final WatchQuery request;
-        private final WatchLoopListener follower;
+        private final WatchLoopListener listener;
         private volatile @Nullable WatchLoop loop;
 
-        private Following(WatchQuery request, WatchLoopListener follower) {
+        private Subscription(WatchQuery request, WatchLoopListener listener) {
             this.request = request;
-            this.follower = follower;
+            this.listener = listener;
         }
 
         private void begin() {
             WatchLoop found = loops.computeIfAbsent(request, WatchLoops.this::start);
             loop = found;
-            found.add(follower);
+            found.add(listener);
         }
 
         /** Returns how long the query has been failing, or zero if it is not. */
-        public Duration silence() {
-            WatchLoop known = loop;
-            return known == null ? Duration.ZERO : known.silence();
+        public Duration outageDuration() {
+            WatchLoop current = loop;
+            return current == null ? Duration.ZERO : current.outageDuration();
         }
 
         /** Describes the most recent failure of the query. */
         String lastFailure() {
-            WatchLoop known = loop;
-            return known == null ? "no response" : known.lastFailure();
+            WatchLoop current = loop;
+            return current == null ? "no response" : current.lastFailure();
         }
 
         /** Unsubscribes, and stops the loop if this was its last listener. */
         @Override
         public void close() {
             agents.thread().execute(() -> {
-                WatchLoop known = loop;
-                if (known != null && !known.remove(follower)) {
-                    known.stop();
-                    if (loops.remove(request, known)) {
+                WatchLoop current = loop;
+                if (current != null && !current.remove(listener)) {
+                    current.stop();
+                    if (loops.remove(request, current)) {
                         lastKnown.end(request);
                     }
                 }
@@ -77,10 +77,10 @@ public final class WatchLoops implements AutoCloseable {
     }
 
     /** Subscribes a listener to a query, starting a loop if necessary. */
-    public Following follow(WatchQuery request, WatchLoopListener follower) {
-        Following following = new Following(request, follower);
-        agents.thread().execute(following::begin);
-        return following;
+    public Subscription subscribe(WatchQuery request, WatchLoopListener listener) {
+        Subscription subscription = new Subscription(request, listener);
+        agents.thread().execute(subscription::begin);
+        return subscription;
     }
 
     /** Stops all loops and notifies their listeners. */
@@ -94,10 +94,10 @@ public final class WatchLoops implements AutoCloseable {
     }
 
     private WatchLoop start(WatchQuery request) {
-        WatchLoop loop = new WatchLoop(agents, request, new Backoff(MAX_BACKOFF, random), lastKnown::keep);
-        AgentResponse earlier = lastKnown.begin(request);
-        if (earlier != null) {
-            agents.thread().after(agents.limit(), () -> loop.recall(earlier));
+        WatchLoop loop = new WatchLoop(agents, request, new Backoff(MAX_BACKOFF, random), lastKnown::store);
+        AgentResponse cached = lastKnown.begin(request);
+        if (cached != null) {
+            agents.thread().after(agents.timeout(), () -> loop.publishCached(cached));
         }
         if (loops.size() + 1 == WARNING_THRESHOLD) {
             LOG.log(
@@ -106,7 +106,7 @@ public final class WatchLoops implements AutoCloseable {
                             + " watches each use a connection, and an agent allows 200 per client address. Watch a"
                             + " prefix with watchAll.");
         }
-        loop.ask();
+        loop.poll();
         return loop;
     }
 }

@@ -8,9 +8,9 @@ import java.time.Duration;
  * The blocking query that a watch loop repeats.
  *
  * @param target the path and query string
- * @param mark how changes are detected
+ * @param cursorType how changes are detected
  */
-public record WatchQuery(String target, Mark mark) {
+public record WatchQuery(String target, CursorType cursorType) {
 
     /**
      * The wait time of a blocking query. A dead connection is detected within 75 seconds, at the cost of one request
@@ -19,7 +19,7 @@ public record WatchQuery(String target, Mark mark) {
     static final Duration WAIT = Duration.ofSeconds(60);
 
     /** How a blocking query detects changes. */
-    public enum Mark {
+    public enum CursorType {
         /** By index, for state held by the servers. */
         INDEX,
         /** By content hash, for an agent's local services. */
@@ -27,8 +27,8 @@ public record WatchQuery(String target, Mark mark) {
     }
 
     /** Returns an index-based query. */
-    public static WatchQuery about(Request read) {
-        return new WatchQuery(read.target(), Mark.INDEX);
+    public static WatchQuery forRead(Request read) {
+        return new WatchQuery(read.target(), CursorType.INDEX);
     }
 
     /** Returns whether the result may be cached on disk. Cached events would be delivered a second time. */
@@ -42,22 +42,24 @@ public record WatchQuery(String target, Mark mark) {
     }
 
     /** Returns the non-blocking form of the request. */
-    Request plain() {
+    Request nonBlocking() {
         return Request.get(target);
     }
 
     /** Returns a request that blocks until the result differs from an earlier one. */
-    Request after(String earlier, Duration wait) {
-        return plain().with(mark == Mark.INDEX ? "index" : "hash", earlier).with("wait", wait.toSeconds() + "s");
+    Request blocking(String cursor, Duration wait) {
+        return nonBlocking()
+                .with(cursorType == CursorType.INDEX ? "index" : "hash", cursor)
+                .with("wait", wait.toSeconds() + "s");
     }
 
     /**
-     * Returns the value to pass to {@link #after}. A missing, invalid or zero index becomes 1, because the agent would
+     * Returns the value to pass to {@link #blocking}. A missing, invalid or zero index becomes 1, because the agent would
      * otherwise respond immediately every time. An index that went backwards is used as is, since it belongs to the
      * state in the response.
      */
-    String markOf(AgentResponse response) {
-        if (mark == Mark.HASH) {
+    String cursorOf(AgentResponse response) {
+        if (cursorType == CursorType.HASH) {
             return response.header("x-consul-contenthash");
         }
         try {

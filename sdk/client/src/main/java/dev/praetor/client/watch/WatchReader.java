@@ -13,24 +13,24 @@ abstract class WatchReader<T> {
     private static final System.Logger LOG = System.getLogger("dev.praetor.client");
 
     private final Executor executor;
-    private @Nullable Numbered<T> waiting;
+    private @Nullable Numbered<T> pending;
     private long newest;
-    private long wanted;
+    private long demand;
     private boolean running;
     private boolean ended;
     private boolean finished;
     private @Nullable PraetorException reason;
 
     /**
-     * @param expected the initial demand, in values
+     * @param initialDemand the initial demand, in values
      */
-    WatchReader(Executor executor, long expected) {
+    WatchReader(Executor executor, long initialDemand) {
         this.executor = executor;
-        this.wanted = expected;
+        this.demand = initialDemand;
     }
 
     /** Consumes a value. Exceptions are logged. */
-    abstract void take(T value);
+    abstract void consume(T value);
 
     /** Signals the end of the values. The reason is null if the watch was closed. */
     void finish(@Nullable PraetorException reason) {}
@@ -38,35 +38,35 @@ abstract class WatchReader<T> {
     /** Offers a value. It is ignored unless it is newer than the previous one. */
     final void offer(Numbered<T> value) {
         synchronized (this) {
-            if (value.number() <= newest) {
+            if (value.sequence() <= newest) {
                 return;
             }
-            newest = value.number();
-            waiting = value;
+            newest = value.sequence();
+            pending = value;
         }
         wake();
     }
 
-    final void want(long more) {
+    final void addDemand(long more) {
         synchronized (this) {
-            wanted = wanted + more < 0 ? Long.MAX_VALUE : wanted + more;
+            demand = demand + more < 0 ? Long.MAX_VALUE : demand + more;
         }
         wake();
     }
 
     /** Ends delivery and drops any pending value. */
-    final void end(@Nullable PraetorException why) {
+    final void end(@Nullable PraetorException endReason) {
         synchronized (this) {
             if (!ended) {
                 ended = true;
-                reason = why;
+                reason = endReason;
             }
         }
         wake();
     }
 
     /** Stops all signals, including the final one, after a cancellation. */
-    final synchronized void silence() {
+    final synchronized void mute() {
         ended = true;
         finished = true;
     }
@@ -82,7 +82,7 @@ abstract class WatchReader<T> {
     }
 
     private boolean hasWork() {
-        return ended ? !finished : waiting != null && wanted > 0;
+        return ended ? !finished : pending != null && demand > 0;
     }
 
     private void run() {
@@ -93,16 +93,16 @@ abstract class WatchReader<T> {
                     running = false;
                     return;
                 }
-                value = waiting;
-                waiting = null;
+                value = pending;
+                pending = null;
                 finished = ended;
-                wanted = wanted == Long.MAX_VALUE ? wanted : wanted - 1;
+                demand = demand == Long.MAX_VALUE ? demand : demand - 1;
             }
             try {
                 if (finished) {
                     finish(reason);
                 } else if (value != null) {
-                    take(value.value());
+                    consume(value.value());
                 }
             } catch (RuntimeException error) {
                 LOG.log(System.Logger.Level.WARNING, "a listener failed", error);

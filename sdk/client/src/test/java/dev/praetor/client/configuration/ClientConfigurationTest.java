@@ -48,7 +48,7 @@ final class ClientConfigurationTest {
     }
 
     /** Responds to the next prefix query with the given keys and values. */
-    private void answer(long index, String... keysAndValues) throws InterruptedException {
+    private void respond(long index, String... keysAndValues) throws InterruptedException {
         TreeMap<String, String> keys = new TreeMap<>();
         for (int i = 0; i < keysAndValues.length; i += 2) {
             keys.put("my/config/" + keysAndValues[i], keysAndValues[i + 1]);
@@ -59,15 +59,15 @@ final class ClientConfigurationTest {
                         + "\",\"ModifyIndex\":" + index
                         + "}")
                 .collect(Collectors.joining(","));
-        fixture.thread.push(Duration.ofSeconds(1));
-        fixture.server.next().answer(200, index, "[" + entries + "]");
+        fixture.thread.advance(Duration.ofSeconds(1));
+        fixture.server.next().respond(200, index, "[" + entries + "]");
     }
 
     @Test
     @DisplayName("Individual keys and a single JSON value bind the same way; missing components use defaults")
     void bindsKeysOrJsonAndFillsInDefaults() throws InterruptedException {
         Database expected = new Database("db1", 5432, Duration.ofSeconds(1), List.of("a", "b"), new Pool(8));
-        answer(
+        respond(
                 1,
                 "database/host",
                 "db1",
@@ -80,16 +80,16 @@ final class ClientConfigurationTest {
                 "other",
                 "x");
         assertThat(database.current()).isEqualTo(expected);
-        answer(2, "database", "{\"host\":\"db2\",\"timeout\":\"1s\",\"names\":[\"a\",\"b\"],\"pool\":{\"size\":8}}");
+        respond(2, "database", "{\"host\":\"db2\",\"timeout\":\"1s\",\"names\":[\"a\",\"b\"],\"pool\":{\"size\":8}}");
         await().until(() -> database.current().host().equals("db2"));
-        answer(
+        respond(
                 3,
                 "database",
                 "{\"host\":\"db2\",\"timeout\":\"1s\",\"names\":[\"a\",\"b\"],\"pool\":{\"size\":8}}",
                 "database/host",
                 "db1");
         await().until(() -> database.current().equals(expected));
-        answer(4, "database/", "", "databases/host", "x");
+        respond(4, "database/", "", "databases/host", "x");
         await().until(() -> database.current().equals(DEFAULTS));
     }
 
@@ -99,18 +99,18 @@ final class ClientConfigurationTest {
     void keepsPreviousValueAndReportsInvalidOne() throws InterruptedException {
         BlockingQueue<PraetorException> problems = new LinkedBlockingQueue<>();
         database.onProblem(problems::add);
-        answer(1, "database/port", "1");
+        respond(1, "database/port", "1");
         assertThat(database.current().port()).isEqualTo(1);
-        answer(2, "database/port", "0");
+        respond(2, "database/port", "0");
         assertThat(problems.poll(60, TimeUnit.SECONDS))
                 .hasMessage("my/config/database: Database rejected the value: port must not be 0. Keeping the previous"
                         + " values.");
-        answer(3, "database/port", "many");
+        respond(3, "database/port", "many");
         assertThat(problems.poll(60, TimeUnit.SECONDS))
                 .hasMessage("my/config/database: port: expected an integer, got \"many\". Keeping the previous"
                         + " values.");
         assertThat(database.current().port()).isEqualTo(1);
-        answer(4, "database/port", "2");
+        respond(4, "database/port", "2");
         await().until(() -> database.current().port() == 2);
     }
 
@@ -118,21 +118,21 @@ final class ClientConfigurationTest {
     @DisplayName("bind returns immediately and takes effect when an agent responds")
     void usesDefaultsUntilAnAgentResponds() throws InterruptedException {
         fixture.server.next();
-        fixture.thread.push(Duration.ofSeconds(5));
+        fixture.thread.advance(Duration.ofSeconds(5));
         assertThat(database.current()).isEqualTo(DEFAULTS);
-        answer(1, "database/host", "db1");
+        respond(1, "database/host", "db1");
         await().until(() -> database.current().host().equals("db1"));
     }
 
     @Test
     void invalidValueAtStartupNeverYieldsDefaults() throws InterruptedException {
-        answer(1, "database/host", "prod-db", "database/port", "54x");
+        respond(1, "database/host", "prod-db", "database/port", "54x");
         assertThatThrownBy(database::current).hasMessageContaining("54x");
 
-        fixture.thread.push(Duration.ofSeconds(10));
+        fixture.thread.advance(Duration.ofSeconds(10));
         assertThatThrownBy(database::current).isInstanceOf(UnreadableException.class);
 
-        answer(2, "database/host", "prod-db", "database/port", "54");
+        respond(2, "database/host", "prod-db", "database/port", "54");
         await().ignoreExceptions().until(() -> database.current().port() == 54);
     }
 
@@ -141,10 +141,10 @@ final class ClientConfigurationTest {
         BlockingQueue<PraetorException> problems = new LinkedBlockingQueue<>();
         database.onProblem(problems::add);
         fixture.server.next();
-        fixture.thread.push(Duration.ofSeconds(5));
+        fixture.thread.advance(Duration.ofSeconds(5));
         assertThat(problems.poll(60, TimeUnit.SECONDS)).isInstanceOf(UnreachableException.class);
 
-        answer(1, "database/host", "prod-db", "database/port", "54x");
+        respond(1, "database/host", "prod-db", "database/port", "54x");
         assertThat(problems.poll(60, TimeUnit.SECONDS)).hasMessageContaining("54x");
         assertThatThrownBy(database::current).isInstanceOf(UnreadableException.class);
     }
@@ -153,13 +153,13 @@ final class ClientConfigurationTest {
     void ambiguousSpellingsAndBrokenDocumentsAreErrors() throws InterruptedException {
         BlockingQueue<PraetorException> problems = new LinkedBlockingQueue<>();
         database.onProblem(problems::add);
-        answer(1, "database/HOST", "a", "database/Host", "b");
+        respond(1, "database/HOST", "a", "database/Host", "b");
         assertThat(problems.poll(60, TimeUnit.SECONDS)).hasMessageContaining("host is set more than once");
-        answer(2, "database", "host: a\n  port: 1", "database/port", "2");
+        respond(2, "database", "host: a\n  port: 1", "database/port", "2");
         assertThat(problems.poll(60, TimeUnit.SECONDS)).hasMessageContaining("invalid YAML at line 2");
-        answer(3, "database", "host=a", "database/port", "2");
+        respond(3, "database", "host=a", "database/port", "2");
         assertThat(problems.poll(60, TimeUnit.SECONDS)).hasMessageContaining("not an object");
-        answer(4, "database", "host: a\npool: {size: 2, idle: 1}", "database/pool/size", "3");
+        respond(4, "database", "host: a\npool: {size: 2, idle: 1}", "database/pool/size", "3");
         assertThat(problems.poll(60, TimeUnit.SECONDS)).hasMessageContaining("unknown keys [pool.idle]");
         assertThat(database.current().pool()).isEqualTo(new Pool(3));
     }
@@ -167,7 +167,7 @@ final class ClientConfigurationTest {
     @Test
     void bindingsShareOneConnection() throws InterruptedException {
         Watch<Pool> pool = fixture.client.configuration("my/config/").bind("pool", new Pool(1));
-        answer(1, "database/host", "db1", "pool/size", "9");
+        respond(1, "database/host", "db1", "pool/size", "9");
         assertThat(pool.current()).isEqualTo(new Pool(9));
         assertThat(database.current().host()).isEqualTo("db1");
     }

@@ -33,7 +33,7 @@ final class ClientLifecycleTest {
                 PraetorClient client =
                         PraetorClient.builder().addresses(server.url()).build();
                 client.keys().watch("a").onChange(value -> {});
-                server.next().answer(404, 1, "");
+                server.next().respond(404, 1, "");
                 client.close();
             }
         }
@@ -46,14 +46,14 @@ final class ClientLifecycleTest {
     @Test
     @DisplayName("status() never throws, even if no agent responds")
     void statusNeverThrows() {
-        String silent;
+        String unreachableUrl;
         try (ScriptedServer server = new ScriptedServer()) {
-            silent = server.url();
+            unreachableUrl = server.url();
         }
-        PraetorClient client = PraetorClient.builder().addresses(silent).build();
+        PraetorClient client = PraetorClient.builder().addresses(unreachableUrl).build();
         Status status = client.status();
         assertThat(status.reachable()).isFalse();
-        assertThat(status.address()).isEqualTo(silent);
+        assertThat(status.address()).isEqualTo(unreachableUrl);
         assertThat(status.leader()).isEmpty();
         client.close();
         assertThat(client.status().reachable()).isFalse();

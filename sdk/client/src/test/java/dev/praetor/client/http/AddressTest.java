@@ -32,7 +32,7 @@ final class AddressTest {
     })
     void splitsHostsWithUnderscores(String text, String host, int port, String prefix) {
         assertThat(Address.parse(text))
-                .extracting(Address::host, Address::port, Address::prefix, Address::suitsJdkClient)
+                .extracting(Address::host, Address::port, Address::prefix, Address::isSupportedByJdkClient)
                 .containsExactly(host, port, prefix, false);
     }
 

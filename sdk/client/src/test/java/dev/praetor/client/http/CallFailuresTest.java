@@ -28,10 +28,11 @@ final class CallFailuresTest {
 
     @Test
     void timeoutOfTheLastAttemptDoesNotHideTheCause() throws InterruptedException {
-        CompletableFuture<?> call = fixture.calling(() -> fixture.client.keys().get("a"));
-        fixture.server.next().answer(500, "", "No cluster leader");
+        CompletableFuture<?> call =
+                fixture.callAsync(() -> fixture.client.keys().get("a"));
+        fixture.server.next().respond(500, "", "No cluster leader");
         await().until(() -> fixture.thread.isDueWithin(Duration.ofMillis(250)));
-        fixture.thread.push(Duration.ofSeconds(5));
+        fixture.thread.advance(Duration.ofSeconds(5));
 
         assertThatThrownBy(call::join)
                 .cause()
@@ -44,21 +45,21 @@ final class CallFailuresTest {
     void firstValueOfAWatchTimesOutLikeACall() throws InterruptedException {
         Watch<Optional<String>> watch = fixture.client.keys().watch("a");
         fixture.server.next();
-        fixture.thread.push(Duration.ofSeconds(5));
+        fixture.thread.advance(Duration.ofSeconds(5));
         assertThatThrownBy(watch::current)
                 .isInstanceOf(UnreachableException.class)
                 .hasMessageContaining(fixture.server.url());
 
-        fixture.thread.push(Duration.ofSeconds(1));
-        fixture.server.next().answer(404, 1, "");
+        fixture.thread.advance(Duration.ofSeconds(1));
+        fixture.server.next().respond(404, 1, "");
         await().ignoreExceptions().until(() -> watch.current().isEmpty());
     }
 
     @Test
     void staleWatchAcceptsInstancesWithoutALeader() throws InterruptedException {
         Watch<List<Instance>> watch = fixture.client.stale().services().watch("web");
-        ScriptedServer.Asked query = fixture.server.next();
-        query.answer(200, "X-Consul-Index: 1\r\nX-Consul-KnownLeader: false\r\n", "[{\"Service\":{\"ID\":\"w\"}}]");
+        ScriptedServer.ReceivedRequest query = fixture.server.next();
+        query.respond(200, "X-Consul-Index: 1\r\nX-Consul-KnownLeader: false\r\n", "[{\"Service\":{\"ID\":\"w\"}}]");
 
         assertThat(query.target()).isEqualTo("/v1/health/service/web?passing&stale");
         assertThat(watch.current()).extracting(Instance::id).containsExactly("w");
@@ -66,8 +67,8 @@ final class CallFailuresTest {
 
     @Test
     void errorsHideTokens() throws InterruptedException {
-        CompletableFuture<?> call = fixture.calling(() -> fixture.client.acl().token("hunter2"));
-        fixture.server.next().answer(400, "", "X-Consul-Token: secret, {\"SecretID\": \"hunter3\"}");
+        CompletableFuture<?> call = fixture.callAsync(() -> fixture.client.acl().token("hunter2"));
+        fixture.server.next().respond(400, "", "X-Consul-Token: secret, {\"SecretID\": \"hunter3\"}");
 
         assertThatThrownBy(call::join)
                 .hasMessageContaining("returned 400")

@@ -16,7 +16,7 @@ public final class ClientFixture implements AutoCloseable {
             new ClientBuilder().addresses(server.url()).token("secret").build(thread, () -> {});
 
     /** Calls the client on another thread so that the test can respond. */
-    public <T> CompletableFuture<T> calling(Supplier<T> call) {
+    public <T> CompletableFuture<T> callAsync(Supplier<T> call) {
         return client.async(call);
     }
 
@@ -26,7 +26,7 @@ public final class ClientFixture implements AutoCloseable {
         server.close();
         CompletableFuture<Void> closed = CompletableFuture.runAsync(client::close);
         while (!closed.isDone()) {
-            thread.push(Duration.ofMillis(100));
+            thread.advance(Duration.ofMillis(100));
         }
         thread.close();
     }

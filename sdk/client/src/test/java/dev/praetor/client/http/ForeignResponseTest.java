@@ -61,7 +61,7 @@ final class ForeignResponseTest {
     }
 
     private Throwable failure(Consumer<PraetorClient> call, int status, String body) throws InterruptedException {
-        CompletableFuture<Throwable> outcome = fixture.calling(() -> {
+        CompletableFuture<Throwable> outcome = fixture.callAsync(() -> {
             try {
                 call.accept(fixture.client);
                 return new AssertionError("the call succeeded");
@@ -69,7 +69,7 @@ final class ForeignResponseTest {
                 return failure;
             }
         });
-        fixture.server.next().answer(status, "", body);
+        fixture.server.next().respond(status, "", body);
         return outcome.join();
     }
 
@@ -91,8 +91,8 @@ final class ForeignResponseTest {
 
     @Test
     void statusIsNotReachable() throws InterruptedException {
-        CompletableFuture<PraetorClient.Status> status = fixture.calling(fixture.client::status);
-        fixture.server.next().answer(200, "", "<html>");
+        CompletableFuture<PraetorClient.Status> status = fixture.callAsync(fixture.client::status);
+        fixture.server.next().respond(200, "", "<html>");
 
         assertThat(status.join().reachable()).isFalse();
     }
@@ -103,10 +103,10 @@ final class ForeignResponseTest {
         CompletableFuture<PraetorException> problem = new CompletableFuture<>();
         try (Watch<Optional<String>> watch = fixture.client.keys().watch("a")) {
             watch.onProblem(problem::complete);
-            fixture.server.next().answer(200, 7, "[{\"Key\":\"a\",\"Value\":\"MQ==\",\"ModifyIndex\":7}]");
+            fixture.server.next().respond(200, 7, "[{\"Key\":\"a\",\"Value\":\"MQ==\",\"ModifyIndex\":7}]");
             assertThat(watch.current()).contains("1");
-            fixture.thread.push(Duration.ofSeconds(1));
-            fixture.server.next().answer(status, "", "{}");
+            fixture.thread.advance(Duration.ofSeconds(1));
+            fixture.server.next().respond(status, "", "{}");
 
             assertThat(problem).succeedsWithin(TIMEOUT);
             assertThat(watch.current()).contains("1");
@@ -122,7 +122,7 @@ final class ForeignResponseTest {
                 .build()) {
             CompletableFuture<Boolean> committed =
                     client.async(() -> client.transaction().put("a", "1").tryCommit());
-            fixture.server.next().answer(200, "", "{\"Results\":[],\"Errors\":null}");
+            fixture.server.next().respond(200, "", "{\"Results\":[],\"Errors\":null}");
 
             assertThat(committed.join()).isTrue();
         }

@@ -28,7 +28,7 @@ public final class ScriptedServer implements AutoCloseable {
 
     private final int port;
     private volatile ServerSocket server;
-    private final BlockingQueue<Asked> asked = new LinkedBlockingQueue<>();
+    private final BlockingQueue<ReceivedRequest> requests = new LinkedBlockingQueue<>();
     private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
 
     public ScriptedServer() {
@@ -36,10 +36,10 @@ public final class ScriptedServer implements AutoCloseable {
         port = server.getLocalPort();
     }
 
-    private ServerSocket listen(int expected) {
+    private ServerSocket listen(int requestedPort) {
         try {
-            ServerSocket socket = new ServerSocket(expected, 50, InetAddress.getLoopbackAddress());
-            thread(() -> accept(socket));
+            ServerSocket socket = new ServerSocket(requestedPort, 50, InetAddress.getLoopbackAddress());
+            startThread(() -> accept(socket));
             return socket;
         } catch (IOException noPort) {
             throw new UncheckedIOException(noPort);
@@ -51,7 +51,7 @@ public final class ScriptedServer implements AutoCloseable {
         server = listen(port);
     }
 
-    private static void thread(Runnable task) {
+    private static void startThread(Runnable task) {
         Thread thread = new Thread(task, "scripted");
         thread.setDaemon(true);
         thread.start();
@@ -62,8 +62,8 @@ public final class ScriptedServer implements AutoCloseable {
     }
 
     /** Waits for the next request on any connection. */
-    public Asked next() throws InterruptedException {
-        Asked next = asked.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    public ReceivedRequest next() throws InterruptedException {
+        ReceivedRequest next = requests.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         if (next == null) {
             throw new AssertionError("timed out waiting for a request");
         }
@@ -71,8 +71,8 @@ public final class ScriptedServer implements AutoCloseable {
     }
 
     /** Returns whether a request is queued. */
-    public boolean isAsked() {
-        return !asked.isEmpty();
+    public boolean hasRequest() {
+        return !requests.isEmpty();
     }
 
     private void accept(ServerSocket socket) {
@@ -84,7 +84,7 @@ public final class ScriptedServer implements AutoCloseable {
                     // The connection raced with close(), which may have missed it.
                     connection.close();
                 }
-                thread(() -> serve(connection));
+                startThread(() -> serve(connection));
             }
         } catch (IOException closed) {
             // Stop accepting until restarted.
@@ -95,24 +95,24 @@ public final class ScriptedServer implements AutoCloseable {
         CountDownLatch closed = new CountDownLatch(1);
         try {
             InputStream in = new BufferedInputStream(connection.getInputStream());
-            for (String first = line(in); !first.isEmpty(); first = line(in)) {
+            for (String first = readLine(in); !first.isEmpty(); first = readLine(in)) {
                 Map<String, String> headers = new HashMap<>();
-                for (String line = line(in); !line.isEmpty(); line = line(in)) {
+                for (String line = readLine(in); !line.isEmpty(); line = readLine(in)) {
                     String[] header = line.split(": ", 2);
                     headers.put(header[0].toLowerCase(Locale.ROOT), header[1]);
                 }
                 byte[] body = in.readNBytes(Integer.parseInt(headers.getOrDefault("content-length", "0")));
                 String[] parts = first.split(" ", 3);
-                asked.add(new Asked(
+                requests.add(new ReceivedRequest(
                         parts[0], parts[1], headers, new String(body, StandardCharsets.UTF_8), connection, closed));
             }
-        } catch (IOException gone) {
+        } catch (IOException disconnected) {
             // Signaled by the latch below.
         }
         closed.countDown();
     }
 
-    private static String line(InputStream in) throws IOException {
+    private static String readLine(InputStream in) throws IOException {
         StringBuilder line = new StringBuilder();
         for (int next = in.read(); next >= 0 && next != '\n'; next = in.read()) {
             line.append((char) next);
@@ -121,7 +121,7 @@ public final class ScriptedServer implements AutoCloseable {
     }
 
     /** A request that is waiting for the test to respond. */
-    public record Asked(
+    public record ReceivedRequest(
             String method,
             String target,
             Map<String, String> headers,
@@ -130,11 +130,11 @@ public final class ScriptedServer implements AutoCloseable {
             CountDownLatch closed) {
 
         /** Responds with an agent's query headers. */
-        public void answer(int status, long index, String text) {
-            answer(status, "X-Consul-Index: " + index + "\r\nX-Consul-KnownLeader: true\r\n", text);
+        public void respond(int status, long index, String text) {
+            respond(status, "X-Consul-Index: " + index + "\r\nX-Consul-KnownLeader: true\r\n", text);
         }
 
-        public void answer(int status, String headers, String text) {
+        public void respond(int status, String headers, String text) {
             int length = text.getBytes(StandardCharsets.UTF_8).length;
             send("HTTP/1.1 " + status + " Status\r\n" + headers + "Content-Length: " + length + "\r\n\r\n" + text);
         }
@@ -143,16 +143,16 @@ public final class ScriptedServer implements AutoCloseable {
         public void send(String raw) {
             try {
                 connection.getOutputStream().write(raw.getBytes(StandardCharsets.UTF_8));
-            } catch (IOException gone) {
-                throw new UncheckedIOException(gone);
+            } catch (IOException disconnected) {
+                throw new UncheckedIOException(disconnected);
             }
         }
 
-        public void hangUp() {
+        public void disconnect() {
             try {
                 connection.close();
-            } catch (IOException gone) {
-                throw new UncheckedIOException(gone);
+            } catch (IOException disconnected) {
+                throw new UncheckedIOException(disconnected);
             }
         }
 

@@ -83,7 +83,7 @@ final class SocketTransportTest {
                         + "0\r\n\r\n",
                 "HTTP/1.0 200\r\nx-consul-index: 7\r\n\r\nhello"
             })
-    void readsBodiesOfAllKinds(String raw) throws IOException {
+    void readsEveryBodyFraming(String raw) throws IOException {
         AgentResponse response = respondWith(raw).join();
         assertThat(response.text()).isEqualTo("hello");
         assertThat(response.header("x-consul-index")).isEqualTo("7");

@@ -112,8 +112,8 @@ final class JsonAdaptersTest {
 
     @Test
     void missingFieldsUseDefaults() {
-        Pool standard = new Pool(4, Duration.ofSeconds(5));
-        assertThat(JsonAdapters.of(Pool.class).read(Map.of("size", "6"), "", standard))
+        Pool defaults = new Pool(4, Duration.ofSeconds(5));
+        assertThat(JsonAdapters.of(Pool.class).read(Map.of("size", "6"), "", defaults))
                 .isEqualTo(new Pool(6, Duration.ofSeconds(5)));
     }
 

@@ -15,7 +15,7 @@ import dev.praetor.client.UnreachableException;
 import dev.praetor.client.UnreadableException;
 import dev.praetor.client.Versioned;
 import dev.praetor.client.http.ClientFixture;
-import dev.praetor.client.http.ScriptedServer.Asked;
+import dev.praetor.client.http.ScriptedServer.ReceivedRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -39,7 +39,7 @@ final class ClientKeysTest {
     private static final Key<Pool> POOL = Key.json("app/pool", Pool.class);
 
     /** The delay between two rounds of a call. */
-    private static final Duration PAUSE = Duration.ofMillis(250);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(250);
 
     private final ClientFixture fixture = new ClientFixture();
     private final Keys keys = fixture.client.keys();
@@ -67,18 +67,18 @@ final class ClientKeysTest {
     @Test
     void readsAValueWithItsIndex() throws InterruptedException {
         CompletableFuture<Versioned<Pool>> read =
-                fixture.calling(() -> keys.read(POOL).orElseThrow());
-        Asked requested = fixture.server.next();
-        assertThat(requested.method() + " " + requested.target()).isEqualTo("GET /v1/kv/app/pool");
-        assertThat(requested.headers()).containsEntry("x-consul-token", "secret");
-        requested.answer(200, 9, "[" + entry("app/pool", "{\"size\":8}", 7) + "]");
+                fixture.callAsync(() -> keys.read(POOL).orElseThrow());
+        ReceivedRequest request = fixture.server.next();
+        assertThat(request.method() + " " + request.target()).isEqualTo("GET /v1/kv/app/pool");
+        assertThat(request.headers()).containsEntry("x-consul-token", "secret");
+        request.respond(200, 9, "[" + entry("app/pool", "{\"size\":8}", 7) + "]");
         assertThat(read.join()).isEqualTo(new Versioned<>(POOL, new Pool(8), 7));
     }
 
     @Test
     void decodeErrorNamesKeyFieldAndValue() throws InterruptedException {
-        CompletableFuture<?> read = fixture.calling(() -> keys.get(POOL));
-        fixture.server.next().answer(200, 9, "[" + entry("app/pool", "{\"size\":\"many\"}", 7) + "]");
+        CompletableFuture<?> read = fixture.callAsync(() -> keys.get(POOL));
+        fixture.server.next().respond(200, 9, "[" + entry("app/pool", "{\"size\":\"many\"}", 7) + "]");
         assertThat(failure(read))
                 .isInstanceOf(UnreadableException.class)
                 .hasMessage("app/pool: size: expected an integer, got \"many\"");
@@ -86,10 +86,10 @@ final class ClientKeysTest {
 
     @Test
     void listReturnsEmptyMapIfNoKeyMatches() throws InterruptedException {
-        CompletableFuture<Map<String, String>> list = fixture.calling(() -> keys.list("a/"));
-        Asked requested = fixture.server.next();
-        assertThat(requested.target()).isEqualTo("/v1/kv/a/?recurse");
-        requested.answer(404, 9, "");
+        CompletableFuture<Map<String, String>> list = fixture.callAsync(() -> keys.list("a/"));
+        ReceivedRequest request = fixture.server.next();
+        assertThat(request.target()).isEqualTo("/v1/kv/a/?recurse");
+        request.respond(404, 9, "");
         assertThat(list.join()).isEmpty();
     }
 
@@ -123,36 +123,36 @@ final class ClientKeysTest {
         "a/.b,/v1/kv/a/.b"
     })
     void keyNamesAreEscaped(String key, String target) throws InterruptedException {
-        CompletableFuture<?> read = fixture.calling(() -> keys.get(key));
-        Asked requested = fixture.server.next();
-        assertThat(requested.target()).isEqualTo(target);
-        requested.answer(404, 9, "");
+        CompletableFuture<?> read = fixture.callAsync(() -> keys.get(key));
+        ReceivedRequest request = fixture.server.next();
+        assertThat(request.target()).isEqualTo(target);
+        request.respond(404, 9, "");
         read.join();
     }
 
     @Test
     void replaceReturnsFalseOnConflict() throws InterruptedException {
         Versioned<Pool> seen = new Versioned<>(POOL, new Pool(8), 7);
-        CompletableFuture<Boolean> replaced = fixture.calling(() -> keys.replace(seen, new Pool(9)));
-        Asked requested = fixture.server.next();
-        assertThat(requested.method() + " " + requested.target() + " " + requested.body())
+        CompletableFuture<Boolean> replaced = fixture.callAsync(() -> keys.replace(seen, new Pool(9)));
+        ReceivedRequest request = fixture.server.next();
+        assertThat(request.method() + " " + request.target() + " " + request.body())
                 .isEqualTo("PUT /v1/kv/app/pool?cas=7 {\"size\":9}");
-        requested.answer(200, 9, "false");
+        request.respond(200, 9, "false");
         assertThat(replaced.join()).isFalse();
     }
 
     @Test
     void updateRetriesOnConflict() throws InterruptedException {
         Key<Integer> visits = Key.json("visits", Integer.class);
-        CompletableFuture<Integer> now = fixture.calling(() -> keys.updateAndGet(visits, 0, count -> count + 1));
-        fixture.server.next().answer(404, 3, "");
-        Asked first = fixture.server.next();
+        CompletableFuture<Integer> now = fixture.callAsync(() -> keys.updateAndGet(visits, 0, count -> count + 1));
+        fixture.server.next().respond(404, 3, "");
+        ReceivedRequest first = fixture.server.next();
         assertThat(first.target() + " " + first.body()).isEqualTo("/v1/kv/visits?cas=0 1");
-        first.answer(200, 4, "false");
-        fixture.server.next().answer(200, 4, "[" + entry("visits", "5", 4) + "]");
-        Asked second = fixture.server.next();
+        first.respond(200, 4, "false");
+        fixture.server.next().respond(200, 4, "[" + entry("visits", "5", 4) + "]");
+        ReceivedRequest second = fixture.server.next();
         assertThat(second.target() + " " + second.body()).isEqualTo("/v1/kv/visits?cas=4 6");
-        second.answer(200, 5, "true");
+        second.respond(200, 5, "true");
         assertThat(now.join()).isEqualTo(6);
     }
 
@@ -163,31 +163,31 @@ final class ClientKeysTest {
             keys.put("a", "b");
             return done.getAndSet(true);
         };
-        CompletableFuture<?> call = fixture.calling(put);
-        fixture.server.next().hangUp();
-        repeated().answer(200, 9, "true");
+        CompletableFuture<?> call = fixture.callAsync(put);
+        fixture.server.next().disconnect();
+        awaitRetry().respond(200, 9, "true");
         call.join();
         assertThat(done).isTrue();
 
-        CompletableFuture<?> lost = fixture.calling(put);
-        fixture.server.next().hangUp();
-        repeated().hangUp();
+        CompletableFuture<?> lost = fixture.callAsync(put);
+        fixture.server.next().disconnect();
+        awaitRetry().disconnect();
         assertThat(failure(lost))
                 .isInstanceOf(UncertainException.class)
                 .hasMessageContaining("PUT /v1/kv/a may have been applied");
     }
 
     /** Advances past the retry delay and returns the retried request. */
-    private Asked repeated() throws InterruptedException {
-        await().atMost(Duration.ofSeconds(60)).until(() -> fixture.thread.isDueWithin(PAUSE));
-        fixture.thread.push(PAUSE);
+    private ReceivedRequest awaitRetry() throws InterruptedException {
+        await().atMost(Duration.ofSeconds(60)).until(() -> fixture.thread.isDueWithin(RETRY_DELAY));
+        fixture.thread.advance(RETRY_DELAY);
         return fixture.server.next();
     }
 
     @Test
     void conditionalWriteIsNotRetriedIfResponseIsLost() throws InterruptedException {
-        CompletableFuture<Boolean> call = fixture.calling(() -> keys.putIfAbsent(POOL, new Pool(1)));
-        fixture.server.next().hangUp();
+        CompletableFuture<Boolean> call = fixture.callAsync(() -> keys.putIfAbsent(POOL, new Pool(1)));
+        fixture.server.next().disconnect();
         assertThat(failure(call))
                 .isInstanceOf(UncertainException.class)
                 .hasMessageEndingWith("Read the key before retrying.");
@@ -196,10 +196,10 @@ final class ClientKeysTest {
     @Test
     void timeoutErrorNamesUnreachableAgent() {
         fixture.server.close();
-        CompletableFuture<?> call = fixture.calling(() -> keys.get("a"));
+        CompletableFuture<?> call = fixture.callAsync(() -> keys.get("a"));
         await().atMost(Duration.ofSeconds(60)).until(() -> {
-            if (fixture.thread.isDueWithin(PAUSE)) {
-                fixture.thread.push(PAUSE);
+            if (fixture.thread.isDueWithin(RETRY_DELAY)) {
+                fixture.thread.advance(RETRY_DELAY);
             }
             return call.isDone();
         });
@@ -212,16 +212,16 @@ final class ClientKeysTest {
     /** The retry cannot connect, but the first attempt may have been applied. */
     @Test
     void putIsUncertainIfAgentStopsBeforeResponding() throws InterruptedException {
-        CompletableFuture<?> call = fixture.calling(() -> {
+        CompletableFuture<?> call = fixture.callAsync(() -> {
             keys.put("a", "b");
             return true;
         });
-        Asked first = fixture.server.next();
+        ReceivedRequest first = fixture.server.next();
         fixture.server.close();
         first.awaitClosed();
         await().atMost(Duration.ofSeconds(60)).until(() -> {
-            if (fixture.thread.isDueWithin(PAUSE)) {
-                fixture.thread.push(PAUSE);
+            if (fixture.thread.isDueWithin(RETRY_DELAY)) {
+                fixture.thread.advance(RETRY_DELAY);
             }
             return call.isDone();
         });
@@ -230,8 +230,8 @@ final class ClientKeysTest {
 
     @Test
     void permissionErrorSuggestsAToken() throws InterruptedException {
-        CompletableFuture<?> call = fixture.calling(() -> keys.get("a"));
-        fixture.server.next().answer(403, "", "Permission denied\n");
+        CompletableFuture<?> call = fixture.callAsync(() -> keys.get("a"));
+        fixture.server.next().respond(403, "", "Permission denied\n");
         assertThat(failure(call))
                 .isInstanceOf(RefusedException.class)
                 .hasMessage("GET /v1/kv/a returned 403: Permission denied. Use an ACL token with the required"
@@ -241,7 +241,7 @@ final class ClientKeysTest {
     @Test
     void transactionErrorNamesFailedOperations() throws InterruptedException {
         Versioned<Pool> seen = new Versioned<>(POOL, new Pool(8), 7);
-        CompletableFuture<?> call = fixture.calling(() -> {
+        CompletableFuture<?> call = fixture.callAsync(() -> {
             fixture.client
                     .transaction()
                     .put("a", "b")
@@ -250,15 +250,15 @@ final class ClientKeysTest {
                     .commit();
             return true;
         });
-        Asked requested = fixture.server.next();
-        assertThat(requested.body())
+        ReceivedRequest request = fixture.server.next();
+        assertThat(request.body())
                 .contains(
                         "\"Verb\":\"set\"",
                         "\"Value\":\"Yg==\"",
                         "\"Verb\":\"check-index\"",
                         "\"Index\":7",
                         "\"Verb\":\"delete\"");
-        requested.answer(
+        request.respond(
                 409, "", "{\"Results\":null,\"Errors\":[{\"OpIndex\":1,\"What\":\"current modify index is 8\"}]}");
         assertThat(failure(call))
                 .isInstanceOf(RefusedException.class)
@@ -269,43 +269,43 @@ final class ClientKeysTest {
     @Test
     @DisplayName("Cancelling the future of async closes its connection")
     void cancellingTheFutureClosesItsConnection() throws InterruptedException {
-        CompletableFuture<?> call = fixture.calling(() -> keys.get("a"));
-        Asked requested = fixture.server.next();
+        CompletableFuture<?> call = fixture.callAsync(() -> keys.get("a"));
+        ReceivedRequest request = fixture.server.next();
         call.cancel(true);
-        requested.awaitClosed();
+        request.awaitClosed();
     }
 
     @Test
     @DisplayName("client.datacenter(\"dc2\").keys() targets dc2; the token is not in URLs or toString")
     void datacenterViewAddsDcParameterAndHidesToken() throws InterruptedException {
         CompletableFuture<?> call =
-                fixture.calling(() -> fixture.client.datacenter("dc2").keys().get("a"));
-        Asked requested = fixture.server.next();
-        assertThat(requested.target()).isEqualTo("/v1/kv/a?dc=dc2");
-        requested.answer(404, 9, "");
+                fixture.callAsync(() -> fixture.client.datacenter("dc2").keys().get("a"));
+        ReceivedRequest request = fixture.server.next();
+        assertThat(request.target()).isEqualTo("/v1/kv/a?dc=dc2");
+        request.respond(404, 9, "");
         call.join();
         assertThat(fixture.client.toString()).contains(fixture.server.url()).doesNotContain("secret");
     }
 
     @Test
     void consecutiveCallsReuseConnection() throws InterruptedException {
-        CompletableFuture<?> first = fixture.calling(() -> keys.get("a"));
-        Asked one = fixture.server.next();
-        one.answer(404, 9, "");
+        CompletableFuture<?> first = fixture.callAsync(() -> keys.get("a"));
+        ReceivedRequest one = fixture.server.next();
+        one.respond(404, 9, "");
         first.join();
-        CompletableFuture<?> second = fixture.calling(() -> keys.get("a"));
-        Asked other = fixture.server.next();
-        other.answer(404, 9, "");
+        CompletableFuture<?> second = fixture.callAsync(() -> keys.get("a"));
+        ReceivedRequest other = fixture.server.next();
+        other.respond(404, 9, "");
         second.join();
         assertThat(other.connection()).isSameAs(one.connection());
     }
 
     @Test
     void closingClientAbortsPendingCalls() throws InterruptedException {
-        CompletableFuture<?> call = fixture.calling(() -> keys.get("a"));
-        Asked requested = fixture.server.next();
+        CompletableFuture<?> call = fixture.callAsync(() -> keys.get("a"));
+        ReceivedRequest request = fixture.server.next();
         fixture.client.close();
-        requested.awaitClosed();
+        request.awaitClosed();
         assertThat(failure(call)).isInstanceOf(EndedException.class);
         assertThatExceptionOfType(EndedException.class).isThrownBy(() -> keys.get("a"));
     }

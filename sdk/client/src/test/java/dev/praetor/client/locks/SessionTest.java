@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.praetor.client.HeldLock;
 import dev.praetor.client.http.ClientFixture;
-import dev.praetor.client.http.ScriptedServer.Asked;
+import dev.praetor.client.http.ScriptedServer.ReceivedRequest;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -25,23 +25,23 @@ final class SessionTest {
         fixture.close();
     }
 
-    private HeldLock acquired() throws InterruptedException {
+    private HeldLock acquireLock() throws InterruptedException {
         CompletableFuture<HeldLock> acquired =
-                fixture.calling(() -> fixture.client.locks().acquire("job"));
+                fixture.callAsync(() -> fixture.client.locks().acquire("job"));
         grant();
         return acquired.join();
     }
 
     /** Responds to the session creation and grants the lock. */
     private void grant() throws InterruptedException {
-        Asked session = fixture.server.next();
+        ReceivedRequest session = fixture.server.next();
         assertThat(session.method() + " " + session.target()).isEqualTo("PUT /v1/session/create");
-        session.answer(200, "", "{\"ID\":\"s1\"}");
-        Asked lock = fixture.server.next();
+        session.respond(200, "", "{\"ID\":\"s1\"}");
+        ReceivedRequest lock = fixture.server.next();
         assertThat(lock.target() + " " + lock.body())
                 .startsWith("/v1/txn ")
                 .contains("\"Verb\":\"lock\"", "\"Session\":\"s1\"");
-        lock.answer(
+        lock.respond(
                 200,
                 "",
                 "{\"Results\":[{\"KV\":{\"LockIndex\":1,\"Key\":\"job\",\"Value\":null,\"ModifyIndex\":42}}],\"Errors\":null}");
@@ -49,41 +49,41 @@ final class SessionTest {
 
     @Test
     void lockExpiresFifteenSecondsAfterLastRenewal() throws InterruptedException {
-        HeldLock lock = acquired();
+        HeldLock lock = acquireLock();
         CountDownLatch lost = new CountDownLatch(1);
         lock.onLost(lost::countDown);
         assertThat(lock.fence()).isEqualTo(42);
-        fixture.thread.push(Duration.ofSeconds(5));
-        Asked renewal = fixture.server.next();
+        fixture.thread.advance(Duration.ofSeconds(5));
+        ReceivedRequest renewal = fixture.server.next();
         assertThat(renewal.target()).isEqualTo("/v1/session/renew/s1");
         // The response takes 4 seconds, which do not extend the session.
-        fixture.thread.push(Duration.ofSeconds(4));
-        renewal.answer(200, "", "[]");
-        Asked silent = nextRenewal();
-        fixture.thread.push(Duration.ofSeconds(5));
-        silent.awaitClosed();
+        fixture.thread.advance(Duration.ofSeconds(4));
+        renewal.respond(200, "", "[]");
+        ReceivedRequest unanswered = nextRenewal();
+        fixture.thread.advance(Duration.ofSeconds(5));
+        unanswered.awaitClosed();
         assertThat(lock.isHeld()).isTrue();
-        fixture.thread.push(Duration.ofSeconds(1));
+        fixture.thread.advance(Duration.ofSeconds(1));
         assertThat(lock.isHeld()).isFalse();
         assertThat(lost.await(60, TimeUnit.SECONDS)).isTrue();
     }
 
     /** Waits until the previous renewal has completed and returns the next one. */
-    private Asked nextRenewal() throws InterruptedException {
+    private ReceivedRequest nextRenewal() throws InterruptedException {
         // A timer that is due sooner is the previous renewal's timeout.
         await().until(() -> fixture.thread.isDueWithin(Duration.ofSeconds(5))
                 && !fixture.thread.isDueWithin(Duration.ofSeconds(4)));
-        fixture.thread.push(Duration.ofSeconds(5));
+        fixture.thread.advance(Duration.ofSeconds(5));
         return fixture.server.next();
     }
 
     @Test
     void lockIsLostImmediatelyIfSessionIsNotFound() throws InterruptedException {
-        HeldLock lock = acquired();
+        HeldLock lock = acquireLock();
         CountDownLatch lost = new CountDownLatch(1);
         lock.onLost(lost::countDown);
-        fixture.thread.push(Duration.ofSeconds(5));
-        fixture.server.next().answer(404, "", "Session id 's1' not found");
+        fixture.thread.advance(Duration.ofSeconds(5));
+        fixture.server.next().respond(404, "", "Session id 's1' not found");
         assertThat(lost.await(60, TimeUnit.SECONDS)).isTrue();
         assertThat(lock.isHeld()).isFalse();
     }
@@ -101,13 +101,13 @@ final class SessionTest {
         });
         grant();
         assertThat(notified.poll(60, TimeUnit.SECONDS)).isEqualTo("leads");
-        fixture.thread.push(Duration.ofSeconds(5));
-        fixture.server.next().answer(404, "", "Session id 's1' not found");
+        fixture.thread.advance(Duration.ofSeconds(5));
+        fixture.server.next().respond(404, "", "Session id 's1' not found");
         assertThat(notified.poll(60, TimeUnit.SECONDS)).isEqualTo("held: false");
-        Asked release = fixture.server.next();
+        ReceivedRequest release = fixture.server.next();
         assertThat(release.target()).isEqualTo("/v1/kv/job?release=s1");
-        release.answer(200, "", "false");
-        fixture.server.next().answer(200, "", "true");
+        release.respond(200, "", "false");
+        fixture.server.next().respond(200, "", "true");
         grant();
         assertThat(notified.poll(60, TimeUnit.SECONDS)).isEqualTo("leads");
         fixture.server.close();

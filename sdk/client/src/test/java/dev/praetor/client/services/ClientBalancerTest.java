@@ -11,7 +11,7 @@ import dev.praetor.client.Instance;
 import dev.praetor.client.NoInstanceException;
 import dev.praetor.client.Pick;
 import dev.praetor.client.http.ClientFixture;
-import dev.praetor.client.http.ScriptedServer.Asked;
+import dev.praetor.client.http.ScriptedServer.ReceivedRequest;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 /** Tests a balancer together with its watch. */
 final class ClientBalancerTest {
 
-    private static final String ONE = entry("a", "10.0.0.1");
-    private static final String OTHER = entry("b", "10.0.0.2");
+    private static final String ENTRY_A = entry("a", "10.0.0.1");
+    private static final String ENTRY_B = entry("b", "10.0.0.2");
 
     private final ClientFixture fixture = new ClientFixture();
     private final Balancer orders = fixture.client.services().balancer("orders", Balancing.LEAST_IN_FLIGHT);
@@ -44,19 +44,19 @@ final class ClientBalancerTest {
     @Test
     @DisplayName("1,000 picks cost two requests")
     void thousandPicksCostTwoRequests() throws InterruptedException {
-        Asked first = fixture.server.next();
+        ReceivedRequest first = fixture.server.next();
         assertThat(first.target()).isEqualTo("/v1/health/service/orders?passing");
-        first.answer(200, 7, "[" + ONE + "," + OTHER + "]");
+        first.respond(200, 7, "[" + ENTRY_A + "," + ENTRY_B + "]");
         for (int i = 0; i < 1_000; i++) {
             try (Pick pick = orders.pick()) {
                 assertThat(pick.uri("/orders/7").toString()).matches("http://10\\.0\\.0\\.[12]:80/orders/7");
             }
         }
-        Asked second = fixture.server.next();
+        ReceivedRequest second = fixture.server.next();
         assertThat(second.target()).isEqualTo("/v1/health/service/orders?passing&index=7&wait=60s");
         // The next request must follow from this response. The picks must not have sent one.
-        second.answer(200, 8, "[" + OTHER + "]");
-        fixture.thread.push(Duration.ofSeconds(1));
+        second.respond(200, 8, "[" + ENTRY_B + "]");
+        fixture.thread.advance(Duration.ofSeconds(1));
         assertThat(fixture.server.next().target()).endsWith("index=8&wait=60s");
         assertThat(orders.next().host()).isEqualTo("10.0.0.2");
     }
@@ -64,7 +64,7 @@ final class ClientBalancerTest {
     @Test
     @DisplayName("The in-flight count returns to 0 after success, exception, cancellation and timeout")
     void inFlightCountIsReleasedOnEveryOutcome() throws InterruptedException {
-        fixture.server.next().answer(200, 7, "[" + ONE + "," + OTHER + "]");
+        fixture.server.next().respond(200, 7, "[" + ENTRY_A + "," + ENTRY_B + "]");
         CompletableFuture<String> held = new CompletableFuture<>();
         Instance[] busy = new Instance[1];
         var unused = orders.call(instance -> {
@@ -98,7 +98,7 @@ final class ClientBalancerTest {
 
     @Test
     void skipsInstanceThatRefusesConnections() throws InterruptedException {
-        fixture.server.next().answer(200, 7, "[" + ONE + "," + OTHER + "]");
+        fixture.server.next().respond(200, 7, "[" + ENTRY_A + "," + ENTRY_B + "]");
         Instance[] refused = new Instance[1];
         CompletableFuture<String> call = orders.call(instance -> {
             refused[0] = instance;
@@ -112,20 +112,20 @@ final class ClientBalancerTest {
 
     @Test
     void usesFallbackIfNoInstanceIsKnown() throws InterruptedException {
-        Balancer safe = orders.orElse(Instance.at("orders.internal", 8080));
-        fixture.server.next().answer(200, 7, "[]");
-        assertThat(safe.next().host()).isEqualTo("orders.internal");
+        Balancer withFallback = orders.orElse(Instance.at("orders.internal", 8080));
+        fixture.server.next().respond(200, 7, "[]");
+        assertThat(withFallback.next().host()).isEqualTo("orders.internal");
     }
 
     @Test
     void noInstanceErrorListsRegisteredServices() throws InterruptedException {
-        fixture.server.next().answer(200, 7, "[]");
-        CompletableFuture<Instance> next = fixture.calling(orders::next);
-        Asked requested = fixture.server.next();
-        while (!requested.target().equals("/v1/catalog/services")) {
-            requested = fixture.server.next();
+        fixture.server.next().respond(200, 7, "[]");
+        CompletableFuture<Instance> next = fixture.callAsync(orders::next);
+        ReceivedRequest request = fixture.server.next();
+        while (!request.target().equals("/v1/catalog/services")) {
+            request = fixture.server.next();
         }
-        requested.answer(200, 7, "{\"consul\":[],\"order\":[]}");
+        request.respond(200, 7, "{\"consul\":[],\"order\":[]}");
         assertThat(next)
                 .failsWithin(Duration.ofSeconds(60))
                 .withThrowableThat()
@@ -137,15 +137,15 @@ final class ClientBalancerTest {
 
     @Test
     void firstPickWaitsAtMostOneCallTimeout() throws InterruptedException {
-        Asked silent = fixture.server.next();
-        CompletableFuture<Instance> next = fixture.calling(orders::next);
-        fixture.thread.push(Duration.ofSeconds(6));
+        ReceivedRequest unanswered = fixture.server.next();
+        CompletableFuture<Instance> next = fixture.callAsync(orders::next);
+        fixture.thread.advance(Duration.ofSeconds(6));
         assertThat(next)
                 .failsWithin(Duration.ofSeconds(60))
                 .withThrowableThat()
                 .withCauseInstanceOf(NoInstanceException.class)
                 .withMessageContaining("The cluster is unreachable. Use orElse");
-        silent.awaitClosed();
+        unanswered.awaitClosed();
         assertThatExceptionOfType(NoInstanceException.class).isThrownBy(orders::next);
     }
 }

@@ -11,7 +11,7 @@ import dev.praetor.client.Service;
 import dev.praetor.client.core.ClientBuilder;
 import dev.praetor.client.http.ClientFixture;
 import dev.praetor.client.http.ScriptedServer;
-import dev.praetor.client.http.ScriptedServer.Asked;
+import dev.praetor.client.http.ScriptedServer.ReceivedRequest;
 import dev.praetor.client.time.ManualClientThread;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -29,22 +29,22 @@ final class ClientRegistrationTest {
     }
 
     private CompletableFuture<Registration> register(Service service) {
-        return fixture.calling(() -> fixture.client.services().register(service));
+        return fixture.callAsync(() -> fixture.client.services().register(service));
     }
 
     @Test
     void defaultHeartbeatCheckStartsPassing() throws InterruptedException {
         CompletableFuture<Registration> registered =
                 register(Service.named("worker").id("w1").tag("v2").meta("a", "b"));
-        Asked requested = fixture.server.next();
-        assertThat(requested.method() + " " + requested.target())
+        ReceivedRequest request = fixture.server.next();
+        assertThat(request.method() + " " + request.target())
                 .isEqualTo("PUT /v1/agent/service/register?replace-existing-checks=true");
-        assertThat(requested.body())
+        assertThat(request.body())
                 .isEqualTo(
                         "{\"ID\":\"w1\",\"Name\":\"worker\",\"Port\":0,\"Address\":\"\",\"Tags\":[\"v2\"],\"Meta\":{\"a\":\"b\"},"
                             + "\"Checks\":[{\"CheckID\":\"service:w1:0\",\"Name\":\"heartbeat\",\"DeregisterCriticalServiceAfter\":\"1m\","
                             + "\"TTL\":\"12s\",\"Status\":\"passing\"}]}");
-        requested.answer(200, "", "");
+        request.respond(200, "", "");
         assertThat(registered.join().id()).isEqualTo("w1");
     }
 
@@ -63,31 +63,31 @@ final class ClientRegistrationTest {
     void lostServiceIsReregisteredAsPassing() throws InterruptedException {
         CompletableFuture<Registration> registered =
                 register(Service.named("web").id("w1").port(80).check(Check.http("/")));
-        fixture.server.next().answer(200, "", "");
+        fixture.server.next().respond(200, "", "");
         registered.join();
-        Asked look = fixture.server.next();
-        assertThat(look.target()).isEqualTo("/v1/agent/service/w1");
-        look.answer(200, "X-Consul-ContentHash: abc\r\n", "{}");
-        Asked waiting = fixture.server.next();
-        assertThat(waiting.target()).isEqualTo("/v1/agent/service/w1?hash=abc&wait=60s");
-        waiting.answer(404, "", "unknown service ID: w1");
-        Asked again = fixture.server.next();
-        if (again.method().equals("GET")) {
+        ReceivedRequest query = fixture.server.next();
+        assertThat(query.target()).isEqualTo("/v1/agent/service/w1");
+        query.respond(200, "X-Consul-ContentHash: abc\r\n", "{}");
+        ReceivedRequest blockingQuery = fixture.server.next();
+        assertThat(blockingQuery.target()).isEqualTo("/v1/agent/service/w1?hash=abc&wait=60s");
+        blockingQuery.respond(404, "", "unknown service ID: w1");
+        ReceivedRequest reregistration = fixture.server.next();
+        if (reregistration.method().equals("GET")) {
             // The watch loop keeps polling in the meantime.
-            again = fixture.server.next();
+            reregistration = fixture.server.next();
         }
-        assertThat(again.method()).isEqualTo("PUT");
-        assertThat(again.body()).contains("\"Status\":\"passing\"");
+        assertThat(reregistration.method()).isEqualTo("PUT");
+        assertThat(reregistration.body()).contains("\"Status\":\"passing\"");
     }
 
     @Test
     void rejectedRegistrationThrowsAgentMessage() throws InterruptedException {
         CompletableFuture<Registration> registered = register(Service.named("web"));
-        fixture.server.next().answer(400, "", "Invalid service address");
+        fixture.server.next().respond(400, "", "Invalid service address");
         // The client deregisters the service in case the agent has an older one with that ID.
-        Asked back = fixture.server.next();
-        assertThat(back.target()).startsWith("/v1/agent/service/deregister/web-");
-        back.answer(404, "", "Unknown service");
+        ReceivedRequest deregistration = fixture.server.next();
+        assertThat(deregistration.target()).startsWith("/v1/agent/service/deregister/web-");
+        deregistration.respond(404, "", "Unknown service");
         assertThat(registered)
                 .failsWithin(Duration.ofSeconds(60))
                 .withThrowableThat()
@@ -101,12 +101,12 @@ final class ClientRegistrationTest {
         CompletableFuture<Registration> registered = register(Service.named("worker")
                 .id("w1")
                 .check(Check.heartbeat(() -> healthy[0]).every(Duration.ofSeconds(5))));
-        fixture.server.next().answer(200, "", "");
+        fixture.server.next().respond(200, "", "");
         registered.join();
-        fixture.server.next().answer(200, "X-Consul-ContentHash: abc\r\n", "{}");
+        fixture.server.next().respond(200, "X-Consul-ContentHash: abc\r\n", "{}");
         assertThat(fixture.server.next().target()).contains("hash=abc");
         healthy[0] = false;
-        fixture.thread.push(Duration.ofSeconds(5));
+        fixture.thread.advance(Duration.ofSeconds(5));
         assertThat(fixture.server.next().target()).isEqualTo("/v1/agent/check/fail/service%3Aw1%3A0");
     }
 
@@ -117,39 +117,39 @@ final class ClientRegistrationTest {
             PraetorClient client = new ClientBuilder()
                     .addresses(fixture.server.url(), other.url())
                     .build(thread, () -> {});
-            CompletableFuture<Registration> registered = fixture.calling(
+            CompletableFuture<Registration> registered = fixture.callAsync(
                     () -> client.services().register(Service.named("web").id("w1")));
-            fixture.server.next().answer(200, "", "");
+            fixture.server.next().respond(200, "", "");
             registered.join();
-            Asked look = fixture.server.next();
+            ReceivedRequest query = fixture.server.next();
             fixture.server.close();
-            look.awaitClosed();
+            query.awaitClosed();
 
-            Asked moved = whileTimePasses(other);
+            ReceivedRequest moved = advanceUntilRequest(other);
             assertThat(thread.nanoTime())
                     .isGreaterThanOrEqualTo(Duration.ofSeconds(30).toNanos());
             assertThat(moved.body()).contains("\"ID\":\"w1\"", "\"Status\":\"passing\"");
-            moved.answer(200, "", "");
-            other.next().answer(200, "X-Consul-ContentHash: abc\r\n", "{}");
+            moved.respond(200, "", "");
+            other.next().respond(200, "X-Consul-ContentHash: abc\r\n", "{}");
 
             fixture.server.restart();
-            Asked requested = whileTimePasses(fixture.server);
-            while (requested.target().startsWith("/v1/agent/check/pass/")) {
+            ReceivedRequest request = advanceUntilRequest(fixture.server);
+            while (request.target().startsWith("/v1/agent/check/pass/")) {
                 // A heartbeat that was already in flight.
-                requested.answer(200, "", "");
-                requested = whileTimePasses(fixture.server);
+                request.respond(200, "", "");
+                request = advanceUntilRequest(fixture.server);
             }
-            assertThat(requested.target()).isEqualTo("/v1/agent/service/deregister/w1");
+            assertThat(request.target()).isEqualTo("/v1/agent/service/deregister/w1");
         }
     }
 
     /** Advances the clock until the server receives a request, slowly enough that requests do not time out. */
-    private Asked whileTimePasses(ScriptedServer server) throws InterruptedException {
+    private ReceivedRequest advanceUntilRequest(ScriptedServer server) throws InterruptedException {
         await().pollInterval(Duration.ofMillis(5))
                 .atMost(Duration.ofSeconds(60))
                 .until(() -> {
-                    fixture.thread.push(Duration.ofMillis(100));
-                    return server.isAsked();
+                    fixture.thread.advance(Duration.ofMillis(100));
+                    return server.hasRequest();
                 });
         return server.next();
     }
@@ -158,14 +158,14 @@ final class ClientRegistrationTest {
     void closingTheClientDeregisters() throws InterruptedException {
         CompletableFuture<Registration> registered =
                 register(Service.named("worker").id("w1"));
-        fixture.server.next().answer(200, "", "");
+        fixture.server.next().respond(200, "", "");
         registered.join();
         fixture.server.next();
         Thread closing = new Thread(fixture.client::close);
         closing.start();
-        Asked last = fixture.server.next();
+        ReceivedRequest last = fixture.server.next();
         assertThat(last.method() + " " + last.target()).isEqualTo("PUT /v1/agent/service/deregister/w1");
-        last.answer(200, "", "");
+        last.respond(200, "", "");
         closing.join();
     }
 }

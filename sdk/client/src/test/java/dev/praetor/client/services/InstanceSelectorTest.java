@@ -25,14 +25,14 @@ final class InstanceSelectorTest {
 
     private long now;
 
-    private InstanceSelector loads(Balancing strategy) {
+    private InstanceSelector newSelector(Balancing strategy) {
         return new InstanceSelector(strategy, () -> now);
     }
 
-    private static Map<Instance, Integer> counts(InstanceSelector loads, int picks) {
+    private static Map<Instance, Integer> counts(InstanceSelector selector, int picks) {
         Map<Instance, Integer> counts = new HashMap<>();
         for (int i = 0; i < picks; i++) {
-            counts.merge(loads.choose(ALL).instance(), 1, Integer::sum);
+            counts.merge(selector.choose(ALL).instance(), 1, Integer::sum);
         }
         return counts;
     }
@@ -40,14 +40,15 @@ final class InstanceSelectorTest {
     @Test
     @DisplayName("30,000 picks over 3 instances: 10,000 each with round robin")
     void roundRobinIsExactlyEven() {
-        assertThat(counts(loads(Balancing.ROUND_ROBIN), 30_000)).isEqualTo(Map.of(A, 10_000, B, 10_000, C, 10_000));
+        assertThat(counts(newSelector(Balancing.ROUND_ROBIN), 30_000))
+                .isEqualTo(Map.of(A, 10_000, B, 10_000, C, 10_000));
     }
 
     @Test
     @DisplayName("30,000 picks over 3 instances: within 4% with random balancing")
     void randomIsRoughlyEven() {
         // Four standard deviations are 330 picks.
-        assertThat(counts(loads(Balancing.RANDOM), 30_000).values())
+        assertThat(counts(newSelector(Balancing.RANDOM), 30_000).values())
                 .hasSize(3)
                 .allSatisfy(count -> assertThat(count).isCloseTo(10_000, within(400)));
     }
@@ -55,10 +56,10 @@ final class InstanceSelectorTest {
     @Test
     void randomIsProportionalToWeights() {
         Instance heavy = new Instance("d", "d", 1, Set.of(), Map.of(), 9);
-        InstanceSelector loads = loads(Balancing.RANDOM);
+        InstanceSelector selector = newSelector(Balancing.RANDOM);
         int heavyPicks = 0;
         for (int i = 0; i < 10_000; i++) {
-            heavyPicks += loads.choose(List.of(A, heavy)).instance().equals(heavy) ? 1 : 0;
+            heavyPicks += selector.choose(List.of(A, heavy)).instance().equals(heavy) ? 1 : 0;
         }
         assertThat(heavyPicks).isCloseTo(9_000, within(150));
     }
@@ -66,10 +67,10 @@ final class InstanceSelectorTest {
     @Test
     @DisplayName("Least in flight gives an instance that hangs at most 2 of 100 calls")
     void leastInFlightAvoidsHungInstance() {
-        InstanceSelector loads = loads(Balancing.LEAST_IN_FLIGHT);
+        InstanceSelector selector = newSelector(Balancing.LEAST_IN_FLIGHT);
         List<Pick> hanging = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
-            Pick pick = loads.choose(ALL).pick();
+            Pick pick = selector.choose(ALL).pick();
             if (pick.instance().equals(B)) {
                 hanging.add(pick);
             } else {
@@ -82,30 +83,30 @@ final class InstanceSelectorTest {
     @Test
     @DisplayName("An instance that left and returned starts at 0")
     void returningInstanceStartsAtZero() {
-        InstanceSelector loads = loads(Balancing.LEAST_IN_FLIGHT);
-        loads.choose(List.of(A)).pick();
+        InstanceSelector selector = newSelector(Balancing.LEAST_IN_FLIGHT);
+        selector.choose(List.of(A)).pick();
         Instance tagged = new Instance(A.id(), A.host(), A.port(), Set.of("v2"), Map.of(), 1);
-        assertThat(loads.choose(List.of(tagged)).count().inFlight())
+        assertThat(selector.choose(List.of(tagged)).stats().inFlight())
                 .as("with another tag")
                 .isEqualTo(1);
-        loads.choose(List.of(B));
-        assertThat(loads.choose(List.of(A)).count().inFlight()).isZero();
+        selector.choose(List.of(B));
+        assertThat(selector.choose(List.of(A)).stats().inFlight()).isZero();
     }
 
     @Test
     void unreachableInstanceIsSkippedUnlessAllAre() {
-        InstanceSelector loads = loads(Balancing.ROUND_ROBIN);
-        loads.choose(List.of(A, B)).pick().unreachable();
-        assertThat(loads.choose(List.of(A, B)).instance()).isEqualTo(B);
-        assertThat(loads.choose(List.of(A, B)).instance()).isEqualTo(B);
-        loads.choose(List.of(A, B)).pick().unreachable();
-        assertThat(both(loads)).containsExactlyInAnyOrder(A, B);
+        InstanceSelector selector = newSelector(Balancing.ROUND_ROBIN);
+        selector.choose(List.of(A, B)).pick().unreachable();
+        assertThat(selector.choose(List.of(A, B)).instance()).isEqualTo(B);
+        assertThat(selector.choose(List.of(A, B)).instance()).isEqualTo(B);
+        selector.choose(List.of(A, B)).pick().unreachable();
+        assertThat(chooseTwice(selector)).containsExactlyInAnyOrder(A, B);
         now += TimeUnit.SECONDS.toNanos(10);
-        assertThat(both(loads)).containsExactlyInAnyOrder(A, B);
+        assertThat(chooseTwice(selector)).containsExactlyInAnyOrder(A, B);
     }
 
-    private static List<Instance> both(InstanceSelector loads) {
-        Instance first = loads.choose(List.of(A, B)).instance();
-        return List.of(first, loads.choose(List.of(A, B)).instance());
+    private static List<Instance> chooseTwice(InstanceSelector selector) {
+        Instance first = selector.choose(List.of(A, B)).instance();
+        return List.of(first, selector.choose(List.of(A, B)).instance());
     }
 }

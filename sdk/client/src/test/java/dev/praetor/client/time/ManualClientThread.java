@@ -19,14 +19,14 @@ public final class ManualClientThread implements ClientThread, AutoCloseable {
             new LinkedBlockingQueue<>(),
             new DaemonThreadFactory("pushed"),
             new ThreadPoolExecutor.DiscardPolicy());
-    private final PriorityBlockingQueue<Due> waiting = new PriorityBlockingQueue<>();
+    private final PriorityBlockingQueue<ScheduledTask> timers = new PriorityBlockingQueue<>();
     private final AtomicLong order = new AtomicLong();
     private final AtomicInteger tasks = new AtomicInteger();
     private volatile long now;
 
-    private record Due(long at, long order, Runnable task) implements Comparable<Due> {
+    private record ScheduledTask(long at, long order, Runnable task) implements Comparable<ScheduledTask> {
         @Override
-        public int compareTo(Due other) {
+        public int compareTo(ScheduledTask other) {
             return at == other.at ? Long.compare(order, other.order) : Long.compare(at, other.at);
         }
     }
@@ -54,17 +54,17 @@ public final class ManualClientThread implements ClientThread, AutoCloseable {
             execute(task);
             return () -> {};
         }
-        Due due = new Due(now + delay.toNanos(), order.incrementAndGet(), task);
-        waiting.add(due);
-        return () -> waiting.remove(due);
+        ScheduledTask timer = new ScheduledTask(now + delay.toNanos(), order.incrementAndGet(), task);
+        timers.add(timer);
+        return () -> timers.remove(timer);
     }
 
     /** Advances the clock. Returns once all due tasks, and the tasks they submit, have run. */
-    public void push(Duration time) {
+    public void advance(Duration time) {
         long end = now + time.toNanos();
         settle();
-        for (Due next = waiting.peek(); next != null && next.at <= end; next = waiting.peek()) {
-            if (waiting.remove(next)) {
+        for (ScheduledTask next = timers.peek(); next != null && next.at <= end; next = timers.peek()) {
+            if (timers.remove(next)) {
                 now = Math.max(now, next.at);
                 execute(next.task);
                 settle();
@@ -75,7 +75,7 @@ public final class ManualClientThread implements ClientThread, AutoCloseable {
 
     /** Returns whether a timer is due within the given time. */
     public boolean isDueWithin(Duration time) {
-        Due next = waiting.peek();
+        ScheduledTask next = timers.peek();
         return next != null && next.at - now <= time.toNanos();
     }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class PemKeyTest {
 
     /** The offset of the PKCS #1 key inside the JDK's PKCS #8 encoding. */
-    private static final int RSA_BEGINS = 26;
+    private static final int PKCS1_OFFSET = 26;
 
     @TempDir
     private Path directory;
@@ -30,7 +30,7 @@ final class PemKeyTest {
     private Path file;
 
     @BeforeEach
-    void name() {
+    void chooseFile() {
         file = directory.resolve("key.pem");
     }
 
@@ -47,7 +47,7 @@ final class PemKeyTest {
                 .getEncoded();
         write("PRIVATE KEY", key);
         assertThat(PemKey.read(file, "RSA").getEncoded()).isEqualTo(key);
-        write("RSA PRIVATE KEY", Arrays.copyOfRange(key, RSA_BEGINS, key.length));
+        write("RSA PRIVATE KEY", Arrays.copyOfRange(key, PKCS1_OFFSET, key.length));
         assertThat(PemKey.read(file, "RSA").getEncoded()).isEqualTo(key);
     }
 

@@ -17,19 +17,19 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the expiry of last-known data, using a manual clock. */
 final class LastKnownTest {
 
-    private static final WatchQuery COLOUR = new WatchQuery("/v1/kv/colour", WatchQuery.Mark.INDEX);
-    private static final WatchQuery SHAPE = new WatchQuery("/v1/kv/shape", WatchQuery.Mark.INDEX);
+    private static final WatchQuery COLOUR = new WatchQuery("/v1/kv/colour", WatchQuery.CursorType.INDEX);
+    private static final WatchQuery SHAPE = new WatchQuery("/v1/kv/shape", WatchQuery.CursorType.INDEX);
 
     @TempDir
     private Path directory;
 
     private final ManualClientThread thread = new ManualClientThread();
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
-    private LastKnown known;
+    private LastKnown lastKnown;
 
     @BeforeEach
     void startApplication() {
-        known = new LastKnown(directory, thread, Runnable::run, () -> now);
+        lastKnown = new LastKnown(directory, thread, Runnable::run, () -> now);
     }
 
     @AfterEach
@@ -38,50 +38,50 @@ final class LastKnownTest {
     }
 
     private void respond(WatchQuery request, String text) {
-        known.keep(request, new AgentResponse(200, Map.of(), text.getBytes(StandardCharsets.UTF_8)));
-        thread.push(Duration.ofSeconds(1));
+        lastKnown.store(request, new AgentResponse(200, Map.of(), text.getBytes(StandardCharsets.UTF_8)));
+        thread.advance(Duration.ofSeconds(1));
     }
 
     private static String text(AgentResponse response) {
         return response == null ? "nothing" : response.text();
     }
 
-    private void followBoth() {
-        known.begin(COLOUR);
-        known.begin(SHAPE);
+    private void watchBoth() {
+        lastKnown.begin(COLOUR);
+        lastKnown.begin(SHAPE);
         respond(COLOUR, "blue");
         respond(SHAPE, "round");
     }
 
     @Test
     void dropsEntryUnusedForThirtyDays() {
-        followBoth();
+        watchBoth();
         now = now.plus(Duration.ofDays(31));
         startApplication();
-        assertThat(text(known.begin(COLOUR))).isEqualTo("blue");
+        assertThat(text(lastKnown.begin(COLOUR))).isEqualTo("blue");
         respond(COLOUR, "red");
         startApplication();
-        assertThat(text(known.begin(COLOUR))).isEqualTo("red");
-        assertThat(text(known.begin(SHAPE))).isEqualTo("nothing");
+        assertThat(text(lastKnown.begin(COLOUR))).isEqualTo("red");
+        assertThat(text(lastKnown.begin(SHAPE))).isEqualTo("nothing");
     }
 
     @Test
     void keepsWatchedEntryThatNeverChanges() {
-        followBoth();
+        watchBoth();
         now = now.plus(Duration.ofDays(31));
         respond(SHAPE, "square");
         startApplication();
-        assertThat(text(known.begin(COLOUR))).isEqualTo("blue");
+        assertThat(text(lastKnown.begin(COLOUR))).isEqualTo("blue");
     }
 
     @Test
     void retentionStartsWhenLastWatchEnds() {
-        followBoth();
+        watchBoth();
         now = now.plus(Duration.ofDays(31));
-        known.end(COLOUR);
+        lastKnown.end(COLOUR);
         now = now.plus(Duration.ofDays(29));
         respond(SHAPE, "square");
         startApplication();
-        assertThat(text(known.begin(COLOUR))).isEqualTo("blue");
+        assertThat(text(lastKnown.begin(COLOUR))).isEqualTo("blue");
     }
 }

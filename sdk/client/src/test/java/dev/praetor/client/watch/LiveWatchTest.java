@@ -10,7 +10,7 @@ import dev.praetor.client.PraetorException;
 import dev.praetor.client.UnreadableException;
 import dev.praetor.client.Watch;
 import dev.praetor.client.http.ClientFixture;
-import dev.praetor.client.http.ScriptedServer.Asked;
+import dev.praetor.client.http.ScriptedServer.ReceivedRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,19 +39,19 @@ final class LiveWatchTest {
     /** Responds to the next query with a value for the key {@code a}. */
     private void respond(String value, long index) throws InterruptedException {
         String encoded = Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8));
-        next().answer(200, index, "[{\"Key\":\"a\",\"Value\":\"" + encoded + "\",\"ModifyIndex\":" + index + "}]");
+        next().respond(200, index, "[{\"Key\":\"a\",\"Value\":\"" + encoded + "\",\"ModifyIndex\":" + index + "}]");
     }
 
     /** Returns the next query, after advancing the clock past the rate limit of one per second. */
-    private Asked next() throws InterruptedException {
-        fixture.thread.push(Duration.ofSeconds(1));
+    private ReceivedRequest next() throws InterruptedException {
+        fixture.thread.advance(Duration.ofSeconds(1));
         return fixture.server.next();
     }
 
     @Test
     void currentWaitsForTheFirstValueOnly() throws InterruptedException {
         Watch<Optional<String>> watch = fixture.client.keys().watch("a");
-        CompletableFuture<Optional<String>> current = fixture.calling(watch::current);
+        CompletableFuture<Optional<String>> current = fixture.callAsync(watch::current);
         respond("one", 1);
         assertThat(current.join()).contains("one");
         assertThat(watch.current()).contains("one");
@@ -112,7 +112,7 @@ final class LiveWatchTest {
     void iteratingWaitsForChangesAndEndsWithTheWatch() throws InterruptedException {
         Watch<Optional<String>> watch = fixture.client.keys().watch("a");
         BlockingQueue<String> seen = new LinkedBlockingQueue<>();
-        CompletableFuture<Boolean> end = fixture.calling(() -> {
+        CompletableFuture<Boolean> end = fixture.callAsync(() -> {
             for (Optional<String> value : watch) {
                 seen.add(value.orElseThrow());
             }
@@ -177,11 +177,11 @@ final class LiveWatchTest {
         Watch<Optional<String>> other = fixture.client.keys().watch("a");
         respond("one", 1);
         assertThat(one.current()).isEqualTo(other.current());
-        Asked waiting = next();
+        ReceivedRequest waiting = next();
         one.close();
-        waiting.answer(404, 2, "");
+        waiting.respond(404, 2, "");
         await().until(() -> other.current().isEmpty());
-        Asked last = next();
+        ReceivedRequest last = next();
         other.close();
         last.awaitClosed();
     }
@@ -189,7 +189,7 @@ final class LiveWatchTest {
     @Test
     void closedClientEndsItsWatches() {
         Watch<Optional<String>> watch = fixture.client.keys().watch("a");
-        CompletableFuture<Optional<String>> current = fixture.calling(watch::current);
+        CompletableFuture<Optional<String>> current = fixture.callAsync(watch::current);
         fixture.client.close();
         assertThatExceptionOfType(EndedException.class).isThrownBy(watch::current);
         assertThat(current).failsWithin(Duration.ofSeconds(60));

@@ -63,9 +63,9 @@ final class OutageTest {
                 new Addresses(List.of(Address.parse("127.0.0.1:1"))),
                 new Reachability(thread),
                 Duration.ofSeconds(5));
-        Backoff pace = new Backoff(Duration.ofSeconds(20), new Random(Long.getLong("praetor.seed", 1)));
+        Backoff backoff = new Backoff(Duration.ofSeconds(20), new Random(Long.getLong("praetor.seed", 1)));
         loop = new WatchLoop(
-                agents, new WatchQuery("/v1/kv/a", WatchQuery.Mark.INDEX), pace, (request, response) -> {});
+                agents, new WatchQuery("/v1/kv/a", WatchQuery.CursorType.INDEX), backoff, (request, response) -> {});
         thread.execute(() -> loop.add(new WatchLoopListener() {
             @Override
             public void onResponse(AgentResponse response) {
@@ -73,12 +73,12 @@ final class OutageTest {
             }
 
             @Override
-            public void warned(PraetorException problem) {
+            public void onWarning(PraetorException problem) {
                 throw new AssertionError(problem);
             }
 
             @Override
-            public void ended(PraetorException reason) {
+            public void onEnd(PraetorException reason) {
                 throw new AssertionError(reason);
             }
         }));
@@ -93,12 +93,12 @@ final class OutageTest {
     @DisplayName("A watch sends at most 8 requests in the first ten seconds of an outage, then 6 per minute")
     void backsOffDuringOutage() {
         unreachable = true;
-        thread.execute(loop::ask);
-        thread.push(Duration.ofSeconds(10));
+        thread.execute(loop::poll);
+        thread.advance(Duration.ofSeconds(10));
         assertThat(requestTimes).hasSizeBetween(4, 8);
         for (int minute = 0; minute < 60; minute++) {
             requestTimes.clear();
-            thread.push(Duration.ofMinutes(1));
+            thread.advance(Duration.ofMinutes(1));
             assertThat(requestTimes).hasSizeBetween(3, 6);
         }
     }
@@ -107,25 +107,25 @@ final class OutageTest {
     @DisplayName("A watch survives a one-hour network outage")
     void survivesOneHourOutage() {
         written = 1;
-        thread.execute(loop::ask);
-        thread.push(Duration.ofSeconds(10));
+        thread.execute(loop::poll);
+        thread.advance(Duration.ofSeconds(10));
         unreachable = true;
-        thread.push(Duration.ofHours(1));
-        assertThat(loop.silence()).isBetween(Duration.ofMinutes(59), Duration.ofMinutes(60));
+        thread.advance(Duration.ofHours(1));
+        assertThat(loop.outageDuration()).isBetween(Duration.ofMinutes(59), Duration.ofMinutes(60));
         unreachable = false;
         written = 2;
-        thread.push(Duration.ofSeconds(20));
+        thread.advance(Duration.ofSeconds(20));
         assertThat(responses).containsExactly("1", "2");
-        assertThat(loop.silence()).isZero();
+        assertThat(loop.outageDuration()).isZero();
     }
 
     /** The same limit applies if an agent responds immediately without a change. */
     @Test
     void hotKeyCostsOneReadPerSecond() {
-        thread.execute(loop::ask);
+        thread.execute(loop::poll);
         for (int i = 0; i < 60_000; i += 10) {
             written = i;
-            thread.push(Duration.ofMillis(10));
+            thread.advance(Duration.ofMillis(10));
         }
         assertThat(requestTimes).hasSizeBetween(59, 63);
         assertThat(requestTimes.get(2) - requestTimes.get(0)).isZero();

@@ -13,7 +13,7 @@ import dev.praetor.client.http.MetricsReporter;
 import dev.praetor.client.http.Reachability;
 import dev.praetor.client.http.Request;
 import dev.praetor.client.http.ScriptedServer;
-import dev.praetor.client.http.ScriptedServer.Asked;
+import dev.praetor.client.http.ScriptedServer.ReceivedRequest;
 import dev.praetor.client.http.Token;
 import dev.praetor.client.http.Transport;
 import dev.praetor.client.http.TransportSettings;
@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the watch loop against an agent that misbehaves, stalls, disconnects and restarts. Uses a manual clock. */
 final class WatchLoopTest {
 
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(20);
 
     private final ScriptedServer server = new ScriptedServer();
     private final ManualClientThread thread = new ManualClientThread();
@@ -67,8 +67,8 @@ final class WatchLoopTest {
             Duration.ofSeconds(5));
     private final WatchLoop loop = new WatchLoop(
             agents,
-            new WatchQuery("/v1/kv/a", WatchQuery.Mark.INDEX),
-            new Backoff(LONGEST_PAUSE, new Random(1)),
+            new WatchQuery("/v1/kv/a", WatchQuery.CursorType.INDEX),
+            new Backoff(MAX_BACKOFF, new Random(1)),
             (request, response) -> {});
 
     @AfterEach
@@ -87,16 +87,16 @@ final class WatchLoopTest {
                 }
 
                 @Override
-                public void warned(PraetorException problem) {
+                public void onWarning(PraetorException problem) {
                     events.add("warned: " + problem.getMessage());
                 }
 
                 @Override
-                public void ended(PraetorException reason) {
+                public void onEnd(PraetorException reason) {
                     events.add("ended: " + (reason instanceof RefusedException) + " " + reason.getMessage());
                 }
             });
-            loop.ask();
+            loop.poll();
         });
     }
 
@@ -104,55 +104,55 @@ final class WatchLoopTest {
         return events.poll(60, TimeUnit.SECONDS);
     }
 
-    private Asked next() throws InterruptedException {
+    private ReceivedRequest next() throws InterruptedException {
         received++;
         return server.next();
     }
 
     /** Advances the clock until the next request is sent. Advancing further would time it out. */
-    private Asked nextAfterAPause() throws InterruptedException {
-        while (isQuiet()) {
-            thread.push(Duration.ofMillis(100));
+    private ReceivedRequest advanceUntilRequest() throws InterruptedException {
+        while (hasNoNewRequest()) {
+            thread.advance(Duration.ofMillis(100));
         }
         return next();
     }
 
-    private boolean isQuiet() {
+    private boolean hasNoNewRequest() {
         return sent.get() == received;
     }
 
     /** Completes the initial read and returns the blocking query that follows. */
-    private Asked parked(long index) throws InterruptedException {
+    private ReceivedRequest startBlockingQuery(long index) throws InterruptedException {
         begin();
-        Asked first = next();
+        ReceivedRequest first = next();
         assertThat(first.target()).isEqualTo("/v1/kv/a");
-        first.answer(200, index, "one");
+        first.respond(200, index, "one");
         assertThat(events()).isEqualTo("200 one");
-        Asked second = nextAfterAPause();
+        ReceivedRequest second = advanceUntilRequest();
         assertThat(second.target()).isEqualTo("/v1/kv/a?index=" + index + "&wait=60s");
         return second;
     }
 
     @Test
     void reportsChange() throws InterruptedException {
-        parked(7).answer(200, 9, "two");
+        startBlockingQuery(7).respond(200, 9, "two");
         assertThat(events()).isEqualTo("200 two");
-        assertThat(nextAfterAPause().target()).endsWith("index=9&wait=60s");
+        assertThat(advanceUntilRequest().target()).endsWith("index=9&wait=60s");
     }
 
     @Test
     void reportsNotFound() throws InterruptedException {
-        parked(7).answer(404, 9, "");
+        startBlockingQuery(7).respond(404, 9, "");
         assertThat(events()).isEqualTo("404 ");
-        assertThat(nextAfterAPause().target()).endsWith("index=9&wait=60s");
+        assertThat(advanceUntilRequest().target()).endsWith("index=9&wait=60s");
     }
 
     @ParameterizedTest
     @ValueSource(longs = {3, 7, 9_000_000_000_000_000_000L})
     void acceptsLowerEqualOrMuchHigherIndex(long index) throws InterruptedException {
-        parked(7).answer(200, index, "two");
+        startBlockingQuery(7).respond(200, index, "two");
         assertThat(events()).isEqualTo("200 two");
-        assertThat(nextAfterAPause().target()).endsWith("index=" + index + "&wait=60s");
+        assertThat(advanceUntilRequest().target()).endsWith("index=" + index + "&wait=60s");
     }
 
     @ParameterizedTest
@@ -164,15 +164,15 @@ final class WatchLoopTest {
                 "X-Consul-Index: -5\r\n"
             })
     void invalidIndexCountsAsOne(String header) throws InterruptedException {
-        parked(7).answer(404, header, "");
+        startBlockingQuery(7).respond(404, header, "");
         assertThat(events()).isEqualTo("404 ");
-        assertThat(nextAfterAPause().target()).endsWith("index=1&wait=60s");
+        assertThat(advanceUntilRequest().target()).endsWith("index=1&wait=60s");
     }
 
     @Test
     void identicalResponseIsNotReported() throws InterruptedException {
-        parked(7).answer(200, 9, "one");
-        nextAfterAPause().answer(200, 10, "two");
+        startBlockingQuery(7).respond(200, 9, "one");
+        advanceUntilRequest().respond(200, 10, "two");
         assertThat(events()).isEqualTo("200 two");
     }
 
@@ -183,97 +183,97 @@ final class WatchLoopTest {
                 "HTTP/1.1 200 OK\r\nX-Cons",
                 "HTTP/1.1 200 OK\r\nX-Consul-Index: 9\r\nContent-Length: 10\r\n\r\ntwo"
             })
-    void stalledResponseTimesOutAndIsRetried(String half) throws InterruptedException {
-        Asked stalled = parked(7);
-        stalled.send(half);
-        thread.push(Duration.ofSeconds(73));
-        assertThat(isQuiet()).isTrue();
-        thread.push(Duration.ofSeconds(1));
+    void stalledResponseTimesOutAndIsRetried(String partial) throws InterruptedException {
+        ReceivedRequest stalled = startBlockingQuery(7);
+        stalled.send(partial);
+        thread.advance(Duration.ofSeconds(73));
+        assertThat(hasNoNewRequest()).isTrue();
+        thread.advance(Duration.ofSeconds(1));
         stalled.awaitClosed();
-        Asked again = nextAfterAPause();
-        assertThat(again.target()).isEqualTo("/v1/kv/a");
-        again.answer(200, 9, "three");
+        ReceivedRequest retry = advanceUntilRequest();
+        assertThat(retry.target()).isEqualTo("/v1/kv/a");
+        retry.respond(200, 9, "three");
         assertThat(events()).isEqualTo("200 three");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"HTTP/1.1 200 OK\r\nContent-Length: 10\r\n\r\ntwo", "nonsense\r\n\r\n"})
-    void reconnectsAfterBrokenConnection(String half) throws InterruptedException {
-        Asked cut = parked(7);
-        cut.send(half);
-        cut.hangUp();
-        Asked again = nextAfterAPause();
-        assertThat(again.target()).isEqualTo("/v1/kv/a");
-        again.answer(200, 9, "three");
+    void reconnectsAfterBrokenConnection(String partial) throws InterruptedException {
+        ReceivedRequest cut = startBlockingQuery(7);
+        cut.send(partial);
+        cut.disconnect();
+        ReceivedRequest retry = advanceUntilRequest();
+        assertThat(retry.target()).isEqualTo("/v1/kv/a");
+        retry.respond(200, 9, "three");
         assertThat(events()).isEqualTo("200 three");
     }
 
     /** A restarted agent can have different data at the same index. */
     @Test
     void detectsRestartWithSameIndex() throws InterruptedException {
-        Asked waiting = parked(7);
+        ReceivedRequest waiting = startBlockingQuery(7);
         server.close();
         waiting.awaitClosed();
-        while (loop.silence().isZero()) {
-            thread.push(Duration.ofMillis(1));
+        while (loop.outageDuration().isZero()) {
+            thread.advance(Duration.ofMillis(1));
         }
         server.restart();
-        Asked again = nextAfterAPause();
-        assertThat(again.target()).isEqualTo("/v1/kv/a");
-        again.answer(404, 7, "");
+        ReceivedRequest retry = advanceUntilRequest();
+        assertThat(retry.target()).isEqualTo("/v1/kv/a");
+        retry.respond(404, 7, "");
         assertThat(events()).isEqualTo("404 ");
     }
 
     @Test
     void ignoresLeaderlessResponse() throws InterruptedException {
-        parked(7).answer(404, "X-Consul-Index: 1\r\nX-Consul-KnownLeader: false\r\n", "");
-        Asked again = nextAfterAPause();
-        assertThat(again.target()).isEqualTo("/v1/kv/a");
-        again.answer(200, "X-Consul-KnownLeader: false\r\nX-Consul-Query-Backend: streaming\r\n", "two");
+        startBlockingQuery(7).respond(404, "X-Consul-Index: 1\r\nX-Consul-KnownLeader: false\r\n", "");
+        ReceivedRequest retry = advanceUntilRequest();
+        assertThat(retry.target()).isEqualTo("/v1/kv/a");
+        retry.respond(200, "X-Consul-KnownLeader: false\r\nX-Consul-Query-Backend: streaming\r\n", "two");
         assertThat(events()).isEqualTo("200 two");
     }
 
     @Test
     void warnsAndBacksOffWhenRateLimited() throws InterruptedException {
-        parked(7).answer(429, "", "Your IP is issuing too many concurrent connections");
+        startBlockingQuery(7).respond(429, "", "Your IP is issuing too many concurrent connections");
         assertThat(events()).startsWith("warned: " + server.url()).contains("limits.http_max_conns_per_client");
-        thread.push(Duration.ofMillis(2_400));
-        assertThat(isQuiet()).isTrue();
-        assertThat(nextAfterAPause().target()).isEqualTo("/v1/kv/a");
+        thread.advance(Duration.ofMillis(2_400));
+        assertThat(hasNoNewRequest()).isTrue();
+        assertThat(advanceUntilRequest().target()).isEqualTo("/v1/kv/a");
     }
 
     @Test
     void reloadsTokenAfterDenial() throws InterruptedException {
-        Asked second = parked(7);
+        ReceivedRequest second = startBlockingQuery(7);
         assertThat(second.headers()).containsEntry("x-consul-token", "old");
-        second.answer(403, "", "Permission denied");
-        Asked third = next();
+        second.respond(403, "", "Permission denied");
+        ReceivedRequest third = next();
         assertThat(third.headers()).containsEntry("x-consul-token", "new");
-        third.answer(200, 9, "two");
+        third.respond(200, 9, "two");
         assertThat(events()).isEqualTo("200 two");
     }
 
     @Test
     void reportsDenialOnceAndKeepsRetrying() throws InterruptedException {
-        parked(7).answer(403, "", "Permission denied");
-        next().answer(403, "", "Permission denied");
+        startBlockingQuery(7).respond(403, "", "Permission denied");
+        next().respond(403, "", "Permission denied");
         assertThat(events()).startsWith("warned: ").contains("Permission denied");
-        nextAfterAPause().answer(403, "", "Permission denied");
-        nextAfterAPause().answer(200, 9, "two");
+        advanceUntilRequest().respond(403, "", "Permission denied");
+        advanceUntilRequest().respond(200, 9, "two");
         assertThat(events()).isEqualTo("200 two");
     }
 
     @Test
     void invalidQueryEndsLoopWithAgentMessage() throws InterruptedException {
-        parked(7).answer(400, "", "Invalid filter");
+        startBlockingQuery(7).respond(400, "", "Invalid filter");
         assertThat(events()).startsWith("ended: true").contains("Invalid filter");
-        thread.push(Duration.ofHours(1));
-        assertThat(isQuiet()).isTrue();
+        thread.advance(Duration.ofHours(1));
+        assertThat(hasNoNewRequest()).isTrue();
     }
 
     @Test
     void stopClosesConnection() throws InterruptedException {
-        Asked open = parked(7);
+        ReceivedRequest open = startBlockingQuery(7);
         thread.execute(loop::stop);
         open.awaitClosed();
     }

@@ -40,13 +40,13 @@ final class JavaHome {
      * @throws IllegalStateException if there is none
      */
     static Path find(Map<String, String> environment, List<Path> installed) {
-        String named = environment.get(VARIABLE);
-        if (named != null) {
-            if (!isNewEnough(Path.of(named))) {
+        String configured = environment.get(VARIABLE);
+        if (configured != null) {
+            if (!isNewEnough(Path.of(configured))) {
                 throw new IllegalStateException(
-                        VARIABLE + " is set to " + named + ", which is not Java " + Host.JAVA + " or newer");
+                        VARIABLE + " is set to " + configured + ", which is not Java " + Host.JAVA + " or newer");
             }
-            return Path.of(named);
+            return Path.of(configured);
         }
         List<Path> all = new ArrayList<>();
         // CI systems set a variable for each installed version, such as JAVA_HOME_25_X64.

@@ -34,8 +34,8 @@ record ActionForm(Map<String, List<String>> fields) {
             }
             if (!pair.isEmpty()) {
                 String[] nameAndValue = pair.split("=", 2);
-                String value = nameAndValue.length < 2 ? "" : unescaped(nameAndValue[1]);
-                fields.computeIfAbsent(unescaped(nameAndValue[0]), name -> new ArrayList<>())
+                String value = nameAndValue.length < 2 ? "" : unescape(nameAndValue[1]);
+                fields.computeIfAbsent(unescape(nameAndValue[0]), name -> new ArrayList<>())
                         .add(value);
             }
         }
@@ -54,7 +54,7 @@ record ActionForm(Map<String, List<String>> fields) {
         return new ActionForm(fields);
     }
 
-    private static String unescaped(String text) throws MethodException {
+    private static String unescape(String text) throws MethodException {
         for (int at = text.indexOf('%'); at >= 0; at = text.indexOf('%', at + 1)) {
             String escape = text.substring(at, Math.min(text.length(), at + 3));
             if (!escape.matches("%[0-9a-fA-F]{2}")) {

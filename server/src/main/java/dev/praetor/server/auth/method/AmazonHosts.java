@@ -22,11 +22,11 @@ final class AmazonHosts {
      */
     static Url endpoint(Url signed, String service) throws MethodException {
         String host = signed.host();
-        boolean amazons = signed.isSecure()
+        boolean isAwsEndpoint = signed.isSecure()
                 && signed.port() == 443
                 && (host.startsWith(service + ".") || host.startsWith(service + "-fips."))
                 && HOST.matcher(host).matches();
-        if (!amazons) {
+        if (!isAwsEndpoint) {
             throw new MethodException(
                     "invalid request URL " + GoQuote.quote(signed.scheme() + "://" + signed.authority())
                             + ": not an AWS " + service + " endpoint");

@@ -14,5 +14,5 @@ public interface AuthMethod {
     Identity login(String bearerToken) throws MethodException;
 
     /** The names that the selector and the {@code ${…}} of a binding rule may use, with empty values. */
-    Identity blank();
+    Identity emptyIdentity();
 }

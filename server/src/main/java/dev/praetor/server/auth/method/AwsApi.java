@@ -17,7 +17,7 @@ final class AwsApi {
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(500);
 
     /** No retry starts after this, whatever the Config allows, because a client is waiting. */
-    private static final Duration LAST_TRY = Duration.ofSeconds(20);
+    private static final Duration RETRY_DEADLINE = Duration.ofSeconds(20);
 
     private final WebClient client;
     private final Clock clock;
@@ -38,11 +38,11 @@ final class AwsApi {
     /**
      * @throws MethodException with Consul's message if AWS does not identify the caller
      */
-    Caller caller(SignedRequest request) throws MethodException {
-        String text = send(request, settings.stsEndpoint(), "sts");
+    Caller fetchCaller(SignedRequest request) throws MethodException {
+        String body = send(request, settings.stsEndpoint(), "sts");
         XmlElement response;
         try {
-            response = XmlElement.parse(text.strip());
+            response = XmlElement.parse(body.strip());
         } catch (MethodException malformed) {
             throw new MethodException("error parsing STS response");
         }
@@ -64,19 +64,19 @@ final class AwsApi {
      * @throws MethodException with Consul's message if AWS does not return it
      */
     Entity entity(SignedRequest request, String action) throws MethodException {
-        String text = send(request, settings.iamEndpoint(), "iam");
+        String body = send(request, settings.iamEndpoint(), "iam");
         try {
-            return entity(text, action);
+            return entity(body, action);
         } catch (MethodException malformed) {
             throw new MethodException("error parsing IAM response: " + malformed.text());
         }
     }
 
-    private static Entity entity(String text, String action) throws MethodException {
-        if (!text.startsWith("<")) {
+    private static Entity entity(String body, String action) throws MethodException {
+        if (!body.startsWith("<")) {
             throw new MethodException("body of GetRole or GetUser is invalid");
         }
-        XmlElement response = XmlElement.parse(text);
+        XmlElement response = XmlElement.parse(body);
         if (!response.name().equals(action + "Response")) {
             throw new MethodException(
                     "expected element type <" + action + "Response> but have <" + response.name() + ">");
@@ -102,7 +102,7 @@ final class AwsApi {
      */
     private String send(SignedRequest request, @Nullable Url endpoint, String service) throws MethodException {
         WebResponse response =
-                response(request.to(endpoint == null ? AmazonHosts.endpoint(request.url(), service) : endpoint));
+                sendWithRetries(request.to(endpoint == null ? AmazonHosts.endpoint(request.url(), service) : endpoint));
         if (!response.header("content-type").equals("text/xml")) {
             throw new MethodException("response body is invalid");
         }
@@ -112,34 +112,34 @@ final class AwsApi {
         return response.text();
     }
 
-    private WebResponse response(WebRequest request) throws MethodException {
-        long begin = clock.nanoTime();
-        Duration pause = INITIAL_BACKOFF;
+    private WebResponse sendWithRetries(WebRequest request) throws MethodException {
+        long start = clock.nanoTime();
+        Duration backoff = INITIAL_BACKOFF;
         for (long attempt = 1; ; attempt++) {
             String failure = "";
             try {
                 WebResponse response = client.call(request);
-                if (!isBusy(response.code())) {
+                if (!isRetryable(response.code())) {
                     return response;
                 }
             } catch (IOException failed) {
                 failure = ": " + failed.getMessage();
             }
-            long next = clock.nanoTime() - begin + pause.toNanos();
-            if (attempt > settings.retries() || next > LAST_TRY.toNanos()) {
+            long next = clock.nanoTime() - start + backoff.toNanos();
+            if (attempt > settings.retries() || next > RETRY_DEADLINE.toNanos()) {
                 throw new MethodException("error making request: POST " + request.url() + " giving up after " + attempt
                         + " attempt(s)" + failure);
             }
-            pause(pause);
-            pause = pause.multipliedBy(2);
+            sleep(backoff);
+            backoff = backoff.multipliedBy(2);
         }
     }
 
-    private static boolean isBusy(int code) {
+    private static boolean isRetryable(int code) {
         return code == 429 || code >= 500 && code != 501;
     }
 
-    private static void pause(Duration time) throws MethodException {
+    private static void sleep(Duration time) throws MethodException {
         try {
             Thread.sleep(time);
         } catch (InterruptedException stopped) {

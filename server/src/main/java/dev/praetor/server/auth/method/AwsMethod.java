@@ -21,17 +21,17 @@ record AwsMethod(AwsSettings settings, AwsApi api) implements AuthMethod {
     public Identity login(String bearerToken) throws MethodException {
         AwsToken token = AwsToken.parse(bearerToken, settings);
         checkServerId(token.identity());
-        AwsApi.Caller caller = api.caller(token.identity());
+        AwsApi.Caller caller = api.fetchCaller(token.identity());
         Arn arn = Arn.parse(caller.arn());
         // For an assumed role, the session name follows the colon.
         String id = caller.userId().split(":", 2)[0];
-        SignedRequest more = token.entity();
-        if (more == null) {
+        SignedRequest entityRequest = token.entity();
+        if (entityRequest == null) {
             settings.checkTrusted(arn.canonical());
             return identity(arn.name(), id, caller.account(), "", Map.of());
         }
-        checkServerId(more);
-        AwsApi.Entity entity = api.entity(more, token.entityAction());
+        checkServerId(entityRequest);
+        AwsApi.Entity entity = api.entity(entityRequest, token.entityAction());
         if (!entity.id().equals(id)) {
             // Only the first response identifies the signer. The second request could name any entity.
             throw new MethodException("unique id mismatch in login token");
@@ -47,7 +47,7 @@ record AwsMethod(AwsSettings settings, AwsApi api) implements AuthMethod {
     }
 
     @Override
-    public Identity blank() {
+    public Identity emptyIdentity() {
         return identity("", "", "", "", Map.of());
     }
 
@@ -59,7 +59,7 @@ record AwsMethod(AwsSettings settings, AwsApi api) implements AuthMethod {
         Map<String, @Nullable Object> selectable = new HashMap<>(projected);
         selectable.put(SelectorNames.ENTITY_PATH, path);
         selectable.put(SelectorNames.ENTITY_TAGS, tags);
-        if (settings.details()) {
+        if (settings.entityDetails()) {
             projected.put(SelectorNames.ENTITY_PATH, path);
             tags.forEach((tag, value) -> projected.put(SelectorNames.ENTITY_TAGS + "." + tag, value));
         }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The Config of an {@code aws-iam} auth method.
  *
  * @param principals the ARNs that may log in; with {@code entityDetails}, an ARN may end in {@code *}
- * @param details whether to also fetch the role or user, for its path and tags
+ * @param entityDetails whether to also fetch the role or user, for its path and tags
  * @param tags the tags available to binding rules
  * @param serverId the server ID that requests must be signed with; empty to accept any
  * @param retries the number of retries for a failed request
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 record AwsSettings(
         List<String> principals,
-        boolean details,
+        boolean entityDetails,
         List<String> tags,
         String serverId,
         long retries,
@@ -33,26 +33,26 @@ record AwsSettings(
     static AwsSettings of(Map<String, @Nullable Object> config) throws MethodException {
         ConfigReader reader = new ConfigReader(config);
         List<String> principals = reader.strings("BoundIAMPrincipalARNs");
-        boolean details = reader.flag("EnableIAMEntityDetails");
+        boolean entityDetails = reader.flag("EnableIAMEntityDetails");
         List<String> tags = reader.strings("IAMEntityTags");
-        String serverId = reader.text("ServerIDHeaderValue");
-        long retries = reader.whole("MaxRetries", "int");
-        String stsEndpoint = reader.text("STSEndpoint");
-        String iamEndpoint = reader.text("IAMEndpoint");
+        String serverId = reader.string("ServerIDHeaderValue");
+        long retries = reader.integer("MaxRetries", "int");
+        String stsEndpoint = reader.string("STSEndpoint");
+        String iamEndpoint = reader.string("IAMEndpoint");
         List<String> allowedHeaders = reader.strings("AllowedSTSHeaderValues");
         reader.finish();
         if (principals.isEmpty()) {
             throw new MethodException("BoundIAMPrincipalARNs is required and must have at least 1 entry");
         }
         for (String principal : principals) {
-            checkPrincipal(principal, details);
+            checkPrincipal(principal, entityDetails);
         }
-        if (!tags.isEmpty() && !details) {
+        if (!tags.isEmpty() && !entityDetails) {
             throw new MethodException("Must set EnableIAMEntityDetails=true to use IAMUserTags");
         }
         return new AwsSettings(
                 principals,
-                details,
+                entityDetails,
                 tags,
                 serverId,
                 retries,
@@ -61,9 +61,9 @@ record AwsSettings(
                 allowedHeaders);
     }
 
-    private static void checkPrincipal(String principal, boolean details) throws MethodException {
+    private static void checkPrincipal(String principal, boolean entityDetails) throws MethodException {
         int star = principal.indexOf('*');
-        if (star >= 0 && !details) {
+        if (star >= 0 && !entityDetails) {
             throw new MethodException("Must set EnableIAMEntityDetails=true to use wildcards in BoundIAMPrincipalARNs");
         }
         if (star >= 0 && star < principal.length() - 1) {
@@ -79,7 +79,7 @@ record AwsSettings(
 
     private static @Nullable Url endpoint(String name, String url) throws MethodException {
         try {
-            return url.isEmpty() ? null : complete(url);
+            return url.isEmpty() ? null : parseAbsoluteUrl(url);
         } catch (MethodException malformed) {
             throw new MethodException(name + " is invalid: " + malformed.text());
         }
@@ -88,7 +88,7 @@ record AwsSettings(
     /**
      * @throws MethodException with Consul's message if the URL lacks a scheme or host
      */
-    static Url complete(String text) throws MethodException {
+    static Url parseAbsoluteUrl(String text) throws MethodException {
         Url url = Url.parse(text);
         if (url.scheme().isEmpty() || url.authority().isEmpty()) {
             throw new MethodException("url is invalid: " + GoQuote.quote(Url.redacted(text)));
@@ -101,10 +101,10 @@ record AwsSettings(
      */
     void checkTrusted(String arn) throws MethodException {
         for (String principal : principals) {
-            boolean begins = details
+            boolean matchesWildcard = entityDetails
                     && principal.endsWith("*")
                     && arn.startsWith(principal.substring(0, principal.length() - 1));
-            if (begins || principal.equals(arn)) {
+            if (matchesWildcard || principal.equals(arn)) {
                 return;
             }
         }

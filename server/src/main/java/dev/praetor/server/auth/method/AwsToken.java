@@ -49,7 +49,7 @@ record AwsToken(SignedRequest identity, @Nullable SignedRequest entity, String e
                 throw new MethodException("invalid request header: " + canonical(lower));
             }
         }
-        if (!settings.details()) {
+        if (!settings.entityDetails()) {
             return new AwsToken(identity, null, "");
         }
         SignedRequest entity = entity(identity);
@@ -62,10 +62,10 @@ record AwsToken(SignedRequest identity, @Nullable SignedRequest entity, String e
         try {
             JsonObject fields = JsonObject.parse(token.getBytes(StandardCharsets.UTF_8), "struct");
             method = fields.text("iam_http_request_method");
-            String url = decoded(fields.text("iam_request_url"));
-            Map<String, List<String>> headers = SignedRequest.headers(decoded(fields.text("iam_request_headers")));
-            String body = decoded(fields.text("iam_request_body"));
-            request = new SignedRequest(AwsSettings.complete(url), headers, body);
+            String url = decodeBase64(fields.text("iam_request_url"));
+            Map<String, List<String>> headers = SignedRequest.headers(decodeBase64(fields.text("iam_request_headers")));
+            String body = decodeBase64(fields.text("iam_request_body"));
+            request = new SignedRequest(AwsSettings.parseAbsoluteUrl(url), headers, body);
         } catch (MethodException malformed) {
             throw new MethodException("invalid token: " + malformed.text());
         }
@@ -75,7 +75,7 @@ record AwsToken(SignedRequest identity, @Nullable SignedRequest entity, String e
         return request;
     }
 
-    private static String decoded(String base64) throws MethodException {
+    private static String decodeBase64(String base64) throws MethodException {
         GoBase64.Decoded decoded = GoBase64.decode(base64);
         if (!decoded.error().isEmpty()) {
             throw new MethodException(decoded.error());
@@ -101,7 +101,7 @@ record AwsToken(SignedRequest identity, @Nullable SignedRequest entity, String e
         if (!method.equals("POST")) {
             throw new MethodException("iam_request_headers[" + ENTITY + "Method] must be POST");
         }
-        return new SignedRequest(AwsSettings.complete(url), headers, body);
+        return new SignedRequest(AwsSettings.parseAbsoluteUrl(url), headers, body);
     }
 
     private static String entityAction(String body) throws MethodException {

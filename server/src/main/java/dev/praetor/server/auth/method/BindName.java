@@ -17,7 +17,7 @@ final class BindName {
     }
 
     static boolean isRole(String name) {
-        return hasLength(name, MAX_LENGTH) && name.chars().allMatch(BindName::isPlain);
+        return hasLength(name, MAX_LENGTH) && name.chars().allMatch(BindName::isNameCharacter);
     }
 
     /** Like a role name, but allows one slash after the first character. */
@@ -27,14 +27,14 @@ final class BindName {
                 && slash != 0
                 && slash == name.lastIndexOf('/')
                 && !name.startsWith("builtin/")
-                && name.chars().allMatch(character -> character == '/' || isPlain(character));
+                && name.chars().allMatch(character -> character == '/' || isNameCharacter(character));
     }
 
     private static boolean hasLength(String name, int maxLength) {
         return !name.isEmpty() && name.length() <= maxLength;
     }
 
-    private static boolean isPlain(int character) {
+    private static boolean isNameCharacter(int character) {
         return isLowerAlphanumeric(character) || character >= 'A' && character <= 'Z' || isSeparator(character);
     }
 

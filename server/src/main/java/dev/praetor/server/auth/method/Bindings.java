@@ -24,14 +24,14 @@ public final class Bindings {
     /**
      * Validates a rule before it is stored.
      *
-     * @param blank the fields of the rule's auth method ({@link AuthMethod#blank})
+     * @param emptyIdentity the fields of the rule's auth method ({@link AuthMethod#emptyIdentity})
      * @throws MethodException with Consul's complete message (http-api.md row 18)
      */
-    public static void check(BindingRule rule, Identity blank, Templates templates) throws MethodException {
+    public static void check(BindingRule rule, Identity emptyIdentity, Templates templates) throws MethodException {
         try {
-            Filter.compile(rule.selector(), SelectorNames.of(blank));
+            Filter.compile(rule.selector(), SelectorNames.of(emptyIdentity));
         } catch (FilterException e) {
-            throw new MethodException("invalid Binding Rule: Selector is invalid: " + e.text());
+            throw new MethodException("invalid Binding Rule: Selector is invalid: " + e.message());
         }
         if (rule.bindType().isEmpty()) {
             throw new MethodException("Invalid Binding Rule: no BindType is set");
@@ -44,9 +44,9 @@ public final class Bindings {
                     "invalid Binding Rule: BindVars cannot be set when bind type is not templated-policy.");
         }
         try {
-            Map<String, String> values = new TreeMap<>(blank.projected());
+            Map<String, String> values = new TreeMap<>(emptyIdentity.projected());
             values.replaceAll((name, empty) -> ANY_VALUE);
-            new Collected(values, templates).add(rule);
+            new GrantCollector(values, templates).add(rule);
         } catch (MethodException e) {
             String type = isKnown(rule.bindType())
                     ? "failed to validate bindType " + GoQuote.quote(rule.bindType()) + ": "
@@ -67,13 +67,13 @@ public final class Bindings {
      */
     public static Grants of(List<BindingRule> rules, Identity identity, Templates templates) throws MethodException {
         Selectors<Identity> selectors = SelectorNames.of(identity);
-        Collected collected = new Collected(identity.projected(), templates);
+        GrantCollector collector = new GrantCollector(identity.projected(), templates);
         for (BindingRule rule : rules) {
             if (selects(rule.selector(), selectors, identity)) {
-                collected.add(rule);
+                collector.add(rule);
             }
         }
-        return collected.grants();
+        return collector.grants();
     }
 
     /** A selector that is no longer valid for the auth method matches nothing. */
@@ -86,7 +86,7 @@ public final class Bindings {
     }
 
     /** Accumulates grants. Not thread-safe. */
-    private static final class Collected {
+    private static final class GrantCollector {
 
         private final Map<String, String> values;
         private final Templates templates;
@@ -96,7 +96,7 @@ public final class Bindings {
         private final Set<String> policies = new LinkedHashSet<>();
         private final Set<Grants.TemplatedPolicy> templatedPolicies = new LinkedHashSet<>();
 
-        Collected(Map<String, String> values, Templates templates) {
+        GrantCollector(Map<String, String> values, Templates templates) {
             this.values = values;
             this.templates = templates;
         }

@@ -27,7 +27,7 @@ public final class ClaimAssertions {
             } catch (MethodException e) {
                 throw invalid(assertion, e.text());
             } catch (FilterException e) {
-                throw invalid(assertion, e.text());
+                throw invalid(assertion, e.message());
             }
         }
         return all;

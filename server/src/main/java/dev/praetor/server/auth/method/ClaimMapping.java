@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ClaimMapping(Map<String, String> values, Map<String, String> lists) {
 
-    Identity blank() {
+    Identity emptyIdentity() {
         Map<String, String> noValues = new TreeMap<>();
         values.values().forEach(name -> noValues.put(name, ""));
         Map<String, List<String>> noLists = new TreeMap<>();

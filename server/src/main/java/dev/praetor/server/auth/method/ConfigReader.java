@@ -39,28 +39,28 @@ final class ConfigReader {
     }
 
     /** Returns an empty string if absent. */
-    String text(String name) {
-        return text(name, take(name));
+    String string(String name) {
+        return string(name, consume(name));
     }
 
     /** Returns an empty list if absent. */
     List<String> strings(String name) {
-        Object value = take(name);
+        Object value = consume(name);
         if (value == null || value instanceof Map<?, ?> map && map.isEmpty()) {
             return List.of();
         }
         List<?> values = value instanceof List<?> list ? list : List.of(value);
         List<String> strings = new ArrayList<>();
         for (Object each : values) {
-            strings.add(text(name + "[" + strings.size() + "]", each));
+            strings.add(string(name + "[" + strings.size() + "]", each));
         }
         return strings;
     }
 
     /** Returns a map sorted by key, empty if absent. */
-    Map<String, String> textMap(String name) {
+    Map<String, String> stringMap(String name) {
         Map<String, String> strings = new TreeMap<>();
-        Object value = take(name);
+        Object value = consume(name);
         if (value instanceof List<?> maps) {
             for (int index = 0; index < maps.size(); index++) {
                 addAll(strings, name + "[" + index + "]", maps.get(index));
@@ -73,7 +73,7 @@ final class ConfigReader {
 
     private void addAll(Map<String, String> strings, String name, @Nullable Object value) {
         if (value instanceof Map<?, ?> map) {
-            map.forEach((key, each) -> strings.put(String.valueOf(key), text(name + "[" + key + "]", each)));
+            map.forEach((key, each) -> strings.put(String.valueOf(key), string(name + "[" + key + "]", each)));
         } else if (value != null) {
             errors.add("'" + name + "' expected a map, got '" + kind(value) + "'");
         }
@@ -84,8 +84,8 @@ final class ConfigReader {
      *
      * @param type the Go type name, for error messages
      */
-    long whole(String name, String type) {
-        Object value = take(name);
+    long integer(String name, String type) {
+        Object value = consume(name);
         return switch (value) {
             case null -> 0;
             case Boolean flag -> flag ? 1 : 0;
@@ -94,14 +94,14 @@ final class ConfigReader {
             case JsonNumber number -> GoIntegers.of(number.doubleValue());
             case String text -> {
                 try {
-                    yield text.isEmpty() ? 0 : GoNumbers.parseIntOfAnyBase(text, Long.SIZE);
+                    yield text.isEmpty() ? 0 : GoNumbers.parseIntAnyBase(text, Long.SIZE);
                 } catch (GoParseException e) {
                     errors.add("cannot parse '" + name + "' as int: " + e.getMessage());
                     yield 0;
                 }
             }
             default -> {
-                unexpected(name, type, value);
+                addTypeError(name, type, value);
                 yield 0;
             }
         };
@@ -109,7 +109,7 @@ final class ConfigReader {
 
     /** Returns {@code false} if absent. */
     boolean flag(String name) {
-        Object value = take(name);
+        Object value = consume(name);
         return switch (value) {
             case null -> false;
             case Boolean flag -> flag;
@@ -124,13 +124,13 @@ final class ConfigReader {
                 }
             }
             default -> {
-                unexpected(name, "bool", value);
+                addTypeError(name, "bool", value);
                 yield false;
             }
         };
     }
 
-    private @Nullable Object take(String name) {
+    private @Nullable Object consume(String name) {
         if (unread.containsKey(name)) {
             return unread.remove(name);
         }
@@ -142,30 +142,30 @@ final class ConfigReader {
         return null;
     }
 
-    private String text(String name, @Nullable Object value) {
+    private String string(String name, @Nullable Object value) {
         return switch (value) {
             case null -> "";
             case String text -> text;
             case Boolean flag -> flag ? "1" : "0";
-            case Double number -> plain(number);
+            case Double number -> formatDecimal(number);
             case Number number -> number.toString();
-            case JsonNumber number -> plain(number.doubleValue());
+            case JsonNumber number -> formatDecimal(number.doubleValue());
             default -> {
-                unexpected(name, "string", value);
+                addTypeError(name, "string", value);
                 yield "";
             }
         };
     }
 
     /** Formats a number without an exponent. */
-    private static String plain(double number) {
+    private static String formatDecimal(double number) {
         if (number == 0 || Double.isInfinite(number)) {
             return GoNumbers.general(number);
         }
         return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
     }
 
-    private void unexpected(String name, String expected, Object value) {
+    private void addTypeError(String name, String expected, Object value) {
         errors.add("'" + name + "' expected type '" + expected + "', got unconvertible type '" + GoText.type(value)
                 + "', value: '" + GoText.of(value) + "'");
     }

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 record IssuerCheck(JwtSettings settings, List<String> algorithms, KeySource source) implements TokenCheck {
 
-    private static final String DOCUMENT = "/.well-known/openid-configuration";
+    private static final String DISCOVERY_PATH = "/.well-known/openid-configuration";
     private static final String GOOGLE = "accounts.google.com";
     private static final long SKEW_MILLIS = 300_000;
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
@@ -32,7 +32,7 @@ record IssuerCheck(JwtSettings settings, List<String> algorithms, KeySource sour
         WebResponse response;
         try {
             Url url = Url.parse(settings.discoveryUrl());
-            response = documents.get(url.with(DOCUMENT, url.query()));
+            response = documents.get(url.with(DISCOVERY_PATH, url.query()));
         } catch (IOException failed) {
             throw new MethodException(String.valueOf(failed.getMessage()));
         }
@@ -48,7 +48,7 @@ record IssuerCheck(JwtSettings settings, List<String> algorithms, KeySource sour
             keys = document.text("jwks_uri");
         } catch (MethodException malformed) {
             throw new MethodException("oidc: failed to decode provider discovery object: "
-                    + KeyDocuments.unreadable(response, malformed.text()));
+                    + KeyDocuments.describeParseError(response, malformed.text()));
         }
         if (!issuer.equals(settings.discoveryUrl())) {
             throw new MethodException("oidc: issuer did not match the issuer returned by provider, expected "
@@ -63,20 +63,20 @@ record IssuerCheck(JwtSettings settings, List<String> algorithms, KeySource sour
         if (!settings.algorithms().isEmpty()) {
             return settings.algorithms();
         }
-        Object named = document.get("id_token_signing_alg_values_supported");
-        List<String> known = (named instanceof List<?> list ? list : List.of())
+        Object advertised = document.get("id_token_signing_alg_values_supported");
+        List<String> supported = (advertised instanceof List<?> list ? list : List.of())
                 .stream()
                         .map(String::valueOf)
                         .filter(name -> JwtSettings.ALGORITHMS.contains(name) || name.equals("EdDSA"))
                         .toList();
-        return known.isEmpty() ? List.of("RS256") : known;
+        return supported.isEmpty() ? List.of("RS256") : supported;
     }
 
     @Override
-    public Claims verified(String token, long now) throws MethodException {
+    public Claims verify(String token, long now) throws MethodException {
         Claims claims;
         try {
-            SignedToken signed = parsed(token);
+            SignedToken signed = parse(token);
             claims = claims(signed);
             checkOrigin(claims, now);
             if (!algorithms.contains(signed.algorithm())) {
@@ -96,7 +96,7 @@ record IssuerCheck(JwtSettings settings, List<String> algorithms, KeySource sour
         return claims;
     }
 
-    private static SignedToken parsed(String token) throws MethodException {
+    private static SignedToken parse(String token) throws MethodException {
         int parts = token.split("\\.", -1).length;
         if (parts != 3) {
             throw new MethodException("oidc: malformed jwt: oidc: malformed jwt, expected 3 parts got " + parts);
@@ -122,11 +122,11 @@ record IssuerCheck(JwtSettings settings, List<String> algorithms, KeySource sour
                     + GoQuote.quote(Url.redacted(settings.discoveryUrl())) + " got " + GoQuote.quote(claims.issuer()));
         }
         if (claims.expiry() < Math.ceilDiv(now, 1_000L)) {
-            throw new MethodException("oidc: token is expired (Token Expiry: " + shown(claims.expiry()) + ")");
+            throw new MethodException("oidc: token is expired (Token Expiry: " + formatTime(claims.expiry()) + ")");
         }
         if (claims.notBefore() > Math.floorDiv(now + SKEW_MILLIS, 1_000L)) {
-            throw new MethodException("oidc: current time " + shown(Math.floorDiv(now, 1_000L))
-                    + " before the nbf (not before) time: " + shown(claims.notBefore()));
+            throw new MethodException("oidc: current time " + formatTime(Math.floorDiv(now, 1_000L))
+                    + " before the nbf (not before) time: " + formatTime(claims.notBefore()));
         }
     }
 
@@ -143,8 +143,8 @@ record IssuerCheck(JwtSettings settings, List<String> algorithms, KeySource sour
         }
     }
 
-    private static String shown(long seconds) {
-        long farthest = 253_402_300_799L;
-        return TIME.format(Instant.ofEpochSecond(Math.clamp(seconds, -farthest, farthest)));
+    private static String formatTime(long seconds) {
+        long maxSeconds = 253_402_300_799L;
+        return TIME.format(Instant.ofEpochSecond(Math.clamp(seconds, -maxSeconds, maxSeconds)));
     }
 }

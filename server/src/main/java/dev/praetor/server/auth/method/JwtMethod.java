@@ -40,11 +40,11 @@ record JwtMethod(TokenCheck check, ClaimMapping mapping, Clock clock) implements
         if (bearerToken.isEmpty()) {
             throw new MethodException("missing jwt");
         }
-        return mapping.identity(check.verified(bearerToken, clock.wallMillis()));
+        return mapping.identity(check.verify(bearerToken, clock.wallMillis()));
     }
 
     @Override
-    public Identity blank() {
-        return mapping.blank();
+    public Identity emptyIdentity() {
+        return mapping.emptyIdentity();
     }
 }

@@ -50,34 +50,34 @@ record JwtSettings(
     static JwtSettings of(Map<String, @Nullable Object> config) throws MethodException {
         ConfigReader reader = new ConfigReader(config);
         List<String> pems = reader.strings("JWTValidationPubKeys");
-        String keysUrl = reader.text("JWKSURL");
-        String keysAuthority = reader.text("JWKSCACert");
-        String discoveryUrl = reader.text("OIDCDiscoveryURL");
-        String discoveryAuthority = reader.text("OIDCDiscoveryCACert");
+        String keysUrl = reader.string("JWKSURL");
+        String jwksCaPem = reader.string("JWKSCACert");
+        String discoveryUrl = reader.string("OIDCDiscoveryURL");
+        String discoveryCaPem = reader.string("OIDCDiscoveryCACert");
         List<String> algorithms = reader.strings("JWTSupportedAlgs");
         List<String> audiences = reader.strings("BoundAudiences");
-        String issuer = reader.text("BoundIssuer");
-        Map<String, String> values = reader.textMap("ClaimMappings");
-        Map<String, String> lists = reader.textMap("ListClaimMappings");
-        long expiration = reader.whole("ExpirationLeeway", DURATION);
-        long notBefore = reader.whole("NotBeforeLeeway", DURATION);
-        long skew = reader.whole("ClockSkewLeeway", DURATION);
+        String issuer = reader.string("BoundIssuer");
+        Map<String, String> values = reader.stringMap("ClaimMappings");
+        Map<String, String> lists = reader.stringMap("ListClaimMappings");
+        long expiration = reader.integer("ExpirationLeeway", DURATION);
+        long notBefore = reader.integer("NotBeforeLeeway", DURATION);
+        long skew = reader.integer("ClockSkewLeeway", DURATION);
         reader.finish();
         if ((pems.isEmpty() ? 0 : 1) + (keysUrl.isEmpty() ? 0 : 1) + (discoveryUrl.isEmpty() ? 0 : 1) != 1) {
             throw new MethodException("exactly one of 'JWTValidationPubKeys', 'JWKSURL', or 'OIDCDiscoveryURL' must be "
                     + "set for type \"jwt\"");
         }
         List<X509Certificate> trusted = null;
-        if (!keysAuthority.isEmpty()) {
-            trusted = parseCas("JWKSCACert", keysAuthority, "JWKSURL", keysUrl);
+        if (!jwksCaPem.isEmpty()) {
+            trusted = parseCas("JWKSCACert", jwksCaPem, "JWKSURL", keysUrl);
         }
         List<PublicKey> keys = keys(pems);
-        if (!discoveryAuthority.isEmpty()) {
-            trusted = parseCas("OIDCDiscoveryCACert", discoveryAuthority, "OIDCDiscoveryURL", discoveryUrl);
+        if (!discoveryCaPem.isEmpty()) {
+            trusted = parseCas("OIDCDiscoveryCACert", discoveryCaPem, "OIDCDiscoveryURL", discoveryUrl);
         }
         checkAlgorithms(algorithms);
-        checkNamesDiffer("ClaimMappings", values.values());
-        checkNamesDiffer("ListClaimMappings", lists.values());
+        checkUniqueNames("ClaimMappings", values.values());
+        checkUniqueNames("ListClaimMappings", lists.values());
         return new JwtSettings(
                 keys,
                 keysUrl,
@@ -131,10 +131,10 @@ record JwtSettings(
         }
     }
 
-    private static void checkNamesDiffer(String setting, Collection<String> names) throws MethodException {
-        Set<String> known = new HashSet<>();
+    private static void checkUniqueNames(String setting, Collection<String> names) throws MethodException {
+        Set<String> seen = new HashSet<>();
         for (String name : names) {
-            if (!known.add(name)) {
+            if (!seen.add(name)) {
                 throw new MethodException(setting + " contains multiple mappings for key " + GoQuote.quote(name));
             }
         }

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 record KeyCheck(JwtSettings settings, @Nullable KeySource source) implements TokenCheck {
 
     @Override
-    public Claims verified(String token, long now) throws MethodException {
-        Claims claims = source == null ? signedByKnownKey(token) : signedByPublishedKey(token, source);
+    public Claims verify(String token, long now) throws MethodException {
+        Claims claims = source == null ? verifyWithStaticKeys(token) : verifyWithJwks(token, source);
         Lifetime lifetime = Lifetime.of(claims, settings);
         try {
             if (!settings.boundIssuer().isEmpty() && !settings.boundIssuer().equals(claims.issuer())) {
@@ -32,7 +32,7 @@ record KeyCheck(JwtSettings settings, @Nullable KeySource source) implements Tok
         settings.checkAudience(claims);
     }
 
-    private Claims signedByKnownKey(String token) throws MethodException {
+    private Claims verifyWithStaticKeys(String token) throws MethodException {
         SignedToken signed;
         try {
             signed = SignedToken.parse(token);
@@ -49,7 +49,7 @@ record KeyCheck(JwtSettings settings, @Nullable KeySource source) implements Tok
         throw new MethodException("no known key successfully validated the token signature");
     }
 
-    private static Claims signedByPublishedKey(String token, KeySource source) throws MethodException {
+    private static Claims verifyWithJwks(String token, KeySource source) throws MethodException {
         SignedToken signed;
         try {
             signed = SignedToken.parse(token);

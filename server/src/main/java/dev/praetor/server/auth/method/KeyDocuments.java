@@ -46,7 +46,7 @@ final class KeyDocuments {
     }
 
     /** Returns Consul's message for a response that is not valid JSON. */
-    static String unreadable(WebResponse response, String reason) {
+    static String describeParseError(WebResponse response, String reason) {
         String type = response.header("content-type");
         return type.split(";", 2)[0].strip().equals("application/json")
                 ? "got Content-Type = application/json, but could not unmarshal as JSON: " + reason

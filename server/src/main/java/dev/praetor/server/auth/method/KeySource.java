@@ -28,13 +28,13 @@ final class KeySource {
      * @param failure empty if the latest fetch succeeded
      * @param expiry when to fetch again, in {@link Clock#nanoTime}
      */
-    private record Fetched(long count, List<TrustedKey> keys, String failure, long expiry) {}
+    private record FetchResult(long count, List<TrustedKey> keys, String failure, long expiry) {}
 
     private final KeyDocuments documents;
     private final String url;
     private final Clock clock;
     private final ReentrantLock lock = new ReentrantLock();
-    private volatile Fetched last = new Fetched(0, List.of(), "", 0);
+    private volatile FetchResult last = new FetchResult(0, List.of(), "", 0);
 
     KeySource(KeyDocuments documents, String url, Clock clock) {
         this.documents = documents;
@@ -47,11 +47,11 @@ final class KeySource {
      *     be fetched
      */
     void verify(SignedToken token) throws MethodException {
-        Fetched cached = last;
+        FetchResult cached = last;
         if (!needsRefresh(cached) && token.isSignedByAny(cached.keys())) {
             return;
         }
-        Fetched newer = newerThan(cached);
+        FetchResult newer = refreshSince(cached);
         if (!token.isSignedByAny(newer.keys())) {
             throw new MethodException(
                     newer.failure().isEmpty() ? "failed to verify id token signature" : newer.failure());
@@ -59,7 +59,7 @@ final class KeySource {
     }
 
     /** During an outage only one login at a time waits for the issuer. */
-    private boolean needsRefresh(Fetched cached) {
+    private boolean needsRefresh(FetchResult cached) {
         return clock.nanoTime() - cached.expiry() >= 0 && (cached.failure().isEmpty() || !lock.isLocked());
     }
 
@@ -69,18 +69,18 @@ final class KeySource {
      * @throws MethodException with Consul's message if the fetch fails
      */
     void fetch() throws MethodException {
-        String failure = newerThan(last).failure();
+        String failure = refreshSince(last).failure();
         if (!failure.isEmpty()) {
             throw new MethodException(failure);
         }
     }
 
     /** A caller that waited for another caller's fetch takes its outcome, even a failure. */
-    private Fetched newerThan(Fetched known) {
+    private FetchResult refreshSince(FetchResult previous) {
         lock.lock();
         try {
-            if (last.count() == known.count()) {
-                last = fetchedAfter(known);
+            if (last.count() == previous.count()) {
+                last = refetch(previous);
             }
             return last;
         } finally {
@@ -88,22 +88,23 @@ final class KeySource {
         }
     }
 
-    private Fetched fetchedAfter(Fetched known) {
+    private FetchResult refetch(FetchResult previous) {
         try {
             WebResponse response = request();
-            return new Fetched(known.count() + 1, keys(response), "", after(KeyDocuments.lifetime(response)));
+            return new FetchResult(
+                    previous.count() + 1, keys(response), "", expiryAfter(KeyDocuments.lifetime(response)));
         } catch (MethodException failed) {
-            if (known.failure().isEmpty() && !known.keys().isEmpty()) {
+            if (previous.failure().isEmpty() && !previous.keys().isEmpty()) {
                 log.atWarn()
                         .addKeyValue("url", Url.redacted(url))
                         .addKeyValue("error", failed.text())
                         .log("failed to refresh JWT signing keys, using the cached keys");
             }
-            return new Fetched(known.count() + 1, known.keys(), failed.text(), after(RETRY_DELAY));
+            return new FetchResult(previous.count() + 1, previous.keys(), failed.text(), expiryAfter(RETRY_DELAY));
         }
     }
 
-    private long after(Duration delay) {
+    private long expiryAfter(Duration delay) {
         return clock.nanoTime() + delay.toNanos();
     }
 
@@ -125,10 +126,10 @@ final class KeySource {
 
     private static List<TrustedKey> keys(WebResponse response) throws MethodException {
         try {
-            return TrustedKey.ofSet(response.body());
+            return TrustedKey.parseJwks(response.body());
         } catch (MethodException malformed) {
             throw new MethodException("fetching keys oidc: failed to decode keys: "
-                    + KeyDocuments.unreadable(response, malformed.text()) + " " + response.excerpt());
+                    + KeyDocuments.describeParseError(response, malformed.text()) + " " + response.excerpt());
         }
     }
 }

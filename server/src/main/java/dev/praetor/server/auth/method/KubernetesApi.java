@@ -22,13 +22,13 @@ record KubernetesApi(RetryAfter client, Url base, String token) {
     /** Creates the client without sending a request. */
     static KubernetesApi of(Map<String, @Nullable Object> config, MethodTools tools) throws MethodException {
         ConfigReader reader = new ConfigReader(config);
-        String host = reader.text("Host");
-        String authority = reader.text("CACert");
-        String token = reader.text("ServiceAccountJWT");
+        String host = reader.string("Host");
+        String caPem = reader.string("CACert");
+        String token = reader.string("ServiceAccountJWT");
         reader.finish();
         require("Host", host);
-        require("CACert", authority);
-        List<X509Certificate> trusted = trusted(authority);
+        require("CACert", caPem);
+        List<X509Certificate> trusted = trusted(caPem);
         require("ServiceAccountJWT", token);
         try {
             SignedToken.parse(token);
@@ -60,33 +60,33 @@ record KubernetesApi(RetryAfter client, Url base, String token) {
 
     /** Accepts a URL, or a host with an optional port, which implies HTTPS. */
     private static Url base(String host) throws MethodException {
-        boolean whole = host.contains("://");
-        Url url = Url.parse(whole ? host : "https://" + host);
-        if (url.authority().isEmpty() || !whole && !List.of("", "/").contains(url.path())) {
+        boolean hasScheme = host.contains("://");
+        Url url = Url.parse(hasScheme ? host : "https://" + host);
+        if (url.authority().isEmpty() || !hasScheme && !List.of("", "/").contains(url.path())) {
             throw new MethodException("host must be a URL or a host:port pair: " + GoQuote.quote(Url.redacted(host)));
         }
         return url;
     }
 
     /** Submits a {@code TokenReview} and returns the result. */
-    Map<?, ?> review(String reviewed) throws MethodException {
+    Map<?, ?> review(String jwt) throws MethodException {
         StringBuilder body = new StringBuilder(
                 "{\"kind\":\"TokenReview\",\"apiVersion\":\"authentication.k8s.io/v1\",\"spec\":{\"token\":");
-        JsonText.quote(body, reviewed);
+        JsonText.quote(body, jwt);
         Url url = base.with("/apis/authentication.k8s.io/v1/tokenreviews", "");
         return call(WebRequest.post(url, headers(), body.append("}}").toString()), "post " + REVIEWS);
     }
 
     /** Fetches a {@code ServiceAccount}. */
     Map<?, ?> serviceAccount(String namespace, String name) throws MethodException {
-        checkPart("namespace", namespace);
-        checkPart("resource name", name);
+        checkPathSegment("namespace", namespace);
+        checkPathSegment("resource name", name);
         Url url = base.with("/api/v1/namespaces/" + namespace + "/serviceaccounts/" + name, "");
         return call(WebRequest.get(url, headers()), "get serviceaccounts " + name);
     }
 
     /** Validates a name that becomes a path segment. Kubernetes names consist of letters, digits, hyphens and dots. */
-    private static void checkPart(String kind, String name) throws MethodException {
+    private static void checkPathSegment(String kind, String name) throws MethodException {
         if (name.isEmpty()) {
             throw new MethodException("resource name may not be empty");
         }

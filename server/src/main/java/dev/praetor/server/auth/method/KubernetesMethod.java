@@ -62,7 +62,7 @@ record KubernetesMethod(KubernetesApi api) implements AuthMethod {
     }
 
     @Override
-    public Identity blank() {
+    public Identity emptyIdentity() {
         return identity("", "", "");
     }
 

@@ -17,7 +17,7 @@ record RetryAfter(Redirects redirects, Clock clock, Timers timers) {
     private static final int MAX_RETRIES = 10;
 
     /** No retry starts later than this after the first attempt, because a login is waiting. */
-    private static final Duration LAST_RETRY = Duration.ofSeconds(20);
+    private static final Duration RETRY_DEADLINE = Duration.ofSeconds(20);
 
     private static final Pattern SECONDS = Pattern.compile("[0-9]{1,9}");
 
@@ -27,12 +27,14 @@ record RetryAfter(Redirects redirects, Clock clock, Timers timers) {
         for (int retries = 0; ; retries++) {
             WebResponse response = redirects.follow(request);
             String seconds = response.header("retry-after");
-            boolean busy = response.code() == 429 || response.code() >= 500;
-            if (!busy || retries == MAX_RETRIES || !SECONDS.matcher(seconds).matches()) {
+            boolean retryable = response.code() == 429 || response.code() >= 500;
+            if (!retryable
+                    || retries == MAX_RETRIES
+                    || !SECONDS.matcher(seconds).matches()) {
                 return response;
             }
             Duration delay = Duration.ofSeconds(Long.parseLong(seconds));
-            if (delay.plusNanos(clock.nanoTime() - start).compareTo(LAST_RETRY) > 0) {
+            if (delay.plusNanos(clock.nanoTime() - start).compareTo(RETRY_DEADLINE) > 0) {
                 return response;
             }
             if (delay.isPositive()) {

@@ -23,9 +23,9 @@ record SignedRequest(Url url, Map<String, List<String>> headers, String body) {
      * @throws MethodException with Go's message if the JSON has another shape
      */
     static Map<String, List<String>> headers(String json) throws MethodException {
-        JsonObject given = JsonObject.parse(json.getBytes(StandardCharsets.UTF_8), "http.Header");
+        JsonObject actual = JsonObject.parse(json.getBytes(StandardCharsets.UTF_8), "http.Header");
         Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        for (Map.Entry<String, @Nullable Object> header : given.members().entrySet()) {
+        for (Map.Entry<String, @Nullable Object> header : actual.members().entrySet()) {
             headers.computeIfAbsent(header.getKey(), name -> new ArrayList<>()).addAll(strings(header.getValue()));
         }
         return headers;
@@ -66,23 +66,23 @@ record SignedRequest(Url url, Map<String, List<String>> headers, String body) {
      * @throws MethodException with Consul's message
      */
     void checkSignedHeader(String name, String expected) throws MethodException {
-        String given = String.join(",", headers.getOrDefault(name, List.of()));
-        if (given.isEmpty()) {
+        String actual = String.join(",", headers.getOrDefault(name, List.of()));
+        if (actual.isEmpty()) {
             throw new MethodException("missing header " + GoQuote.quote(name));
         }
-        if (!given.equals(expected)) {
-            throw new MethodException("expected " + GoQuote.quote(expected) + " but got " + GoQuote.quote(given));
+        if (!actual.equals(expected)) {
+            throw new MethodException("expected " + GoQuote.quote(expected) + " but got " + GoQuote.quote(actual));
         }
         if (!headers.containsKey("Authorization")) {
             throw new MethodException("missing Authorization header");
         }
         String authorization = String.join(",", headers.getOrDefault("Authorization", List.of()));
-        String begin = "SignedHeaders=";
-        int at = authorization.lastIndexOf(begin);
+        String prefix = "SignedHeaders=";
+        int at = authorization.lastIndexOf(prefix);
         if (at < 0) {
             throw new MethodException("server id header wasn't signed");
         }
-        String signed = authorization.substring(at + begin.length()).split(",", 2)[0];
+        String signed = authorization.substring(at + prefix.length()).split(",", 2)[0];
         if (!List.of(signed.split(";")).contains(name.toLowerCase(Locale.ROOT))) {
             throw new MethodException("header wasn't signed");
         }

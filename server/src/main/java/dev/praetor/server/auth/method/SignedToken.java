@@ -21,7 +21,7 @@ import org.jose4j.lang.JoseException;
 record SignedToken(String text, String algorithm, String keyId, byte[] payload) {
 
     /** Public-key algorithms only. Unsigned and HMAC tokens prove nothing here. */
-    private static final AlgorithmConstraints PUBLIC = new AlgorithmConstraints(
+    private static final AlgorithmConstraints PUBLIC_KEY_ALGORITHMS = new AlgorithmConstraints(
             ConstraintType.PERMIT,
             AlgorithmIdentifiers.RSA_USING_SHA256,
             AlgorithmIdentifiers.RSA_USING_SHA384,
@@ -45,21 +45,21 @@ record SignedToken(String text, String algorithm, String keyId, byte[] payload) 
         if (parts.length != 3) {
             throw new MethodException("go-jose/go-jose: compact JWS format must have three parts");
         }
-        byte[] head = decoded(parts[0]);
+        byte[] head = decodePart(parts[0]);
         JsonObject header = JsonObject.parse(head.length == 0 ? NO_HEADER : head, "jose.rawHeader");
-        byte[] payload = decoded(parts[1]);
-        decoded(parts[2]);
+        byte[] payload = decodePart(parts[1]);
+        decodePart(parts[2]);
         return new SignedToken(text, header.text("alg"), header.text("kid"), payload);
     }
 
-    private static byte[] decoded(String part) throws MethodException {
+    private static byte[] decodePart(String part) throws MethodException {
         for (int at = 0; at < part.length(); at++) {
             char character = part.charAt(at);
-            boolean known = character < 0x80 && Character.isLetterOrDigit(character)
+            boolean valid = character < 0x80 && Character.isLetterOrDigit(character)
                     || character == '-'
                     || character == '_'
                     || character == '=' && at >= part.length() - 2;
-            if (!known) {
+            if (!valid) {
                 throw new MethodException("illegal base64 data at input byte " + at);
             }
         }
@@ -74,7 +74,7 @@ record SignedToken(String text, String algorithm, String keyId, byte[] payload) 
     boolean isSignedBy(PublicKey key) {
         try {
             JsonWebSignature signature = new JsonWebSignature();
-            signature.setAlgorithmConstraints(PUBLIC);
+            signature.setAlgorithmConstraints(PUBLIC_KEY_ALGORITHMS);
             signature.setCompactSerialization(text);
             if (signature.getHeaders().getObjectHeaderValue("b64") != null) {
                 // The library supports unencoded payloads (RFC 7797), but Consul does not.

@@ -9,5 +9,5 @@ interface TokenCheck {
      * @param now Unix time in milliseconds
      * @throws MethodException with Consul's message if the token is invalid
      */
-    Claims verified(String token, long now) throws MethodException;
+    Claims verify(String token, long now) throws MethodException;
 }

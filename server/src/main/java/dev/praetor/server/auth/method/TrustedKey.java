@@ -26,7 +26,7 @@ record TrustedKey(String id, PublicKey key) {
      *
      * @throws MethodException with Go's message if the JSON is not a key set
      */
-    static List<TrustedKey> ofSet(byte[] json) throws MethodException {
+    static List<TrustedKey> parseJwks(byte[] json) throws MethodException {
         Object keys = JsonObject.parse(json, "jose.JSONWebKeySet").get("keys");
         if (keys != null && !(keys instanceof List<?>)) {
             throw JsonObject.wrongType(keys, "struct field JSONWebKeySet.keys of type []jose.JSONWebKey");
@@ -43,14 +43,14 @@ record TrustedKey(String id, PublicKey key) {
 
     private static @Nullable TrustedKey of(Map<?, ?> members) {
         // Some issuers write absent members as null, which the library rejects.
-        Map<String, Object> present = new HashMap<>();
+        Map<String, Object> nonNullMembers = new HashMap<>();
         members.forEach((name, value) -> {
             if (value != null) {
-                present.put(String.valueOf(name), value);
+                nonNullMembers.put(String.valueOf(name), value);
             }
         });
         try {
-            JsonWebKey key = JsonWebKey.Factory.newJwk(present);
+            JsonWebKey key = JsonWebKey.Factory.newJwk(nonNullMembers);
             if (key instanceof PublicJsonWebKey pair && pair.getPublicKey() != null) {
                 return new TrustedKey(key.getKeyId() == null ? "" : key.getKeyId(), pair.getPublicKey());
             }

@@ -54,32 +54,37 @@ record Url(String scheme, String userInfo, String authority, String path, String
 
     private static Url split(String text) throws MethodException {
         int fragment = text.indexOf('#');
-        String whole = fragment < 0 ? text : text.substring(0, fragment);
-        if (whole.chars().anyMatch(character -> character < ' ' || character == 0x7f)) {
+        String withoutFragment = fragment < 0 ? text : text.substring(0, fragment);
+        if (withoutFragment.chars().anyMatch(character -> character < ' ' || character == 0x7f)) {
             throw parseError(text, "net/url: invalid control character in URL");
         }
-        if (whole.startsWith(":")) {
+        if (withoutFragment.startsWith(":")) {
             throw parseError(text, "missing protocol scheme");
         }
-        int colon = schemeLength(whole);
-        String scheme = whole.substring(0, Math.max(0, colon)).toLowerCase(Locale.ROOT);
-        String rest = whole.substring(colon + 1);
-        int request = rest.indexOf('?');
-        String query = request < 0 ? "" : rest.substring(request);
-        rest = request < 0 ? rest : rest.substring(0, request);
+        int colon = schemeLength(withoutFragment);
+        String scheme = withoutFragment.substring(0, Math.max(0, colon)).toLowerCase(Locale.ROOT);
+        String rest = withoutFragment.substring(colon + 1);
+        int queryStart = rest.indexOf('?');
+        String query = queryStart < 0 ? "" : rest.substring(queryStart);
+        rest = queryStart < 0 ? rest : rest.substring(0, queryStart);
         if (!rest.startsWith("//")) {
             if (scheme.isEmpty() && rest.split("/", 2)[0].contains(":")) {
                 throw parseError(text, "first path segment in URL cannot contain colon");
             }
-            return new Url(scheme, "", "", escaped(text, rest), escaped(query));
+            return new Url(scheme, "", "", escapeUnsafe(text, rest), escapeUnsafe(query));
         }
         int slash = rest.indexOf('/', 2);
         String authority = slash < 0 ? rest.substring(2) : rest.substring(2, slash);
         int at = authority.lastIndexOf('@');
-        String userInfo = escaped(authority.substring(0, Math.max(0, at)));
+        String userInfo = escapeUnsafe(authority.substring(0, Math.max(0, at)));
         String host = authority.substring(at + 1);
         checkHost(text, host);
-        return new Url(scheme, userInfo, host, slash < 0 ? "" : escaped(text, rest.substring(slash)), escaped(query));
+        return new Url(
+                scheme,
+                userInfo,
+                host,
+                slash < 0 ? "" : escapeUnsafe(text, rest.substring(slash)),
+                escapeUnsafe(query));
     }
 
     /** The length of the scheme, or -1. */
@@ -112,18 +117,18 @@ record Url(String scheme, String userInfo, String authority, String path, String
         }
     }
 
-    private static String escaped(String url, String path) throws MethodException {
+    private static String escapeUnsafe(String url, String path) throws MethodException {
         for (int at = path.indexOf('%'); at >= 0; at = path.indexOf('%', at + 1)) {
             String escape = path.substring(at, Math.min(path.length(), at + 3));
             if (!escape.matches("%[0-9a-fA-F]{2}")) {
                 throw parseError(url, "invalid URL escape " + GoQuote.quote(escape));
             }
         }
-        return escaped(path);
+        return escapeUnsafe(path);
     }
 
     /** Percent-encodes characters that are not allowed in a URL. */
-    private static String escaped(String text) {
+    private static String escapeUnsafe(String text) {
         StringBuilder escaped = new StringBuilder();
         for (byte next : text.getBytes(StandardCharsets.UTF_8)) {
             if (next <= ' ' || next == 0x7f || UNSAFE_CHARACTERS.indexOf(next) >= 0) {
@@ -144,7 +149,7 @@ record Url(String scheme, String userInfo, String authority, String path, String
     }
 
     /** Returns the request target: path and query. */
-    String resource() {
+    String requestTarget() {
         return (path.startsWith("/") ? path : "/" + path) + query;
     }
 
@@ -162,15 +167,15 @@ record Url(String scheme, String userInfo, String authority, String path, String
         boolean hasPort = authority.lastIndexOf(':') > authority.lastIndexOf(']');
         try {
             return GoHostPort.split(hasPort ? authority : authority + ":");
-        } catch (GoParseException unusual) {
+        } catch (GoParseException invalid) {
             return new GoHostPort(authority, "");
         }
     }
 
     /** Returns this URL with a path appended and the query replaced. */
-    Url with(String furtherPath, String otherQuery) {
+    Url with(String suffix, String newQuery) {
         String base = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
-        return new Url(scheme, userInfo, authority, base + furtherPath, otherQuery);
+        return new Url(scheme, userInfo, authority, base + suffix, newQuery);
     }
 
     /** The value of the {@code Authorization} header for {@link #userInfo} (RFC 7617). */
@@ -218,20 +223,20 @@ record Url(String scheme, String userInfo, String authority, String path, String
         if (!path.startsWith("/")) {
             return path;
         }
-        List<String> kept = new ArrayList<>();
+        List<String> segments = new ArrayList<>();
         boolean endsWithDots = false;
         for (String segment : path.substring(1).split("/", -1)) {
             endsWithDots = segment.equals(".") || segment.equals("..");
             if (!endsWithDots) {
-                kept.add(segment);
-            } else if (segment.equals("..") && !kept.isEmpty()) {
-                kept.removeLast();
+                segments.add(segment);
+            } else if (segment.equals("..") && !segments.isEmpty()) {
+                segments.removeLast();
             }
         }
         if (endsWithDots) {
-            kept.add("");
+            segments.add("");
         }
-        return "/" + String.join("/", kept);
+        return "/" + String.join("/", segments);
     }
 
     /** Omits the user and password. */

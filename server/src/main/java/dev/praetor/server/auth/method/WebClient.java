@@ -32,15 +32,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An HTTP/1.1 client that opens a connection per request and follows no redirects. Responses are limited by
- * {@link #TIME} and {@link WebResponse#MAX_BODY_BYTES}. Errors use Go's wording. Blocking and thread-safe.
+ * {@link #TIMEOUT} and {@link WebResponse#MAX_BODY_BYTES}. Errors use Go's wording. Blocking and thread-safe.
  */
 public final class WebClient {
 
-    static final Duration TIME = Duration.ofSeconds(30);
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Timers timers;
     private final ProxySettings proxies;
-    private final SystemCas system;
+    private final SystemCas systemCas;
     private final @Nullable List<X509Certificate> trusted;
     private final String serverName;
     private @Nullable SSLSocketFactory tls;
@@ -51,7 +51,7 @@ public final class WebClient {
     WebClient(MethodTools tools, @Nullable List<X509Certificate> trusted) {
         this.timers = tools.timers();
         this.proxies = tools.proxies();
-        this.system = tools.cas();
+        this.systemCas = tools.cas();
         this.trusted = trusted;
         this.serverName = "";
     }
@@ -65,7 +65,7 @@ public final class WebClient {
     public WebClient(Timers timers, ProxySettings proxies, @Nullable SSLSocketFactory tls, String serverName) {
         this.timers = timers;
         this.proxies = proxies;
-        this.system = SystemCas.of(System.getenv());
+        this.systemCas = SystemCas.of(System.getenv());
         this.trusted = null;
         this.tls = tls;
         this.serverName = serverName;
@@ -90,7 +90,7 @@ public final class WebClient {
      * @throws IOException if there is no response; the message includes the method, URL and cause
      */
     WebResponse call(WebRequest request) throws IOException {
-        try (Deadline deadline = new Deadline(timers, TIME)) {
+        try (Deadline deadline = new Deadline(timers, TIMEOUT)) {
             return call(request, deadline);
         } catch (IOException cause) {
             throw new IOException(request + ": " + cause.getMessage(), cause);
@@ -107,7 +107,7 @@ public final class WebClient {
         }
         try {
             ProxyAddress proxy = proxies.proxyFor(url.isSecure(), url.host(), url.port());
-            byte[] bytes = encoded(request, proxy);
+            byte[] bytes = encode(request, proxy);
             Socket socket = proxy == null ? connect(url.host(), url.port(), deadline) : connect(proxy, url, deadline);
             if (url.isSecure()) {
                 socket = secure(socket, serverName.isEmpty() ? url.host() : serverName, deadline);
@@ -116,21 +116,23 @@ public final class WebClient {
             return WebResponse.read(socket.getInputStream());
         } catch (IOException cause) {
             if (deadline.isExpired()) {
-                throw new IOException("no response within " + TIME.toSeconds() + "s", cause);
+                throw new IOException("no response within " + TIMEOUT.toSeconds() + "s", cause);
             }
-            throw cause instanceof SSLException broken ? new IOException(TlsFailure.ofHttp(broken), broken) : cause;
+            throw cause instanceof SSLException sslFailure
+                    ? new IOException(TlsFailure.describeHttp(sslFailure), sslFailure)
+                    : cause;
         }
     }
 
     /** Uses the absolute URL when the request goes through a proxy without a tunnel. */
-    private static byte[] encoded(WebRequest request, @Nullable ProxyAddress proxy) throws IOException {
+    private static byte[] encode(WebRequest request, @Nullable ProxyAddress proxy) throws IOException {
         Url url = request.url();
         if (proxy == null || Tunnel.isNeeded(proxy, url.isSecure())) {
-            return request.encoded(url.resource(), Map.of());
+            return request.encode(url.requestTarget(), Map.of());
         }
         String authorization = proxy.authorization();
-        return request.encoded(
-                "http://" + url.authority() + url.resource(),
+        return request.encode(
+                "http://" + url.authority() + url.requestTarget(),
                 authorization.isEmpty() ? Map.of() : Map.of("Proxy-Authorization", authorization));
     }
 
@@ -152,7 +154,7 @@ public final class WebClient {
 
     private static Socket connect(String host, int port, Deadline deadline) throws IOException {
         IOException failure = new IOException("dial tcp: lookup " + host + ": no such host");
-        for (InetSocketAddress target : Lookup.of(new HostPort(host, port), deadline)) {
+        for (InetSocketAddress target : Lookup.resolve(new HostPort(host, port), deadline)) {
             Socket socket = deadline.guard(new Socket(Proxy.NO_PROXY));
             try {
                 socket.connect(target);
@@ -169,7 +171,7 @@ public final class WebClient {
     private SSLSocket secure(Socket socket, String host, Deadline deadline) throws IOException {
         SSLSocket secured = (SSLSocket) deadline.guardWrapper(tls().createSocket(socket, host, socket.getPort(), true));
         SSLParameters parameters = secured.getSSLParameters();
-        ServerName.call(parameters, host, true);
+        ServerName.configure(parameters, host, true);
         secured.setSSLParameters(parameters);
         secured.startHandshake();
         return secured;
@@ -178,7 +180,7 @@ public final class WebClient {
     private synchronized SSLSocketFactory tls() throws IOException {
         if (tls == null) {
             try {
-                tls = TlsContexts.with(null, ServerTrust.of(trusted == null ? system.loadWithJdk() : trusted))
+                tls = TlsContexts.with(null, ServerTrust.of(trusted == null ? systemCas.loadWithJdk() : trusted))
                         .getSocketFactory();
             } catch (TlsException unusable) {
                 throw new IOException(unusable.getMessage(), unusable);

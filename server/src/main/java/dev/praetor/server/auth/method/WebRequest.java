@@ -44,20 +44,20 @@ record WebRequest(String method, Url url, String host, Map<String, List<String>>
      * @param resource the request target: the URL's path, or the whole URL for a proxy
      * @throws IOException with Go's message if a header is invalid
      */
-    byte[] encoded(String resource, Map<String, String> proxyHeaders) throws IOException {
-        Map<String, List<String>> sent = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        sent.put("User-Agent", List.of("praetor"));
+    byte[] encode(String resource, Map<String, String> proxyHeaders) throws IOException {
+        Map<String, List<String>> allHeaders = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        allHeaders.put("User-Agent", List.of("praetor"));
         if (!url.userInfo().isEmpty()) {
-            sent.put("Authorization", List.of(url.basicAuthorization()));
+            allHeaders.put("Authorization", List.of(url.basicAuthorization()));
         }
-        sent.putAll(headers);
-        proxyHeaders.forEach((name, value) -> sent.put(name, List.of(value)));
+        allHeaders.putAll(headers);
+        proxyHeaders.forEach((name, value) -> allHeaders.put(name, List.of(value)));
         byte[] content = body.getBytes(StandardCharsets.UTF_8);
         StringBuilder head = new StringBuilder(method + " " + resource + " HTTP/1.1\r\nHost: " + host + "\r\n");
         if (content.length > 0 || !method.equals("GET")) {
             head.append("Content-Length: ").append(content.length).append("\r\n");
         }
-        for (Map.Entry<String, List<String>> header : sent.entrySet()) {
+        for (Map.Entry<String, List<String>> header : allHeaders.entrySet()) {
             append(head, header.getKey(), header.getValue());
         }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();

@@ -42,11 +42,11 @@ public record WebResponse(int code, String status, Map<String, String> headers, 
 
     private static byte[] decompress(byte[] body) throws IOException {
         try (InputStream inflated = new GZIPInputStream(new ByteArrayInputStream(body))) {
-            byte[] plain = inflated.readNBytes(MAX_BODY_BYTES + 1);
-            if (plain.length > MAX_BODY_BYTES) {
+            byte[] decompressed = inflated.readNBytes(MAX_BODY_BYTES + 1);
+            if (decompressed.length > MAX_BODY_BYTES) {
                 throw new IOException("response body of more than " + MAX_BODY_BYTES + " bytes");
             }
-            return plain;
+            return decompressed;
         } catch (ZipException | EOFException malformed) {
             throw new IOException("gzip: invalid response body", malformed);
         }

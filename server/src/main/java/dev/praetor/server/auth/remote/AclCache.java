@@ -15,7 +15,7 @@ final class AclCache<T> {
     private static final int MAX_ENTRIES = 16_384;
 
     /** The size of an entry without its key and value, in bytes. */
-    private static final int ENTRY = 192;
+    private static final int ENTRY_OVERHEAD_BYTES = 192;
 
     private final Map<String, Entry<T>> entries = new LinkedHashMap<>(16, 0.75f, true);
     private final ToLongFunction<T> sizeOf;
@@ -46,7 +46,7 @@ final class AclCache<T> {
     }
 
     synchronized void put(String key, @Nullable T value, long nowNanos) {
-        long size = ENTRY + 2L * key.length() + (value == null ? 0 : sizeOf.applyAsLong(value));
+        long size = ENTRY_OVERHEAD_BYTES + 2L * key.length() + (value == null ? 0 : sizeOf.applyAsLong(value));
         Entry<T> replaced = entries.put(key, new Entry<>(value, nowNanos, size));
         bytes += size - (replaced == null ? 0 : replaced.size());
         // The new entry always stays: callers read it back.

@@ -59,15 +59,15 @@ public record AclCalls(Router router, String datacenter, String targetDatacenter
     Reply<List<ACLPolicy>> policies(ACLToken token, List<String> ids) {
         ACLPolicyBatchGetRequest request =
                 new ACLPolicyBatchGetRequest(ids, targetDatacenter, options(token.secretId()));
-        return call(AclMethods.POLICY_RESOLVE, request, token.secretId()).map(response -> orNone(response.policies()));
+        return call(AclMethods.POLICY_RESOLVE, request, token.secretId()).map(response -> orEmpty(response.policies()));
     }
 
     Reply<List<ACLRole>> roles(ACLToken token, List<String> ids) {
         ACLRoleBatchGetRequest request = new ACLRoleBatchGetRequest(ids, targetDatacenter, options(token.secretId()));
-        return call(AclMethods.ROLE_RESOLVE, request, token.secretId()).map(response -> orNone(response.roles()));
+        return call(AclMethods.ROLE_RESOLVE, request, token.secretId()).map(response -> orEmpty(response.roles()));
     }
 
-    private static <T> List<T> orNone(@Nullable List<T> list) {
+    private static <T> List<T> orEmpty(@Nullable List<T> list) {
         return list == null ? List.of() : list;
     }
 
@@ -76,10 +76,10 @@ public record AclCalls(Router router, String datacenter, String targetDatacenter
     }
 
     private <Q, R> Reply<R> call(Method<Q, R> method, Q request, String secret) {
-        PendingReply<RpcResponse<R>> handedOver = new PendingReply<>();
+        PendingReply<RpcResponse<R>> onExecutor = new PendingReply<>();
         router.call(method, request, Caller.SELF)
-                .whenDone(outcome -> executor.execute(() -> handedOver.complete(outcome)));
-        return handedOver
+                .whenDone(outcome -> executor.execute(() -> onExecutor.complete(outcome)));
+        return onExecutor
                 .map(RpcResponse::value)
                 .otherwise(cause -> Reply.failed(toException(String.valueOf(cause.getMessage()), secret)));
     }

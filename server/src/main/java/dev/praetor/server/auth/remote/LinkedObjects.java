@@ -19,7 +19,7 @@ final class LinkedObjects<T> {
 
     private final AclCache<T> cache;
     private final Duration ttl;
-    private final DownPolicy down;
+    private final DownPolicy downPolicy;
     private final Clock clock;
     private final Function<T, String> id;
     private final Fetcher<T> fetcher;
@@ -33,10 +33,15 @@ final class LinkedObjects<T> {
      * @param ttl how long a response is cached
      */
     LinkedObjects(
-            Duration ttl, DownPolicy down, Clock clock, Codec<T> codec, Function<T, String> id, Fetcher<T> fetcher) {
+            Duration ttl,
+            DownPolicy downPolicy,
+            Clock clock,
+            Codec<T> codec,
+            Function<T, String> id,
+            Fetcher<T> fetcher) {
         this.cache = new AclCache<>(value -> MsgpackWriter.sizeOf(value, codec));
         this.ttl = ttl;
-        this.down = down;
+        this.downPolicy = downPolicy;
         this.clock = clock;
         this.id = id;
         this.fetcher = fetcher;
@@ -49,33 +54,33 @@ final class LinkedObjects<T> {
     Reply<Map<String, T>> find(ACLToken token, Collection<String> ids) {
         long now = clock.nanoTime();
         Map<String, T> found = new HashMap<>();
-        Map<String, @Nullable T> old = new HashMap<>();
-        List<String> requested = new ArrayList<>();
+        Map<String, @Nullable T> expired = new HashMap<>();
+        List<String> toFetch = new ArrayList<>();
         for (String each : ids) {
             AclCache.Entry<T> entry = cache.get(each);
             if (entry != null && now - entry.receivedNanos() < ttl.toNanos()) {
                 add(found, each, entry.value());
                 continue;
             }
-            requested.add(each);
+            toFetch.add(each);
             if (entry != null) {
-                old.put(each, entry.value());
+                expired.put(each, entry.value());
             }
         }
-        if (requested.isEmpty()) {
+        if (toFetch.isEmpty()) {
             return Reply.of(found);
         }
-        boolean suffices = old.size() == requested.size();
-        if (suffices && down.refreshesAsynchronously()) {
+        boolean allCached = expired.size() == toFetch.size();
+        if (allCached && downPolicy.refreshesAsynchronously()) {
             // Mark the entries as fresh so that concurrent callers do not fetch them too.
-            store(old);
-            fetch(token, requested, old).whenDone(outcome -> {});
-            old.forEach((each, value) -> add(found, each, value));
+            store(expired);
+            fetch(token, toFetch, expired).whenDone(outcome -> {});
+            expired.forEach((each, value) -> add(found, each, value));
             return Reply.of(found);
         }
-        return fetch(token, requested, suffices && down.usesExpiredEntries() ? old : null)
-                .map(notified -> {
-                    notified.forEach((each, value) -> add(found, each, value));
+        return fetch(token, toFetch, allCached && downPolicy.usesExpiredEntries() ? expired : null)
+                .map(fetched -> {
+                    fetched.forEach((each, value) -> add(found, each, value));
                     return found;
                 });
     }
@@ -89,18 +94,18 @@ final class LinkedObjects<T> {
     /**
      * Fetches objects from a server.
      *
-     * @param otherwise the fallback if no server responds; {@code null} for none
+     * @param fallback the fallback if no server responds; {@code null} for none
      */
     private Reply<Map<String, @Nullable T>> fetch(
-            ACLToken token, List<String> ids, @Nullable Map<String, @Nullable T> otherwise) {
-        Reply<Map<String, @Nullable T>> notified = fetcher.fetch(token, ids).map(objects -> {
+            ACLToken token, List<String> ids, @Nullable Map<String, @Nullable T> fallback) {
+        Reply<Map<String, @Nullable T>> fetched = fetcher.fetch(token, ids).map(objects -> {
             Map<String, @Nullable T> all = new HashMap<>();
             ids.forEach(each -> all.put(each, null));
             objects.forEach(object -> all.put(id.apply(object), object));
             return all;
         });
-        return notified.otherwise(cause -> cause instanceof AclUnavailableException && otherwise != null
-                        ? Reply.of(otherwise)
+        return fetched.otherwise(cause -> cause instanceof AclUnavailableException && fallback != null
+                        ? Reply.of(fallback)
                         : Reply.failed(cause))
                 .map(all -> {
                     store(all);

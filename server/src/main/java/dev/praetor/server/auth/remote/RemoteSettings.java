@@ -5,6 +5,6 @@ package dev.praetor.server.auth.remote;
  *
  * @param allowByDefault whether access is allowed when no rule matches
  * @param downPolicy {@code allow}, {@code deny}, {@code extend-cache} or {@code async-cache}
- * @param times the cache TTLs
+ * @param ttls the cache TTLs
  */
-public record RemoteSettings(boolean allowByDefault, String downPolicy, AclTtls times) {}
+public record RemoteSettings(boolean allowByDefault, String downPolicy, AclTtls ttls) {}

@@ -49,16 +49,16 @@ public final class RemoteTokenResolver {
     private static final Duration DISABLED_TTL = Duration.ofSeconds(30);
 
     /** The maximum number of attempts when a token's links change during resolution. */
-    private static final int ATTEMPTS = 5;
+    private static final int MAX_ATTEMPTS = 5;
 
     private final Duration tokenTtl;
-    private final DownPolicy down;
+    private final DownPolicy downPolicy;
     private final Permissions downPermissions;
     private final AclCalls calls;
     private final Supplier<AclLookup> replicas;
     private final RemoteObserver observer;
     private final Clock clock;
-    private final PermissionsFactory granted;
+    private final PermissionsFactory factory;
     private final AclCache<ACLToken> tokens =
             new AclCache<>(token -> MsgpackWriter.sizeOf(token, ACLTokenCodec.INSTANCE));
     private final LinkedObjects<ACLRole> roles;
@@ -72,7 +72,7 @@ public final class RemoteTokenResolver {
 
     /**
      * @param calls the RPCs, which fail fast if no server is available
-     * @param replicas the locally replicated policies and roles, which need not be fetched; {@link AclLookup#NOTHING} if
+     * @param replicas the locally replicated policies and roles, which need not be fetched; {@link AclLookup#EMPTY} if
      *     there are none
      */
     public RemoteTokenResolver(
@@ -81,18 +81,18 @@ public final class RemoteTokenResolver {
             Supplier<AclLookup> replicas,
             RemoteObserver observer,
             Clock clock) {
-        this.tokenTtl = settings.times().token();
-        this.down = DownPolicy.of(settings.downPolicy());
-        this.downPermissions = new Permissions(down.authorizer(settings.allowByDefault()), UNREACHABLE);
+        this.tokenTtl = settings.ttls().token();
+        this.downPolicy = DownPolicy.of(settings.downPolicy());
+        this.downPermissions = new Permissions(downPolicy.authorizer(settings.allowByDefault()), UNREACHABLE);
         this.calls = calls;
         this.replicas = replicas;
         this.observer = observer;
         this.clock = clock;
-        this.granted = new PermissionsFactory(calls.datacenter(), settings.allowByDefault());
+        this.factory = new PermissionsFactory(calls.datacenter(), settings.allowByDefault());
         this.roles = new LinkedObjects<>(
-                settings.times().role(), down, clock, ACLRoleCodec.INSTANCE, ACLRole::id, calls::roles);
+                settings.ttls().role(), downPolicy, clock, ACLRoleCodec.INSTANCE, ACLRole::id, calls::roles);
         this.policies = new LinkedObjects<>(
-                settings.times().policy(), down, clock, ACLPolicyCodec.INSTANCE, ACLPolicy::id, calls::policies);
+                settings.ttls().policy(), downPolicy, clock, ACLPolicyCodec.INSTANCE, ACLPolicy::id, calls::policies);
     }
 
     /**
@@ -111,7 +111,7 @@ public final class RemoteTokenResolver {
         }
         String secret = token.isEmpty() ? Builtin.ANONYMOUS_SECRET : token;
         long start = System.nanoTime();
-        return inFlight.call(secret, () -> resolve(secret, ATTEMPTS)).map(permissions -> {
+        return inFlight.call(secret, () -> resolve(secret, MAX_ATTEMPTS)).map(permissions -> {
             observer.resolved(start);
             return permissions;
         });
@@ -137,7 +137,8 @@ public final class RemoteTokenResolver {
 
     private Reply<Permissions> resolve(String secret, int attempts) {
         return token(secret).then(this::permissions).otherwise(cause -> switch (cause) {
-            case AclUnavailableException silence -> Reply.of(applyDownPolicy(String.valueOf(silence.getMessage())));
+            case AclUnavailableException unavailable ->
+                Reply.of(applyDownPolicy(String.valueOf(unavailable.getMessage())));
             case RpcException rejection -> {
                 tokens.remove(secret);
                 yield isOutdated(rejection) && attempts > 1 ? resolve(secret, attempts - 1) : Reply.failed(rejection);
@@ -162,37 +163,37 @@ public final class RemoteTokenResolver {
     }
 
     private Reply<ACLToken> token(String secret) {
-        AclCache.Entry<ACLToken> known = tokens.get(secret);
-        ACLToken old = known == null ? null : known.value();
-        if (known != null && old != null && clock.nanoTime() - known.receivedNanos() <= tokenTtl.toNanos()) {
+        AclCache.Entry<ACLToken> entry = tokens.get(secret);
+        ACLToken cached = entry == null ? null : entry.value();
+        if (entry != null && cached != null && clock.nanoTime() - entry.receivedNanos() <= tokenTtl.toNanos()) {
             observer.cacheHit();
-            return Reply.of(old);
+            return Reply.of(cached);
         }
         observer.cacheMiss();
-        if (old != null && down.refreshesAsynchronously()) {
+        if (cached != null && downPolicy.refreshesAsynchronously()) {
             // Mark the entry as fresh so that concurrent callers do not fetch it too.
-            tokens.put(secret, old, clock.nanoTime());
-            fetchToken(secret, old).whenDone(outcome -> {});
-            return Reply.of(old);
+            tokens.put(secret, cached, clock.nanoTime());
+            fetchToken(secret, cached).whenDone(outcome -> {});
+            return Reply.of(cached);
         }
-        return fetchToken(secret, down.usesExpiredEntries() ? old : null);
+        return fetchToken(secret, downPolicy.usesExpiredEntries() ? cached : null);
     }
 
     /**
      * Fetches a token from a server.
      *
-     * @param otherwise the fallback if no server responds; {@code null} for none
+     * @param fallback the fallback if no server responds; {@code null} for none
      */
-    private Reply<ACLToken> fetchToken(String secret, @Nullable ACLToken otherwise) {
-        Reply<ACLToken> notified = calls.token(secret).otherwise(cause -> {
-            if (cause instanceof AclUnavailableException && otherwise != null) {
-                return Reply.of(otherwise);
+    private Reply<ACLToken> fetchToken(String secret, @Nullable ACLToken fallback) {
+        Reply<ACLToken> fetched = calls.token(secret).otherwise(cause -> {
+            if (cause instanceof AclUnavailableException && fallback != null) {
+                return Reply.of(fallback);
             }
             responded |= !(cause instanceof AclUnavailableException);
             tokens.remove(secret);
             return Reply.failed(cause);
         });
-        return notified.map(token -> {
+        return fetched.map(token -> {
             responded = true;
             tokens.put(secret, token, clock.nanoTime());
             return token;
@@ -204,17 +205,17 @@ public final class RemoteTokenResolver {
         if (PermissionsFactory.isExpired(token, Instant.ofEpochMilli(clock.wallMillis()))) {
             return Reply.failed(TokenResolver.unknown(token.secretId()));
         }
-        AclLookup here = replicas.get();
-        if (here.hasAll(token)) {
-            return Reply.of(granted.of(here, token));
+        AclLookup local = replicas.get();
+        if (local.hasAll(token)) {
+            return Reply.of(factory.of(local, token));
         }
-        Reply<Permissions> notified = roles.find(token, ids(token.roles()))
+        Reply<Permissions> fetched = roles.find(token, ids(token.roles()))
                 .then(found -> policies.find(token, policyIds(token, found.values()))
-                        .map(all -> granted.of(new ResolvedLinks(all, found), token)));
-        return here == AclLookup.NOTHING
-                ? notified
-                : notified.otherwise(cause -> cause instanceof AclUnavailableException
-                        ? Reply.of(granted.of(here, token)) // Objects missing locally may have been deleted.
+                        .map(all -> factory.of(new ResolvedLinks(all, found), token)));
+        return local == AclLookup.EMPTY
+                ? fetched
+                : fetched.otherwise(cause -> cause instanceof AclUnavailableException
+                        ? Reply.of(factory.of(local, token)) // Objects missing locally may have been deleted.
                         : Reply.failed(cause));
     }
 

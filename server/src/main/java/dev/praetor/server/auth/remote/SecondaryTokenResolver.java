@@ -47,7 +47,7 @@ public final class SecondaryTokenResolver implements TokenResolver {
     }
 
     /** Whether tokens can be resolved reliably. A server that has just started may not have found the primary yet. */
-    public boolean isPrepared() {
+    public boolean isReady() {
         return tokensReplicated.getAsBoolean()
                 || primary.hasResponse()
                 || clock.nanoTime() - startNanos >= STARTUP_WAIT.toNanos();

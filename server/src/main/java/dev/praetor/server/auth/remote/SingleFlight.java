@@ -24,17 +24,17 @@ final class SingleFlight<T> {
      * @param request starts the call; not invoked if one is in flight
      */
     Reply<T> call(String key, Supplier<Reply<T>> request) {
-        PendingReply<T> mine = new PendingReply<>();
+        PendingReply<T> waiter = new PendingReply<>();
         synchronized (this) {
             List<PendingReply<T>> others = waiting.get(key);
             if (others != null) {
-                others.add(mine);
-                return mine;
+                others.add(waiter);
+                return waiter;
             }
-            waiting.put(key, new ArrayList<>(List.of(mine)));
+            waiting.put(key, new ArrayList<>(List.of(waiter)));
         }
         start(request).whenDone(outcome -> completeAll(key, outcome));
-        return mine;
+        return waiter;
     }
 
     private static <T> Reply<T> start(Supplier<Reply<T>> request) {
@@ -46,12 +46,12 @@ final class SingleFlight<T> {
     }
 
     private void completeAll(String key, Outcome<T> outcome) {
-        List<PendingReply<T>> all;
+        List<PendingReply<T>> waiters;
         synchronized (this) {
-            all = waiting.remove(key);
+            waiters = waiting.remove(key);
         }
-        if (all != null) {
-            all.forEach(reply -> reply.complete(outcome));
+        if (waiters != null) {
+            waiters.forEach(reply -> reply.complete(outcome));
         }
     }
 }

@@ -71,7 +71,7 @@ final class AclEndpoints {
 
     private void addTokens(TokenWriter tokens) {
         TokenReads reads = new TokenReads(tools, watches);
-        add(AclMethods.TOKEN_READ, reads::one);
+        add(AclMethods.TOKEN_READ, reads::get);
         add(AclMethods.TOKEN_LIST, reads::list);
         add(AclMethods.TOKEN_BATCH_READ, reads::batch);
         add(AclMethods.TOKEN_SET, tokens::set);
@@ -82,7 +82,7 @@ final class AclEndpoints {
     private void addPolicies() {
         PolicyReads reads = new PolicyReads(watches);
         PolicyWriter writer = new PolicyWriter(tools);
-        add(AclMethods.POLICY_READ, reads::one);
+        add(AclMethods.POLICY_READ, reads::get);
         add(AclMethods.POLICY_LIST, reads::list);
         add(AclMethods.POLICY_BATCH_READ, reads::batch);
         add(AclMethods.POLICY_SET, writer::set);
@@ -92,7 +92,7 @@ final class AclEndpoints {
     private void addRoles() {
         RoleReads reads = new RoleReads(watches);
         RoleWriter writer = new RoleWriter(tools);
-        add(AclMethods.ROLE_READ, reads::one);
+        add(AclMethods.ROLE_READ, reads::get);
         add(AclMethods.ROLE_LIST, reads::list);
         add(AclMethods.ROLE_BATCH_READ, reads::batch);
         add(AclMethods.ROLE_SET, writer::set);
@@ -100,9 +100,9 @@ final class AclEndpoints {
     }
 
     private void addSelfQueries() {
-        CallerPermissions own = new CallerPermissions(tools, watches.metaSource());
-        add(AclMethods.POLICY_RESOLVE, (request, _) -> own.policies(request));
-        add(AclMethods.ROLE_RESOLVE, (request, _) -> own.roles(request));
+        CallerPermissions callerPermissions = new CallerPermissions(tools, watches.metaSource());
+        add(AclMethods.POLICY_RESOLVE, (request, _) -> callerPermissions.policies(request));
+        add(AclMethods.ROLE_RESOLVE, (request, _) -> callerPermissions.roles(request));
         add(AclMethods.AUTHORIZE, CallerPermissions::authorize);
         add(AclMethods.REPLICATION_STATUS, (_, _) -> Reply.of(Responses.unshared(status.status())));
     }
@@ -114,7 +114,7 @@ final class AclEndpoints {
                     Read.row(
                                     new GetAclRow<>(AclTables.BINDING_RULES, null, request.bindingRuleId()),
                                     ACLBindingRuleResponse::new)
-                            .allowedBy(permissions),
+                            .authorizedFor(permissions),
                     request.options());
         });
         addForLogins(AclMethods.BINDING_RULE_LIST, (request, permissions) -> {
@@ -123,7 +123,7 @@ final class AclEndpoints {
                                     new ListAclRows<>(AclTables.BINDING_RULES),
                                     new OfMethod(request.authMethod()),
                                     ACLBindingRuleListResponse::new)
-                            .allowedBy(permissions),
+                            .authorizedFor(permissions),
                     request.options());
         });
         addForLogins(AclMethods.BINDING_RULE_SET, writer::set);
@@ -136,7 +136,7 @@ final class AclEndpoints {
                     Read.row(
                                     new GetAclRow<>(AclTables.AUTH_METHODS, null, request.authMethodName()),
                                     ACLAuthMethodResponse::new)
-                            .allowedBy(permissions),
+                            .authorizedFor(permissions),
                     request.options());
         });
         addForLogins(AclMethods.AUTH_METHOD_LIST, (request, permissions) -> {
@@ -155,7 +155,7 @@ final class AclEndpoints {
                                                             method.raftIndex()))
                                                     .toList(),
                                             meta))
-                            .allowedBy(permissions),
+                            .authorizedFor(permissions),
                     request.options());
         });
         addForLogins(AclMethods.AUTH_METHOD_SET, writer::set);
@@ -166,7 +166,7 @@ final class AclEndpoints {
     private record OfMethod(String method) implements ViewRule<List<ACLBindingRule>, List<ACLBindingRule>> {
 
         @Override
-        public List<ACLBindingRule> see(List<ACLBindingRule> rules) {
+        public List<ACLBindingRule> apply(List<ACLBindingRule> rules) {
             return method.isEmpty()
                     ? rules
                     : rules.stream()

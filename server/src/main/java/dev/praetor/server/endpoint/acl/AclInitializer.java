@@ -70,7 +70,7 @@ public final class AclInitializer implements LeaderTask {
     }
 
     /** Returns whether a leader has already initialized ACLs, so that the initial tokens exist. */
-    public static boolean isDone(StateSnapshot state, AclSettings settings) {
+    public static boolean isInitialized(StateSnapshot state, AclSettings settings) {
         return settings.initialManagement().isEmpty()
                 ? state.table(AclTables.TOKENS).rows().get(AclTables.key(Builtin.ANONYMOUS_ACCESSOR)) != null
                 : ApplyBootstrap.resetIndex(state) != 0;
@@ -92,17 +92,17 @@ public final class AclInitializer implements LeaderTask {
                 .policies(List.of(new ACLLink(Builtin.MANAGEMENT.id(), Builtin.MANAGEMENT.name())));
         // The first management token also completes the ACL bootstrap, which is otherwise open to anyone.
         if (ApplyBootstrap.resetIndex(state) == 0) {
-            write(term, MessageType.ACL_BOOTSTRAP, new ACLTokenBootstrapRequest(finished(token), 0));
+            write(term, MessageType.ACL_BOOTSTRAP, new ACLTokenBootstrapRequest(buildToken(token), 0));
         } else {
             write(term, MessageType.ACL_TOKEN_SET, tokens(token));
         }
     }
 
     private ACLTokenBatchSetRequest tokens(ACLTokenBuilder token) {
-        return new ACLTokenBatchSetRequest(List.of(finished(token)), false, false, false, false);
+        return new ACLTokenBatchSetRequest(List.of(buildToken(token)), false, false, false, false);
     }
 
-    private ACLToken finished(ACLTokenBuilder token) {
+    private ACLToken buildToken(ACLTokenBuilder token) {
         return ContentHash.with(
                 token.createTime(Instant.ofEpochMilli(clock.wallMillis())).build());
     }

@@ -50,7 +50,7 @@ public record AclTools(
     }
 
     /** Forwards a request that is addressed to the primary datacenter. */
-    <Q, R> Reply<RpcResponse<R>> atPrimary(Method<Q, R> method, Q request) {
+    <Q, R> Reply<RpcResponse<R>> forwardToPrimary(Method<Q, R> method, Q request) {
         return primaryServers.call(method, request).map(Responses::unshared);
     }
 
@@ -79,8 +79,8 @@ public record AclTools(
     }
 
     /** Returns a row from a secondary index, or {@code null} if it does not exist. */
-    <R> @Nullable R find(Table<R> table, @Nullable Index<R> order, String name) {
-        Indexed<@Nullable R> found = new GetAclRow<>(table, order, name).run(state());
+    <R> @Nullable R find(Table<R> table, @Nullable Index<R> index, String name) {
+        Indexed<@Nullable R> found = new GetAclRow<>(table, index, name).run(state());
         return found.value();
     }
 
@@ -90,7 +90,7 @@ public record AclTools(
      * @param kind the object kind, for the error message
      * @throws RpcException if the row does not exist
      */
-    <R> R existing(Table<R> table, String id, String kind) {
+    <R> R requireExisting(Table<R> table, String id, String kind) {
         R row = find(table, id);
         if (row == null) {
             throw new RpcException(kind + " does not exist: ACL not found");
@@ -101,19 +101,19 @@ public record AclTools(
     /**
      * Writes a row and returns the stored version.
      *
-     * @param what the operation, for the error message, such as {@code policy upsert}
+     * @param operation the operation, for the error message, such as {@code policy upsert}
      * @param id the row's ID
      */
-    <R> Reply<RpcResponse<R>> write(CommandType type, Record command, String what, Table<R> table, String id) {
-        return propose(type, command, what).map(_ -> Responses.unshared(written(table, id)));
+    <R> Reply<RpcResponse<R>> write(CommandType type, Record command, String operation, Table<R> table, String id) {
+        return propose(type, command, operation).map(_ -> Responses.unshared(readBack(table, id)));
     }
 
-    Reply<?> propose(CommandType type, Record command, String what) {
-        return proposals.propose(type, command, "Failed to apply " + what + " request: ");
+    Reply<?> propose(CommandType type, Record command, String operation) {
+        return proposals.propose(type, command, "Failed to apply " + operation + " request: ");
     }
 
     /** Returns a row that was just written. */
-    <R> R written(Table<R> table, String id) {
+    <R> R readBack(Table<R> table, String id) {
         R row = find(table, id);
         if (row == null) {
             throw new RpcException("the ACL object was deleted immediately after it was written");

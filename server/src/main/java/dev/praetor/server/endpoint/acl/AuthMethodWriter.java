@@ -62,11 +62,11 @@ final class AuthMethodWriter {
             throw new RpcException(
                     "Invalid Auth Method: TokenLocality 'global' can only be used in the primary datacenter");
         }
-        Duration life = method.maxTokenTtl();
-        Duration shortest = tools.settings().minTokenTtl();
-        if (!life.isZero() && life.compareTo(shortest) < 0) {
+        Duration ttl = method.maxTokenTtl();
+        Duration minTtl = tools.settings().minTokenTtl();
+        if (!ttl.isZero() && ttl.compareTo(minTtl) < 0) {
             throw new RpcException(
-                    "MaxTokenTTL " + GoDuration.format(life) + " cannot be less than " + GoDuration.format(shortest));
+                    "MaxTokenTTL " + GoDuration.format(ttl) + " cannot be less than " + GoDuration.format(minTtl));
         }
     }
 
@@ -90,7 +90,7 @@ final class AuthMethodWriter {
 
     /** Also deletes the auth method's tokens and binding rules. */
     Reply<RpcResponse<Boolean>> delete(ACLAuthMethodDeleteRequest request, Permissions permissions) {
-        tools.existing(AclTables.AUTH_METHODS, request.authMethodName(), "auth method");
+        tools.requireExisting(AclTables.AUTH_METHODS, request.authMethodName(), "auth method");
         return tools.propose(
                         MessageType.ACL_AUTH_METHOD_DELETE,
                         new ACLAuthMethodBatchDeleteRequest(List.of(request.authMethodName())),

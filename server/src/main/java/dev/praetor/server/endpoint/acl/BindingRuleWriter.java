@@ -43,11 +43,12 @@ final class BindingRuleWriter {
         if (method == null) {
             throw new RpcException("cannot find auth method with name \"" + rule.authMethod() + "\"");
         }
-        ACLBindingRule written = rule;
+        ACLBindingRule toWrite = rule;
         return validators
                 .runBlocking(() -> {
-                    Bindings.check(content(written), validators.of(method).blank(), PolicyTemplates.INSTANCE);
-                    return written;
+                    Bindings.check(
+                            toBindingRule(toWrite), validators.of(method).emptyIdentity(), PolicyTemplates.INSTANCE);
+                    return toWrite;
                 })
                 .then(this::write);
     }
@@ -63,7 +64,7 @@ final class BindingRuleWriter {
     }
 
     /** Extracts the fields needed to evaluate a stored rule. */
-    static BindingRule content(ACLBindingRule rule) {
+    static BindingRule toBindingRule(ACLBindingRule rule) {
         return new BindingRule(
                 rule.selector(),
                 rule.bindType(),
@@ -82,7 +83,7 @@ final class BindingRuleWriter {
 
     Reply<RpcResponse<Boolean>> delete(ACLBindingRuleDeleteRequest request, Permissions permissions) {
         AclIds.require(request.bindingRuleId(), "binding rule");
-        tools.existing(AclTables.BINDING_RULES, request.bindingRuleId(), "binding rule");
+        tools.requireExisting(AclTables.BINDING_RULES, request.bindingRuleId(), "binding rule");
         return tools.propose(
                         MessageType.ACL_BINDING_RULE_DELETE,
                         new ACLBindingRuleBatchDeleteRequest(List.of(request.bindingRuleId())),

@@ -43,15 +43,15 @@ final class Bootstrap {
             // Consul's message. The real reason is that only the primary datacenter can bootstrap.
             throw new RpcException("ACL support disabled");
         }
-        long done = ApplyBootstrap.resetIndex(tools.state());
-        long allowed = done == 0 ? 0 : resetFile.index();
-        String shown = Long.toUnsignedString(done);
-        if (done != 0 && allowed == 0) {
-            throw new RpcException(ApplyBootstrap.NOT_ALLOWED + " (reset index: " + shown + ")");
+        long resetIndex = ApplyBootstrap.resetIndex(tools.state());
+        long specifiedIndex = resetIndex == 0 ? 0 : resetFile.index();
+        String resetIndexText = Long.toUnsignedString(resetIndex);
+        if (resetIndex != 0 && specifiedIndex == 0) {
+            throw new RpcException(ApplyBootstrap.NOT_ALLOWED + " (reset index: " + resetIndexText + ")");
         }
-        if (allowed != done) {
-            throw new RpcException("Invalid bootstrap reset index (specified " + Long.toUnsignedString(allowed)
-                    + ", reset index: " + shown + ")");
+        if (specifiedIndex != resetIndex) {
+            throw new RpcException("Invalid bootstrap reset index (specified " + Long.toUnsignedString(specifiedIndex)
+                    + ", reset index: " + resetIndexText + ")");
         }
         ACLToken token = ContentHash.with(new ACLTokenBuilder()
                 .accessorId(tools.newId())
@@ -61,34 +61,34 @@ final class Bootstrap {
                 .createTime(tools.now())
                 .build());
         resetFile.delete();
-        return withPolicies()
+        return ensureBuiltinPolicies()
                 .then(_ -> tools.proposals()
-                        .propose(MessageType.ACL_BOOTSTRAP, new ACLTokenBootstrapRequest(token, done), ""))
+                        .propose(MessageType.ACL_BOOTSTRAP, new ACLTokenBootstrapRequest(token, resetIndex), ""))
                 .map(_ -> {
                     LOG.info("ACL bootstrap completed");
-                    return Responses.unshared(tools.written(AclTables.TOKENS, token.accessorId()));
+                    return Responses.unshared(tools.readBack(AclTables.TOKENS, token.accessorId()));
                 });
     }
 
     /** A bootstrap request can arrive before a new leader has created the built-in policies that the token links to. */
-    private Reply<?> withPolicies() {
+    private Reply<?> ensureBuiltinPolicies() {
         List<ACLPolicy> missing = BuiltinPolicies.missing(tools.state());
         return missing.isEmpty()
                 ? Reply.of(missing)
                 : tools.proposals().propose(MessageType.ACL_POLICY_SET, new ACLPolicyBatchSetRequest(missing), "");
     }
 
-    private String secret(String expected) {
-        if (expected.isEmpty()) {
+    private String secret(String requested) {
+        if (requested.isEmpty()) {
             return tools.newId();
         }
-        String error = Uuids.validationError(expected);
+        String error = Uuids.validationError(requested);
         if (error != null) {
             throw new RpcException(error);
         }
-        if (tools.isTaken(expected)) {
+        if (tools.isTaken(requested)) {
             throw new RpcException("Provided token cannot be used because a token with that secret already exists.");
         }
-        return expected;
+        return requested;
     }
 }

@@ -46,21 +46,21 @@ final class CallerPermissions {
 
     Reply<RpcResponse<ACLPolicyBatchResponse>> policies(ACLPolicyBatchGetRequest request) {
         StateSnapshot state = tools.state();
-        Map<String, ACLPolicy> own = GrantedRules.policies(
+        Map<String, ACLPolicy> linked = GrantedRules.policies(
                 AclLookup.in(state), token(request.options().token()));
         return Reply.of(Responses.unshared(new ACLPolicyBatchResponse(
-                select(request.policyIds(), own),
+                select(request.policyIds(), linked),
                 meta.meta(Math.max(1, state.table(AclTables.POLICIES).lastChange())))));
     }
 
     Reply<RpcResponse<ACLRoleBatchResponse>> roles(ACLRoleBatchGetRequest request) {
         StateSnapshot state = tools.state();
-        Map<String, ACLRole> own = GrantedRules.roles(
+        Map<String, ACLRole> linked = GrantedRules.roles(
                         AclLookup.in(state), token(request.options().token()))
                 .stream()
                 .collect(Collectors.toMap(ACLRole::id, Function.identity(), (first, _) -> first));
         return Reply.of(Responses.unshared(new ACLRoleBatchResponse(
-                select(request.roleIds(), own),
+                select(request.roleIds(), linked),
                 meta.meta(Math.max(1, state.table(AclTables.ROLES).lastChange())))));
     }
 
@@ -77,25 +77,25 @@ final class CallerPermissions {
      * Returns the requested objects that exist. As in Consul, the whole request is denied if the token does not link to
      * one of them.
      */
-    private <R> List<R> select(@Nullable List<String> ids, Map<String, R> own) {
-        List<R> chosen = new ArrayList<>();
+    private <R> List<R> select(@Nullable List<String> ids, Map<String, R> linked) {
+        List<R> selected = new ArrayList<>();
         // Each ID counts once: repeating one would multiply a large policy in the response.
         for (String id : new LinkedHashSet<>(ids == null ? List.<String>of() : ids)) {
-            R row = own.get(id);
+            R row = linked.get(id);
             if (row != null) {
-                chosen.add(row);
+                selected.add(row);
             } else if (tools.find(AclTables.POLICIES, id) != null || tools.find(AclTables.ROLES, id) != null) {
                 throw new RpcException("Permission denied");
             }
         }
-        return chosen;
+        return selected;
     }
 
     static Reply<RpcResponse<List<ACLAuthorizationResponse>>> authorize(
             RemoteACLAuthorizationRequest request, Permissions permissions) {
         List<ACLAuthorizationRequest> requests = request.requests() == null ? List.of() : request.requests();
         return Reply.of(Responses.unshared(requests.stream()
-                .map(question -> new ACLAuthorizationResponse(question, allows(question, permissions)))
+                .map(check -> new ACLAuthorizationResponse(check, allows(check, permissions)))
                 .toList()));
     }
 

@@ -48,7 +48,7 @@ record IdentityRules(Owner owner, boolean local) {
         }
     }
 
-    private static final String ALLOWED =
+    private static final String INVALID_NAME =
             " has an invalid name. Only lowercase alphanumeric characters, '-' and '_' are" + " allowed";
 
     @Nullable
@@ -57,32 +57,32 @@ record IdentityRules(Owner owner, boolean local) {
             return null;
         }
         Map<String, TreeSet<String>> datacenters = new LinkedHashMap<>();
-        TreeSet<String> everywhere = new TreeSet<>();
+        TreeSet<String> unscoped = new TreeSet<>();
         for (ACLServiceIdentity identity : identities) {
             String name = identity.serviceName();
-            boolean bounded =
+            boolean scoped =
                     identity.datacenters() != null && !identity.datacenters().isEmpty();
             if (name.isEmpty()) {
                 throw new RpcException("Service identity is missing the service name field on this " + owner);
             }
-            if (local && bounded) {
+            if (local && scoped) {
                 throw new RpcException("Service identity " + GoQuote.quote(name)
                         + " cannot specify a list of datacenters on a local token");
             }
             if (!SyntheticPolicies.isIdentityName(name)) {
-                throw new RpcException("Service identity " + GoQuote.quote(name) + ALLOWED);
+                throw new RpcException("Service identity " + GoQuote.quote(name) + INVALID_NAME);
             }
-            TreeSet<String> known = datacenters.computeIfAbsent(name, _ -> new TreeSet<>());
-            if (bounded) {
-                known.addAll(identity.datacenters());
+            TreeSet<String> scope = datacenters.computeIfAbsent(name, _ -> new TreeSet<>());
+            if (scoped) {
+                scope.addAll(identity.datacenters());
             } else {
-                everywhere.add(name);
+                unscoped.add(name);
             }
         }
-        List<ACLServiceIdentity> joined = new ArrayList<>();
-        datacenters.forEach((name, known) ->
-                joined.add(new ACLServiceIdentity(name, everywhere.contains(name) ? null : List.copyOf(known))));
-        return List.copyOf(joined);
+        List<ACLServiceIdentity> merged = new ArrayList<>();
+        datacenters.forEach((name, scope) ->
+                merged.add(new ACLServiceIdentity(name, unscoped.contains(name) ? null : List.copyOf(scope))));
+        return List.copyOf(merged);
     }
 
     @Nullable
@@ -98,32 +98,32 @@ record IdentityRules(Owner owner, boolean local) {
                 throw new RpcException("Node identity is missing the datacenter field on this " + owner);
             }
             if (!SyntheticPolicies.isIdentityName(identity.nodeName())) {
-                throw new RpcException("Node identity" + ALLOWED);
+                throw new RpcException("Node identity" + INVALID_NAME);
             }
         }
         return identities.stream().distinct().toList();
     }
 
     @Nullable
-    List<ACLTemplatedPolicy> templated(@Nullable List<ACLTemplatedPolicy> uses) {
-        return uses == null
+    List<ACLTemplatedPolicy> templated(@Nullable List<ACLTemplatedPolicy> policies) {
+        return policies == null
                 ? null
-                : uses.stream().map(this::prepared).distinct().toList();
+                : policies.stream().map(this::validate).distinct().toList();
     }
 
-    private ACLTemplatedPolicy prepared(ACLTemplatedPolicy use) {
-        if (use.templateName().isEmpty()) {
+    private ACLTemplatedPolicy validate(ACLTemplatedPolicy policy) {
+        if (policy.templateName().isEmpty()) {
             throw new RpcException("templated policy is missing the template name field on this " + owner);
         }
-        PolicyTemplate template = PolicyTemplate.of(use.templateName());
+        PolicyTemplate template = PolicyTemplate.of(policy.templateName());
         if (template == null) {
-            throw owner.unknownTemplate(use.templateName());
+            throw owner.unknownTemplate(policy.templateName());
         }
-        ACLTemplatedPolicyVariables variables = use.templateVariables();
-        String error = SyntheticPolicies.error(template, variables == null ? null : variables.name());
+        ACLTemplatedPolicyVariables variables = policy.templateVariables();
+        String error = SyntheticPolicies.validationError(template, variables == null ? null : variables.name());
         if (error != null) {
-            throw owner.invalidTemplate(use.templateName(), error);
+            throw owner.invalidTemplate(policy.templateName(), error);
         }
-        return new ACLTemplatedPolicy(template.id(), use.templateName(), variables, use.datacenters());
+        return new ACLTemplatedPolicy(template.id(), policy.templateName(), variables, policy.datacenters());
     }
 }

@@ -59,8 +59,8 @@ final class Links {
                 throw new RpcException(
                         "No such ACL " + kind + " with " + (byName ? "name" : "ID") + " \"" + value + "\"");
             }
-            ACLLink kept = linked == null ? new ACLLink(value, "") : linked;
-            found.putIfAbsent(kept.id(), kept);
+            ACLLink resolved = linked == null ? new ACLLink(value, "") : linked;
+            found.putIfAbsent(resolved.id(), resolved);
         }
         return List.copyOf(found.values());
     }

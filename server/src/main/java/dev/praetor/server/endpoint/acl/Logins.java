@@ -61,46 +61,47 @@ final class Logins {
     }
 
     Reply<RpcResponse<ACLToken>> login(ACLLoginRequest request) {
-        ACLLoginParams with = request.auth();
-        if (with == null) {
+        ACLLoginParams params = request.auth();
+        if (params == null) {
             throw new RpcException("invalid login request");
         }
-        if (with.bearerToken().length() > MAX_BEARER_TOKEN) {
+        if (params.bearerToken().length() > MAX_BEARER_TOKEN) {
             throw new RpcException("invalid login request: BearerToken has "
-                    + with.bearerToken().length() + " characters, the limit is " + MAX_BEARER_TOKEN);
+                    + params.bearerToken().length() + " characters, the limit is " + MAX_BEARER_TOKEN);
         }
-        ACLAuthMethod method = tools.find(AclTables.AUTH_METHODS, with.authMethod());
+        ACLAuthMethod method = tools.find(AclTables.AUTH_METHODS, params.authMethod());
         if (method == null) {
-            throw new RpcException("ACL not found: auth method \"" + with.authMethod() + "\" not found");
+            throw new RpcException("ACL not found: auth method \"" + params.authMethod() + "\" not found");
         }
         return validators
                 .runBlocking(() -> Bindings.of(
                         rules(method.name()),
-                        validators.of(method).login(with.bearerToken()),
+                        validators.of(method).login(params.bearerToken()),
                         PolicyTemplates.INSTANCE))
-                .then(grants -> tokens.create(token(method, with, grants), true)
-                        .otherwise(Logins::<RpcResponse<ACLToken>>denied));
+                .then(grants -> tokens.create(token(method, params, grants), true)
+                        .otherwise(Logins::<RpcResponse<ACLToken>>toPermissionError));
     }
 
     private List<BindingRule> rules(String method) {
         return new ListAclRows<>(AclTables.BINDING_RULES)
                 .run(tools.state()).value().stream()
                         .filter(rule -> Names.same(rule.authMethod(), method))
-                        .map(BindingRuleWriter::content)
+                        .map(BindingRuleWriter::toBindingRule)
                         .toList();
     }
 
-    private ACLToken token(ACLAuthMethod method, ACLLoginParams with, Grants grants) {
+    private ACLToken token(ACLAuthMethod method, ACLLoginParams params, Grants grants) {
         List<ACLTemplatedPolicy> templated = new ArrayList<>();
-        for (Grants.TemplatedPolicy use : grants.templatedPolicies()) {
-            String variable = use.variable();
+        for (Grants.TemplatedPolicy policy : grants.templatedPolicies()) {
+            String variable = policy.variable();
             templated.add(new ACLTemplatedPolicy(
-                    "", use.template(), variable == null ? null : new ACLTemplatedPolicyVariables(variable), null));
+                    "", policy.template(), variable == null ? null : new ACLTemplatedPolicyVariables(variable), null));
         }
         return new ACLTokenBuilder()
-                .description(description(with.meta()))
-                .policies(existing(grants.policies(), AclTables.POLICIES, AclTables.POLICIES_BY_NAME, ACLPolicy::id))
-                .roles(existing(grants.roles(), AclTables.ROLES, AclTables.ROLES_BY_NAME, ACLRole::id))
+                .description(description(params.meta()))
+                .policies(linksToExisting(
+                        grants.policies(), AclTables.POLICIES, AclTables.POLICIES_BY_NAME, ACLPolicy::id))
+                .roles(linksToExisting(grants.roles(), AclTables.ROLES, AclTables.ROLES_BY_NAME, ACLRole::id))
                 .serviceIdentities(grants.services().stream()
                         .map(name -> new ACLServiceIdentity(name, null))
                         .toList())
@@ -115,7 +116,8 @@ final class Logins {
     }
 
     /** Links only to objects that exist, because a rule may name an object that has not been created yet. */
-    private <R> List<ACLLink> existing(List<String> names, Table<R> table, Index<R> byName, Function<R, String> id) {
+    private <R> List<ACLLink> linksToExisting(
+            List<String> names, Table<R> table, Index<R> byName, Function<R, String> id) {
         List<ACLLink> links = new ArrayList<>();
         for (String name : names) {
             R row = tools.find(table, byName, name);
@@ -136,7 +138,7 @@ final class Logins {
     }
 
     /** A login that grants nothing gets a plain permission error. */
-    private static <T> Reply<T> denied(Throwable cause) {
+    private static <T> Reply<T> toPermissionError(Throwable cause) {
         return Reply.failed(
                 String.valueOf(cause.getMessage()).contains(ApplyTokens.NO_PRIVILEGES)
                         ? new RpcException(DENIED)
@@ -157,7 +159,7 @@ final class Logins {
             throw new RpcException(DENIED + ": token wasn't created via login");
         }
         if (tools.isWrittenInPrimary(token)) {
-            return tools.atPrimary(
+            return tools.forwardToPrimary(
                     AclMethods.LOGOUT, new ACLLogoutRequest(tools.primary().name(), request.writeRequest()));
         }
         return tokens.remove(token).map(_ -> Responses.unshared(true));

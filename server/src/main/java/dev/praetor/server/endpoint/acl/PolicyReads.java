@@ -21,7 +21,7 @@ import java.util.Set;
 /** Reads policies (http-api.md rows 5, 7 and 10). Thread-safe. */
 record PolicyReads(Watches watches) {
 
-    Reply<RpcResponse<ACLPolicyResponse>> one(ACLPolicyGetRequest request, Permissions permissions) {
+    Reply<RpcResponse<ACLPolicyResponse>> get(ACLPolicyGetRequest request, Permissions permissions) {
         boolean byName = request.policyId().isEmpty();
         if (!byName) {
             AclIds.require(request.policyId(), "policy");
@@ -33,7 +33,7 @@ record PolicyReads(Watches watches) {
                                         byName ? AclTables.POLICIES_BY_NAME : null,
                                         byName ? request.policyName() : request.policyId()),
                                 ACLPolicyResponse::new)
-                        .allowedBy(permissions),
+                        .authorizedFor(permissions),
                 request.options());
     }
 
@@ -43,7 +43,7 @@ record PolicyReads(Watches watches) {
                                 new ListAclRows<>(AclTables.POLICIES, AclTables.POLICIES_BY_NAME),
                                 (policies, meta) -> new ACLPolicyListResponse(
                                         policies.stream().map(PolicyReads::stub).toList(), meta))
-                        .allowedBy(permissions),
+                        .authorizedFor(permissions),
                 request.options());
     }
 
@@ -59,16 +59,16 @@ record PolicyReads(Watches watches) {
 
     /** Returns policies for replication to another datacenter. */
     Reply<RpcResponse<ACLPolicyBatchResponse>> batch(ACLPolicyBatchGetRequest request, Permissions permissions) {
-        Set<String> expected = request.policyIds() == null ? Set.of() : Set.copyOf(request.policyIds());
+        Set<String> ids = request.policyIds() == null ? Set.of() : Set.copyOf(request.policyIds());
         return watches.read(
                 Read.listing(
                                 new ListAclRows<>(AclTables.POLICIES, AclTables.POLICIES_BY_NAME),
                                 (policies, meta) -> new ACLPolicyBatchResponse(
                                         policies.stream()
-                                                .filter(policy -> expected.contains(policy.id()))
+                                                .filter(policy -> ids.contains(policy.id()))
                                                 .toList(),
                                         meta))
-                        .allowedBy(permissions),
+                        .authorizedFor(permissions),
                 request.options());
     }
 }

@@ -17,6 +17,6 @@ enum PolicyTemplates implements Templates {
     @Override
     public @Nullable String error(String template, @Nullable String variable) {
         PolicyTemplate found = PolicyTemplate.of(template);
-        return found == null ? null : SyntheticPolicies.error(found, variable);
+        return found == null ? null : SyntheticPolicies.validationError(found, variable);
     }
 }

@@ -130,7 +130,7 @@ final class PolicyWriter {
     /** Tokens and roles keep their now dangling links to the policy. */
     Reply<RpcResponse<String>> delete(ACLPolicyDeleteRequest request, Permissions permissions) {
         AclIds.require(request.policyId(), "policy");
-        ACLPolicy policy = tools.existing(AclTables.POLICIES, request.policyId(), "policy");
+        ACLPolicy policy = tools.requireExisting(AclTables.POLICIES, request.policyId(), "policy");
         if (Builtin.isPolicy(policy.id())) {
             throw new RpcException("Delete operation not permitted on the builtin " + policy.name() + " policy");
         }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads roles (http-api.md rows 11, 13 and 16). Thread-safe. */
 record RoleReads(Watches watches) {
 
-    Reply<RpcResponse<ACLRoleResponse>> one(ACLRoleGetRequest request, Permissions permissions) {
+    Reply<RpcResponse<ACLRoleResponse>> get(ACLRoleGetRequest request, Permissions permissions) {
         boolean byName = request.roleId().isEmpty();
         if (!byName) {
             AclIds.require(request.roleId(), "role");
@@ -36,7 +36,7 @@ record RoleReads(Watches watches) {
                                         byName ? AclTables.ROLES_BY_NAME : null,
                                         byName ? request.roleName() : request.roleId()),
                                 ACLRoleResponse::new)
-                        .allowedBy(permissions),
+                        .authorizedFor(permissions),
                 request.options());
     }
 
@@ -49,22 +49,22 @@ record RoleReads(Watches watches) {
                                 new ListAclRows<>(AclTables.ROLES, AclTables.ROLES_BY_NAME),
                                 new WithPolicy(request.policy()),
                                 ACLRoleListResponse::new)
-                        .allowedBy(permissions),
+                        .authorizedFor(permissions),
                 request.options());
     }
 
     /** Returns roles for replication to another datacenter. */
     Reply<RpcResponse<ACLRoleBatchResponse>> batch(ACLRoleBatchGetRequest request, Permissions permissions) {
-        Set<String> expected = request.roleIds() == null ? Set.of() : Set.copyOf(request.roleIds());
+        Set<String> ids = request.roleIds() == null ? Set.of() : Set.copyOf(request.roleIds());
         return watches.read(
                 Read.listing(
                                 new ListAclRows<>(AclTables.ROLES, AclTables.ROLES_BY_NAME),
                                 (roles, meta) -> new ACLRoleBatchResponse(
                                         roles.stream()
-                                                .filter(role -> expected.contains(role.id()))
+                                                .filter(role -> ids.contains(role.id()))
                                                 .toList(),
                                         meta))
-                        .allowedBy(permissions),
+                        .authorizedFor(permissions),
                 request.options());
     }
 
@@ -72,17 +72,17 @@ record RoleReads(Watches watches) {
     private record WithPolicy(String policy) implements ViewRule<List<ACLRole>, List<ACLRole>> {
 
         @Override
-        public List<ACLRole> see(List<ACLRole> roles) {
+        public List<ACLRole> apply(List<ACLRole> roles) {
             return policy.isEmpty()
                     ? roles
                     : roles.stream()
-                            .filter(role -> links(role.policies(), policy))
+                            .filter(role -> hasLink(role.policies(), policy))
                             .toList();
         }
     }
 
     /** Whether any link has the ID. */
-    static boolean links(@Nullable List<ACLLink> links, String id) {
+    static boolean hasLink(@Nullable List<ACLLink> links, String id) {
         return links != null && links.stream().anyMatch(link -> link.id().equalsIgnoreCase(id));
     }
 }

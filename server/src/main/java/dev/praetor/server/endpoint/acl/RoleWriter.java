@@ -75,7 +75,7 @@ final class RoleWriter {
     /** Tokens keep their now dangling links to the role. */
     Reply<RpcResponse<String>> delete(ACLRoleDeleteRequest request, Permissions permissions) {
         AclIds.require(request.roleId(), "role");
-        ACLRole role = tools.existing(AclTables.ROLES, request.roleId(), "role");
+        ACLRole role = tools.requireExisting(AclTables.ROLES, request.roleId(), "role");
         return tools.propose(
                         MessageType.ACL_ROLE_DELETE, new ACLRoleBatchDeleteRequest(List.of(role.id())), "role delete")
                 .map(_ -> Responses.unshared(role.name()));

@@ -55,7 +55,7 @@ final class TokenReads {
     }
 
     /** Reads a token by secret, which requires no permission, or by accessor ID, which requires {@code acl:read}. */
-    Reply<RpcResponse<ACLTokenResponse>> one(ACLTokenGetRequest request, Permissions permissions) {
+    Reply<RpcResponse<ACLTokenResponse>> get(ACLTokenGetRequest request, Permissions permissions) {
         boolean bySecret = !request.tokenIdType().equals(ACLTokenGetRequest.ACCESSOR);
         // Client agents resolve tokens with stale reads, which can reach a follower before a new token does.
         boolean missing =
@@ -71,7 +71,7 @@ final class TokenReads {
         if (!bySecret) {
             AclIds.require(request.tokenId(), "token");
         }
-        boolean whole = bySecret || permissions.allows(Resource.ACL, Access.WRITE, "");
+        boolean showSecret = bySecret || permissions.allows(Resource.ACL, Access.WRITE, "");
         return watches.read(
                 Read.row(
                                 new GetAclRow<>(
@@ -79,16 +79,18 @@ final class TokenReads {
                                         bySecret ? AclTables.TOKENS_BY_SECRET : null,
                                         request.tokenId()),
                                 (token, meta) -> new ACLTokenResponse(
-                                        redact(unexpired(token), whole),
-                                        !whole,
+                                        redact(requireUnexpired(token), showSecret),
+                                        !showSecret,
                                         request.datacenter(),
-                                        request.expanded() ? expanded(unexpired(token)) : ExpandedTokenInfoCodec.ZERO,
+                                        request.expanded()
+                                                ? expanded(requireUnexpired(token))
+                                                : ExpandedTokenInfoCodec.ZERO,
                                         meta))
-                        .allowedBy(permissions),
+                        .authorizedFor(permissions),
                 request.options());
     }
 
-    private ACLToken unexpired(@Nullable ACLToken token) {
+    private ACLToken requireUnexpired(@Nullable ACLToken token) {
         if (token == null) {
             throw new RpcException("token does not exist: ACL not found");
         }
@@ -98,8 +100,8 @@ final class TokenReads {
         return token;
     }
 
-    private static ACLToken redact(ACLToken token, boolean whole) {
-        return whole ? token : ACLTokenBuilder.from(token).secretId(HIDDEN).build();
+    private static ACLToken redact(ACLToken token, boolean showSecret) {
+        return showSecret ? token : ACLTokenBuilder.from(token).secretId(HIDDEN).build();
     }
 
     private ExpandedTokenInfo expanded(ACLToken token) {
@@ -131,7 +133,7 @@ final class TokenReads {
         if (filters > 1) {
             throw new RpcException("can only filter by one of policy, role, serviceName, or methodName at a time");
         }
-        TokenFilter expected = new TokenFilter(
+        TokenFilter requested = new TokenFilter(
                 request.includeLocal() == request.includeGlobal() ? null : request.includeLocal(),
                 request.policy(),
                 request.role(),
@@ -141,9 +143,9 @@ final class TokenReads {
         return watches.read(
                 Read.listing(
                                 new ListAclRows<>(AclTables.TOKENS),
-                                expected,
-                                (tokens, meta) -> new ACLTokenListResponse(stubs(tokens, expected.secrets()), meta))
-                        .allowedBy(permissions),
+                                requested,
+                                (tokens, meta) -> new ACLTokenListResponse(stubs(tokens, requested.secrets()), meta))
+                        .authorizedFor(permissions),
                 request.options());
     }
 
@@ -185,14 +187,14 @@ final class TokenReads {
             implements ViewRule<List<ACLToken>, List<ACLToken>> {
 
         @Override
-        public List<ACLToken> see(List<ACLToken> tokens) {
-            return tokens.stream().filter(this::has).toList();
+        public List<ACLToken> apply(List<ACLToken> tokens) {
+            return tokens.stream().filter(this::matches).toList();
         }
 
-        private boolean has(ACLToken token) {
+        private boolean matches(ACLToken token) {
             return (local == null || local == token.local())
-                    && (policy.isEmpty() || RoleReads.links(token.policies(), policy))
-                    && (role.isEmpty() || RoleReads.links(token.roles(), role))
+                    && (policy.isEmpty() || RoleReads.hasLink(token.policies(), policy))
+                    && (role.isEmpty() || RoleReads.hasLink(token.roles(), role))
                     && (authMethod.isEmpty() || authMethod.equalsIgnoreCase(token.authMethod()))
                     && (service.isEmpty()
                             || hasService(token.serviceIdentities())
@@ -205,31 +207,33 @@ final class TokenReads {
                             .anyMatch(identity -> identity.serviceName().equalsIgnoreCase(service));
         }
 
-        private boolean hasTemplate(@Nullable List<ACLTemplatedPolicy> uses) {
-            return uses != null
-                    && uses.stream()
-                            .anyMatch(use -> use.templateName().equals(PolicyTemplate.SERVICE.templateName())
-                                    && use.templateVariables() != null
-                                    && use.templateVariables().name().equalsIgnoreCase(service));
+        private boolean hasTemplate(@Nullable List<ACLTemplatedPolicy> templatedPolicies) {
+            return templatedPolicies != null
+                    && templatedPolicies.stream()
+                            .anyMatch(templated -> templated
+                                            .templateName()
+                                            .equals(PolicyTemplate.SERVICE.templateName())
+                                    && templated.templateVariables() != null
+                                    && templated.templateVariables().name().equalsIgnoreCase(service));
         }
     }
 
     /** Returns tokens for replication to another datacenter. */
     Reply<RpcResponse<ACLTokenBatchResponse>> batch(ACLTokenBatchGetRequest request, Permissions permissions) {
-        boolean whole = permissions.allows(Resource.ACL, Access.WRITE, "");
-        Set<String> expected = request.accessorIds() == null ? Set.of() : Set.copyOf(request.accessorIds());
+        boolean showSecret = permissions.allows(Resource.ACL, Access.WRITE, "");
+        Set<String> requested = request.accessorIds() == null ? Set.of() : Set.copyOf(request.accessorIds());
         return watches.read(
                 Read.listing(
                                 new ListAclRows<>(AclTables.TOKENS),
                                 (tokens, meta) -> new ACLTokenBatchResponse(
                                         tokens.stream()
-                                                .filter(token -> expected.contains(token.accessorId()))
-                                                .map(token -> redact(token, whole))
+                                                .filter(token -> requested.contains(token.accessorId()))
+                                                .map(token -> redact(token, showSecret))
                                                 .toList(),
-                                        !whole,
+                                        !showSecret,
                                         false,
                                         meta))
-                        .allowedBy(permissions),
+                        .authorizedFor(permissions),
                 request.options());
     }
 }

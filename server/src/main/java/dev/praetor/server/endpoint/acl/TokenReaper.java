@@ -31,7 +31,7 @@ public final class TokenReaper implements LeaderTask {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     /** The limit per command, so that other writes are not delayed. */
-    private static final int BATCH = 4096;
+    private static final int MAX_BATCH_SIZE = 4096;
 
     private final Consensus consensus;
     private final LeaderWrites writes;
@@ -89,13 +89,15 @@ public final class TokenReaper implements LeaderTask {
 
     private List<String> expired(Instant now) {
         List<String> accessors = new ArrayList<>();
-        Cursor<ACLToken> soonest = consensus
+        Cursor<ACLToken> byExpiration = consensus
                 .snapshot()
                 .table(AclTables.TOKENS)
                 .rows(AclTables.TOKENS_BY_EXPIRATION)
                 .prefix(new byte[0]);
-        while (accessors.size() < BATCH && soonest.next() && PermissionsFactory.isExpired(soonest.value(), now)) {
-            accessors.add(soonest.value().accessorId());
+        while (accessors.size() < MAX_BATCH_SIZE
+                && byExpiration.next()
+                && PermissionsFactory.isExpired(byExpiration.value(), now)) {
+            accessors.add(byExpiration.value().accessorId());
         }
         return accessors;
     }

@@ -44,7 +44,7 @@ final class TokenWriter {
         if (token.accessorId().isEmpty() || request.create()) {
             return create(token, false);
         }
-        return write(replacing(token), false);
+        return write(prepareUpdate(token), false);
     }
 
     /**
@@ -54,10 +54,10 @@ final class TokenWriter {
      *     something
      */
     Reply<RpcResponse<ACLToken>> create(ACLToken token, boolean login) {
-        String accessor = unused(token.accessorId(), "AccessorID");
-        String secret = unused(token.secretId(), "SecretID");
+        String accessor = validateOrGenerateId(token.accessorId(), "AccessorID");
+        String secret = validateOrGenerateId(token.secretId(), "SecretID");
         Instant now = tools.now();
-        Instant end = expiration(token, now);
+        Instant expiresAt = expiration(token, now);
         if (!login && !token.authMethod().isEmpty()) {
             throw new RpcException("AuthMethod field is disallowed outside of login");
         }
@@ -66,59 +66,59 @@ final class TokenWriter {
                         .accessorId(accessor)
                         .secretId(secret)
                         .createTime(now)
-                        .expirationTime(end)
+                        .expirationTime(expiresAt)
                         .expirationTtl(Duration.ZERO)
                         .build(),
                 login);
     }
 
-    private String unused(String given, String field) {
-        if (given.isEmpty()) {
+    private String validateOrGenerateId(String id, String field) {
+        if (id.isEmpty()) {
             return tools.newId();
         }
-        if (given.startsWith(Builtin.RESERVED)) {
+        if (id.startsWith(Builtin.RESERVED)) {
             throw new RpcException(
                     "Invalid Token: " + field + " - UUIDs with the prefix \"" + Builtin.RESERVED + "\" are reserved");
         }
-        if (!Uuids.isValid(given)) {
+        if (!Uuids.isValid(id)) {
             throw new RpcException("Invalid Token: " + field + " - not a valid UUID");
         }
-        if (tools.isTaken(given)) {
+        if (tools.isTaken(id)) {
             throw new RpcException("Invalid Token: " + field + " is already in use");
         }
-        return given;
+        return id;
     }
 
     private @Nullable Instant expiration(ACLToken token, Instant now) {
-        Duration life = token.expirationTtl();
-        if (life.isNegative()) {
-            throw new RpcException("Token Expiration TTL '" + GoDuration.format(life) + "' should be > 0");
+        Duration ttl = token.expirationTtl();
+        if (ttl.isNegative()) {
+            throw new RpcException("Token Expiration TTL '" + GoDuration.format(ttl) + "' should be > 0");
         }
-        if (life.isPositive() && token.expirationTime() != null) {
+        if (ttl.isPositive() && token.expirationTime() != null) {
             throw new RpcException("Token Expiration TTL and Expiration Time cannot both be set");
         }
-        Instant end = life.isPositive() ? now.plus(life) : token.expirationTime();
-        if (end == null) {
+        Instant expiresAt = ttl.isPositive() ? now.plus(ttl) : token.expirationTime();
+        if (expiresAt == null) {
             return null;
         }
-        if (end.isBefore(now)) {
+        if (expiresAt.isBefore(now)) {
             throw new RpcException("ExpirationTime cannot be before CreateTime");
         }
-        Duration shortest = tools.settings().minTokenTtl();
-        Duration left = Duration.between(now, end);
-        if (left.compareTo(shortest) < 0) {
-            throw new RpcException("ExpirationTime cannot be less than " + GoDuration.format(shortest)
-                    + " in the future (was " + GoDuration.format(left) + ")");
+        Duration minTtl = tools.settings().minTokenTtl();
+        Duration remaining = Duration.between(now, expiresAt);
+        if (remaining.compareTo(minTtl) < 0) {
+            throw new RpcException("ExpirationTime cannot be less than " + GoDuration.format(minTtl)
+                    + " in the future (was " + GoDuration.format(remaining) + ")");
         }
-        return end;
+        return expiresAt;
     }
 
     /** Validates an update and copies the immutable fields from the stored token. */
-    private ACLToken replacing(ACLToken token) {
+    private ACLToken prepareUpdate(ACLToken token) {
         if (!Uuids.isValid(token.accessorId())) {
             throw new RpcException("AccessorID is not a valid UUID");
         }
-        ACLToken existing = unexpired(token.accessorId());
+        ACLToken existing = findUnexpired(token.accessorId());
         if (existing == null) {
             throw new RpcException("Cannot find token \"" + token.accessorId() + "\"");
         }
@@ -131,9 +131,9 @@ final class TokenWriter {
         if (!token.authMethod().isEmpty() && !token.authMethod().equals(existing.authMethod())) {
             throw new RpcException("Cannot change AuthMethod of " + token.accessorId());
         }
-        boolean otherEnd =
+        boolean expirationChanged =
                 token.expirationTime() != null && !Objects.equals(token.expirationTime(), existing.expirationTime());
-        if (!token.expirationTtl().isZero() || otherEnd) {
+        if (!token.expirationTtl().isZero() || expirationChanged) {
             throw new RpcException("Cannot change expiration time of " + token.accessorId());
         }
         return ACLTokenBuilder.from(token)
@@ -144,7 +144,7 @@ final class TokenWriter {
                 .build();
     }
 
-    private @Nullable ACLToken unexpired(String accessor) {
+    private @Nullable ACLToken findUnexpired(String accessor) {
         ACLToken token = tools.find(AclTables.TOKENS, accessor);
         return token == null || PermissionsFactory.isExpired(token, tools.now()) ? null : token;
     }
@@ -168,12 +168,12 @@ final class TokenWriter {
 
     /** Creates a token with the same links as another token. */
     Reply<RpcResponse<ACLToken>> clone(ACLTokenSetRequest request, Permissions permissions) {
-        ACLToken source = unexpired(request.aclToken().accessorId());
+        ACLToken source = findUnexpired(request.aclToken().accessorId());
         if (source == null) {
             throw new RpcException("token does not exist: ACL not found");
         }
         if (tools.isWrittenInPrimary(source)) {
-            return tools.atPrimary(
+            return tools.forwardToPrimary(
                     AclMethods.TOKEN_CLONE,
                     AclMethods.withDatacenter(request, tools.primary().name()));
         }
@@ -204,11 +204,11 @@ final class TokenWriter {
             throw new RpcException("Deletion of the request's authorization token is not permitted");
         }
         if (tools.isWrittenInPrimary(existing)) {
-            return tools.atPrimary(
+            return tools.forwardToPrimary(
                     AclMethods.TOKEN_DELETE,
                     AclMethods.withDatacenter(request, tools.primary().name()));
         }
-        ACLToken token = tools.existing(AclTables.TOKENS, accessor, "token");
+        ACLToken token = tools.requireExisting(AclTables.TOKENS, accessor, "token");
         return remove(token).map(_ -> Responses.unshared(accessor));
     }
 

@@ -19,7 +19,7 @@ final class Validators {
 
     private final MethodTools tools;
     private final Executor blocking;
-    private final Map<String, CacheEntry> ready = new ConcurrentHashMap<>();
+    private final Map<String, CacheEntry> cache = new ConcurrentHashMap<>();
 
     private record CacheEntry(ACLAuthMethod row, AuthMethod method) {}
 
@@ -52,12 +52,12 @@ final class Validators {
     /** Returns the cached instance for a stored auth method. Blocks. */
     @SuppressWarnings("ReferenceEquality") // an updated row is a new instance
     AuthMethod of(ACLAuthMethod row) throws MethodException {
-        CacheEntry known = ready.get(row.name());
-        if (known != null && known.row() == row) {
-            return known.method();
+        CacheEntry cached = cache.get(row.name());
+        if (cached != null && cached.row() == row) {
+            return cached.method();
         }
         AuthMethod created = create(row);
-        ready.put(row.name(), new CacheEntry(row, created));
+        cache.put(row.name(), new CacheEntry(row, created));
         return created;
     }
 

@@ -34,7 +34,7 @@ public final class CatalogDeregister implements ServiceMethod<DeregisterRequest,
             return Reply.of(Responses.unshared(Nothing.INSTANCE));
         }
         CatalogPermissions.require(permissions, request, proposals.state());
-        DeregisterRequest logged = new DeregisterRequest(
+        DeregisterRequest command = new DeregisterRequest(
                 request.datacenter(),
                 request.node(),
                 request.serviceId(),
@@ -42,7 +42,7 @@ public final class CatalogDeregister implements ServiceMethod<DeregisterRequest,
                 request.peerName(),
                 Responses.NO_TOKEN);
         return proposals
-                .propose(MessageType.DEREGISTER, logged, "")
+                .propose(MessageType.DEREGISTER, command, "")
                 .map(applied -> Responses.unshared(Nothing.INSTANCE));
     }
 }

@@ -55,7 +55,7 @@ public final class CatalogListDatacenters implements ServiceMethod<DatacentersRe
     }
 
     private void measure(Pool wan, SortedMap<String, List<Double>> distances) {
-        Coord here = wan.coordinate();
+        Coord local = wan.coordinate();
         for (Member member : wan.members()) {
             ServerMember server = ServerMember.of(member);
             if (server != null
@@ -63,7 +63,7 @@ public final class CatalogListDatacenters implements ServiceMethod<DatacentersRe
                     && !server.datacenter().equals(datacenter)) {
                 distances
                         .computeIfAbsent(server.datacenter(), name -> new ArrayList<>())
-                        .add(Coordinates.distance(here, wan.coordinate(member.name())));
+                        .add(Coordinates.distance(local, wan.coordinate(member.name())));
             }
         }
     }

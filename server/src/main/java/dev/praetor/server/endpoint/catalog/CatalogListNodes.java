@@ -27,16 +27,16 @@ public final class CatalogListNodes implements ServiceMethod<DCSpecificRequest, 
             IndexedNodes::nodes, Node::node, (response, sorted) -> new IndexedNodes(sorted, response.meta()));
 
     private final Watches watches;
-    private final DistanceSorter nearest;
+    private final DistanceSorter sorter;
 
-    public CatalogListNodes(Watches watches, DistanceSorter nearest) {
+    public CatalogListNodes(Watches watches, DistanceSorter sorter) {
         this.watches = watches;
-        this.nearest = nearest;
+        this.sorter = sorter;
     }
 
     @Override
     public Reply<RpcResponse<IndexedNodes>> call(DCSpecificRequest request, Permissions permissions) {
-        return nearest.nearestFirst(
+        return sorter.nearestFirst(
                 watches.read(
                         Read.listing(
                                         new ListNodes(Scope.ofPeer(request.peerName())),
@@ -44,7 +44,7 @@ public final class CatalogListNodes implements ServiceMethod<DCSpecificRequest, 
                                                 Filters.orEmpty(request.nodeMetaFilters()),
                                                 Filters.expression(request.options(), NodeSelectors.ALL)),
                                         IndexedNodes::new)
-                                .seenBy(permissions, AclFilters.NODES),
+                                .withAclFilter(permissions, AclFilters.NODES),
                         request.options()),
                 request.source(),
                 ROWS);
@@ -54,7 +54,7 @@ public final class CatalogListNodes implements ServiceMethod<DCSpecificRequest, 
     record Matching(Map<String, String> meta, Filter<Node> expression) implements ViewRule<List<Node>, List<Node>> {
 
         @Override
-        public List<Node> see(List<Node> nodes) {
+        public List<Node> apply(List<Node> nodes) {
             if (meta.isEmpty() && expression.isEmpty()) {
                 return nodes;
             }

@@ -46,7 +46,7 @@ public final class CatalogListServices implements ServiceMethod<DCSpecificReques
                                             Filters.orEmpty(request.nodeMetaFilters())),
                                     new ByName(expression),
                                     IndexedServices::new)
-                            .seenBy(permissions, AclFilters.INSTANCES)
+                            .withAclFilter(permissions, AclFilters.INSTANCES)
                             .filteredByNodeMeta(permissions, Filters.orEmpty(request.nodeMetaFilters())),
                     request.options());
         }
@@ -55,7 +55,7 @@ public final class CatalogListServices implements ServiceMethod<DCSpecificReques
                                 new ListServices(
                                         Scope.ofPeer(request.peerName()), Filters.orEmpty(request.nodeMetaFilters())),
                                 IndexedServices::new)
-                        .seenBy(permissions, AclFilters.SERVICE_NAMES),
+                        .withAclFilter(permissions, AclFilters.SERVICE_NAMES),
                 request.options());
     }
 
@@ -63,13 +63,13 @@ public final class CatalogListServices implements ServiceMethod<DCSpecificReques
     record ByName(Filter<ServiceNode> expression) implements ViewRule<List<ServiceNode>, Map<String, List<String>>> {
 
         @Override
-        public Map<String, List<String>> see(List<ServiceNode> instances) {
+        public Map<String, List<String>> apply(List<ServiceNode> instances) {
             Map<String, TreeSet<String>> tags = new TreeMap<>();
             for (ServiceNode instance : instances) {
                 if (expression.test(instance)) {
-                    List<String> its = instance.serviceTags();
+                    List<String> instanceTags = instance.serviceTags();
                     tags.computeIfAbsent(instance.serviceName(), name -> new TreeSet<>())
-                            .addAll(its == null ? List.of() : its);
+                            .addAll(instanceTags == null ? List.of() : instanceTags);
                 }
             }
             Map<String, List<String>> services = new LinkedHashMap<>();

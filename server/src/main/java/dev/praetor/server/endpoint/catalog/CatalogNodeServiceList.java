@@ -53,7 +53,7 @@ public final class CatalogNodeServiceList implements ServiceMethod<NodeSpecificR
                         new ListNodeServices(Scope.ofPeer(request.peerName()), request.node()),
                         new Matching(Filters.expression(request.options(), NodeServiceSelectors.ALL)),
                         IndexedNodeServiceList::new)
-                .seenBy(permissions, AclFilters.NODE_SERVICE_LIST);
+                .withAclFilter(permissions, AclFilters.NODE_SERVICE_LIST);
         Reply<RpcResponse<IndexedNodeServiceList>> services = watches.read(
                 CentralReads.mergeIf(request.mergeCentralConfig(), read, CentralMerge.NODE_SERVICES),
                 request.options());
@@ -80,7 +80,7 @@ public final class CatalogNodeServiceList implements ServiceMethod<NodeSpecificR
     record Matching(Filter<NodeService> expression) implements ViewRule<NodeServiceList, NodeServiceList> {
 
         @Override
-        public NodeServiceList see(NodeServiceList found) {
+        public NodeServiceList apply(NodeServiceList found) {
             if (expression.isEmpty()) {
                 return found;
             }

@@ -41,7 +41,7 @@ public final class CatalogNodeServices implements ServiceMethod<NodeSpecificRequ
                                 new GetNodeServices(Scope.ofPeer(request.peerName()), request.node()),
                                 new Matching(Filters.expression(request.options(), NodeServiceSelectors.ALL)),
                                 IndexedNodeServices::new)
-                        .seenBy(permissions, AclFilters.NODE_SERVICES),
+                        .withAclFilter(permissions, AclFilters.NODE_SERVICES),
                 request.options());
     }
 
@@ -51,7 +51,7 @@ public final class CatalogNodeServices implements ServiceMethod<NodeSpecificRequ
 
         @Override
         @SuppressWarnings("NullAway") // The type argument is nullable, but the checker looks only at the method.
-        public @Nullable NodeServices see(@Nullable NodeServices found) {
+        public @Nullable NodeServices apply(@Nullable NodeServices found) {
             if (expression.isEmpty() || found == null || found.services() == null) {
                 return found;
             }

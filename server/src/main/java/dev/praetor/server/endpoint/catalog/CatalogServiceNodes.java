@@ -38,23 +38,23 @@ public final class CatalogServiceNodes implements ServiceMethod<ServiceSpecificR
             (response, sorted) -> new IndexedServiceNodes(sorted, response.meta()));
 
     private final Watches watches;
-    private final DistanceSorter nearest;
+    private final DistanceSorter sorter;
 
-    public CatalogServiceNodes(Watches watches, DistanceSorter nearest) {
+    public CatalogServiceNodes(Watches watches, DistanceSorter sorter) {
         this.watches = watches;
-        this.nearest = nearest;
+        this.sorter = sorter;
     }
 
     @Override
     public Reply<RpcResponse<IndexedServiceNodes>> call(ServiceSpecificRequest request, Permissions permissions) {
         if (request.serviceName().isEmpty() && !request.serviceAddress().isEmpty()) {
-            return nearest.nearestFirst(
+            return sorter.nearestFirst(
                     watches.read(
                             Read.listing(
                                             new ListInstancesAtAddress(
                                                     Scope.ofPeer(request.peerName()), request.serviceAddress()),
                                             IndexedServiceNodes::new)
-                                    .seenBy(permissions, AclFilters.INSTANCES),
+                                    .withAclFilter(permissions, AclFilters.INSTANCES),
                             request.options()),
                     request.source(),
                     ROWS);
@@ -67,9 +67,9 @@ public final class CatalogServiceNodes implements ServiceMethod<ServiceSpecificR
                     Read.listing(
                                     new ListServiceInstances(
                                             Scope.ofPeer(request.peerName()), request.serviceName(), true),
-                                    new Nothing(),
+                                    new EmptyView(),
                                     (none, meta) -> new IndexedServiceNodes(none, meta.withoutLeader()))
-                            .allowedBy(permissions),
+                            .authorizedFor(permissions),
                     request.options());
         }
         Read<List<ServiceNode>, List<ServiceNode>, IndexedServiceNodes> read = Read.listing(
@@ -79,8 +79,8 @@ public final class CatalogServiceNodes implements ServiceMethod<ServiceSpecificR
                                 ServiceFilter.of(request),
                                 Filters.expression(request.options(), ServiceNodeSelectors.ALL)),
                         IndexedServiceNodes::new)
-                .seenBy(permissions, AclFilters.INSTANCES);
-        return nearest.nearestFirst(
+                .withAclFilter(permissions, AclFilters.INSTANCES);
+        return sorter.nearestFirst(
                 watches.read(
                         CentralReads.mergeIf(request.mergeCentralConfig(), read, CentralMerge.SERVICE_NODES),
                         request.options()),
@@ -92,10 +92,10 @@ public final class CatalogServiceNodes implements ServiceMethod<ServiceSpecificR
      * The view for callers who cannot read the service's mesh endpoints. Consul returns an empty list and reports no
      * known leader.
      */
-    record Nothing() implements ViewRule<List<ServiceNode>, List<ServiceNode>> {
+    record EmptyView() implements ViewRule<List<ServiceNode>, List<ServiceNode>> {
 
         @Override
-        public List<ServiceNode> see(List<ServiceNode> instances) {
+        public List<ServiceNode> apply(List<ServiceNode> instances) {
             return List.of();
         }
     }
@@ -105,7 +105,7 @@ public final class CatalogServiceNodes implements ServiceMethod<ServiceSpecificR
             implements ViewRule<List<ServiceNode>, List<ServiceNode>> {
 
         @Override
-        public List<ServiceNode> see(List<ServiceNode> instances) {
+        public List<ServiceNode> apply(List<ServiceNode> instances) {
             if (filter.isEmpty() && expression.isEmpty()) {
                 return instances;
             }

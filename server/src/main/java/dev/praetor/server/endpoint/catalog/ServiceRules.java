@@ -57,7 +57,7 @@ public final class ServiceRules {
         }
         validatePaths(service.proxy().expose().paths(), errors);
         if (!errors.isEmpty()) {
-            throw new RpcException(GoErrors.together(errors));
+            throw new RpcException(GoErrors.format(errors));
         }
     }
 
@@ -82,9 +82,9 @@ public final class ServiceRules {
         if (upstreams == null) {
             return;
         }
-        Set<String> known = new HashSet<>();
+        Set<String> seen = new HashSet<>();
         for (Upstream upstream : upstreams) {
-            String error = error(upstream);
+            String error = validationError(upstream);
             if (error != null) {
                 errors.add(error);
                 continue;
@@ -97,13 +97,13 @@ public final class ServiceRules {
                     upstream.destinationNamespace(),
                     upstream.destinationPeer(),
                     upstream.datacenter());
-            if (!known.add(key)) {
+            if (!seen.add(key)) {
                 errors.add("upstreams cannot contain duplicates of [" + key + "]");
             }
         }
     }
 
-    private static @Nullable String error(Upstream upstream) {
+    private static @Nullable String validationError(Upstream upstream) {
         switch (upstream.destinationType()) {
             case "", "service", "prepared_query" -> {}
             default -> {
@@ -136,8 +136,8 @@ public final class ServiceRules {
         rejectIfSet(proxy.upstreams() != null && !proxy.upstreams().isEmpty(), "Upstreams", kind, errors);
     }
 
-    private static void rejectIfSet(boolean given, String field, String kind, List<String> errors) {
-        if (given) {
+    private static void rejectIfSet(boolean isSet, String field, String kind, List<String> errors) {
+        if (isSet) {
             errors.add("The Proxy." + field + " configuration is invalid for a " + kind);
         }
     }

@@ -81,7 +81,7 @@ public final class BootstrapConfigEntries implements LeaderTask {
         AtomicInteger unfinished = new AtomicInteger(pending.size());
         for (int index = 0; index < pending.size(); index++) {
             int position = index;
-            ConfigEntry entry = EntryHash.hashed(pending.get(position).stored(0, ABSENT));
+            ConfigEntry entry = EntryHash.withHash(pending.get(position).withHashAndIndex(0, ABSENT));
             ConfigEntryRequest request =
                     new ConfigEntryRequest(datacenter, ConfigEntryRequest.UPSERT_CAS, entry, NO_TOKEN);
             consensus
@@ -95,21 +95,21 @@ public final class BootstrapConfigEntries implements LeaderTask {
         }
     }
 
-    private void afterPass(long term, List<ConfigEntry> written, String[] errors) {
-        Leadership now = consensus.leadership();
-        if (!now.leading() || now.term() != term) {
+    private void afterPass(long term, List<ConfigEntry> attempted, String[] errors) {
+        Leadership leadership = consensus.leadership();
+        if (!leadership.leading() || leadership.term() != term) {
             return;
         }
         List<ConfigEntry> failed = IntStream.range(0, errors.length)
                 .filter(position -> !errors[position].isEmpty())
-                .mapToObj(written::get)
+                .mapToObj(attempted::get)
                 .toList();
-        if (failed.size() < written.size()) {
+        if (failed.size() < attempted.size()) {
             writeAll(term, failed);
             return;
         }
         for (int position = 0; position < errors.length; position++) {
-            ConfigEntry entry = written.get(position);
+            ConfigEntry entry = attempted.get(position);
             LOG.atError()
                     .addKeyValue("error", errors[position])
                     .log("Failed to apply configuration entry " + entry.kind() + "/" + entry.name());

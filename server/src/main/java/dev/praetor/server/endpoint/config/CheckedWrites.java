@@ -44,7 +44,8 @@ final class CheckedWrites {
             return propose(datacenter, cas ? ConfigEntryRequest.UPSERT_CAS : ConfigEntryRequest.UPSERT, entry);
         }
         return proposeAgainst(stored, datacenter, ConfigEntryRequest.UPSERT_CAS, entry, cas)
-                .then(done -> done || cas ? Reply.of(done) : upsert(datacenter, entry, false, permissions));
+                .then(succeeded ->
+                        succeeded || cas ? Reply.of(succeeded) : upsert(datacenter, entry, false, permissions));
     }
 
     /** Deletes an entry, like {@link #upsert}. An entry that does not exist counts as deleted. */
@@ -59,7 +60,8 @@ final class CheckedWrites {
             return propose(datacenter, cas ? ConfigEntryRequest.DELETE_CAS : ConfigEntryRequest.DELETE, entry);
         }
         return proposeAgainst(stored, datacenter, ConfigEntryRequest.DELETE_CAS, entry, cas)
-                .then(done -> done || cas ? Reply.of(done) : delete(datacenter, entry, false, permissions));
+                .then(succeeded ->
+                        succeeded || cas ? Reply.of(succeeded) : delete(datacenter, entry, false, permissions));
     }
 
     private static @Nullable ConfigEntry stored(ConfigEntry entry, StateSnapshot state) {
@@ -68,8 +70,8 @@ final class CheckedWrites {
 
     /** A write that changes nothing is skipped, so that it wakes no blocking query. */
     static boolean isSame(ConfigEntry entry, ConfigEntry stored) {
-        ConfigEntry same = entry instanceof ControlledEntry controlled ? controlled.withStatusOf(stored) : entry;
-        return same.stored(stored.hash(), stored.raftIndex()).equals(stored);
+        ConfigEntry comparable = entry instanceof ControlledEntry controlled ? controlled.withStatusOf(stored) : entry;
+        return comparable.withHashAndIndex(stored.hash(), stored.raftIndex()).equals(stored);
     }
 
     private Reply<Boolean> proposeAgainst(
@@ -78,7 +80,7 @@ final class CheckedWrites {
         if (cas && entry.raftIndex().modifyIndex() != index) {
             return Reply.of(false);
         }
-        return propose(datacenter, operation, entry.stored(entry.hash(), new RaftIndex(0, index)));
+        return propose(datacenter, operation, entry.withHashAndIndex(entry.hash(), new RaftIndex(0, index)));
     }
 
     private Reply<Boolean> propose(String datacenter, String operation, ConfigEntry entry) {

@@ -27,17 +27,17 @@ public final class ConfigEntryApply implements ServiceMethod<ConfigEntryRequest,
         if (request.entry() == null) {
             throw new RpcException("config entry is nil");
         }
-        ConfigEntry entry = EntryHash.hashed(checked(request.entry()));
+        ConfigEntry entry = EntryHash.withHash(validate(request.entry()));
         EntryPermissions.requireWrite(permissions, entry);
         boolean cas = request.op().equals(ConfigEntryRequest.UPSERT_CAS);
         return writes.upsert(request.datacenter(), entry, cas, permissions).map(Responses::unshared);
     }
 
-    private static ConfigEntry checked(ConfigEntry entry) {
+    private static ConfigEntry validate(ConfigEntry entry) {
         try {
-            return EntryRules.checked(entry);
+            return EntryRules.validate(entry);
         } catch (EntryException e) {
-            throw new RpcException(e.text());
+            throw new RpcException(e.message());
         }
     }
 }

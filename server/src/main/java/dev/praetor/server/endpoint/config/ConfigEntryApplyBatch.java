@@ -141,14 +141,14 @@ final class ConfigEntryApplyBatch implements ServiceMethod<ConfigBatchRequest, C
         Map<EntryId, Integer> positions = new HashMap<>();
         for (int position = 0; position < entries.size(); position++) {
             try {
-                ConfigEntry entry = EntryHash.hashed(EntryRules.checked(entries.get(position)));
+                ConfigEntry entry = EntryHash.withHash(EntryRules.validate(entries.get(position)));
                 entries.set(position, entry);
                 Integer first = positions.putIfAbsent(new EntryId(entry.kind(), Names.lower(entry.name())), position);
                 if (first != null) {
                     errors.put(position, "has the same kind and name as entry " + (first + 1) + " of this write");
                 }
             } catch (EntryException invalid) {
-                errors.put(position, invalid.text());
+                errors.put(position, invalid.message());
             }
         }
         return errors;
@@ -161,7 +161,7 @@ final class ConfigEntryApplyBatch implements ServiceMethod<ConfigBatchRequest, C
         RaftIndex expected =
                 new RaftIndex(0, checked == null ? 0 : checked.raftIndex().modifyIndex());
         return new ConfigEntryRequest(
-                "", ConfigEntryRequest.UPSERT_CAS, entry.stored(entry.hash(), expected), Responses.NO_TOKEN);
+                "", ConfigEntryRequest.UPSERT_CAS, entry.withHashAndIndex(entry.hash(), expected), Responses.NO_TOKEN);
     }
 
     private EntryOutcome accepted(ConfigEntry entry, String change, StateSnapshot after) {

@@ -25,7 +25,7 @@ public final class ConfigEntryGet implements ServiceMethod<ConfigEntryQuery, Con
         EntryPermissions.requireRead(permissions, Kinds.require(request.kind()), request.name());
         return watches.read(
                         Read.row(new GetConfigEntry(request.kind(), request.name()), ConfigEntryResponse::new)
-                                .allowedBy(permissions),
+                                .authorizedFor(permissions),
                         request.options())
                 .map(response -> {
                     ConfigEntry stored = response.value().entry();

@@ -41,7 +41,7 @@ public final class ConfigEntryList implements ServiceMethod<ConfigEntryQuery, In
                                 new ListConfigEntries(kind),
                                 new Matching(Filters.expression(request.options(), ServiceConfigEntrySelectors.ALL)),
                                 (entries, meta) -> new IndexedConfigEntries(kind, entries, meta))
-                        .seenBy(permissions, EntryPermissions.VISIBLE),
+                        .withAclFilter(permissions, EntryPermissions.VISIBLE),
                 request.options());
     }
 
@@ -49,7 +49,7 @@ public final class ConfigEntryList implements ServiceMethod<ConfigEntryQuery, In
     record Matching(Filter<ServiceConfigEntry> expression) implements ViewRule<List<ConfigEntry>, List<ConfigEntry>> {
 
         @Override
-        public List<ConfigEntry> see(List<ConfigEntry> entries) {
+        public List<ConfigEntry> apply(List<ConfigEntry> entries) {
             return expression.isEmpty()
                     ? entries
                     : Filters.keep(

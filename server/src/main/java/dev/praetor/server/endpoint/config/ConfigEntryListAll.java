@@ -17,7 +17,7 @@ import java.util.TreeSet;
 public final class ConfigEntryListAll implements ServiceMethod<ConfigEntryListAllRequest, IndexedGenericConfigEntries> {
 
     /** Old Consul servers send no kinds and support only these. */
-    private static final List<String> OLDEST = List.of(
+    private static final List<String> LEGACY_KINDS = List.of(
             EntryKind.SERVICE_DEFAULTS.text(),
             EntryKind.PROXY_DEFAULTS.text(),
             EntryKind.SERVICE_ROUTER.text(),
@@ -39,9 +39,9 @@ public final class ConfigEntryListAll implements ServiceMethod<ConfigEntryListAl
         return watches.read(
                 Read.listing(
                                 new ListEntriesOfKinds(
-                                        new TreeSet<>(kinds == null || kinds.isEmpty() ? OLDEST : kinds)),
+                                        new TreeSet<>(kinds == null || kinds.isEmpty() ? LEGACY_KINDS : kinds)),
                                 IndexedGenericConfigEntries::new)
-                        .seenBy(permissions, EntryPermissions.VISIBLE),
+                        .withAclFilter(permissions, EntryPermissions.VISIBLE),
                 request.options());
     }
 }

@@ -29,7 +29,7 @@ final class ConfigEntryResolveServiceConfig implements ServiceMethod<ServiceConf
     public Reply<RpcResponse<ServiceConfigResponse>> call(ServiceConfigRequest request, Permissions permissions) {
         return watches.read(
                         Read.listing(new ResolveServiceConfig(request), ConfigEntryResolveServiceConfig::response)
-                                .allowedBy(permissions),
+                                .authorizedFor(permissions),
                         request.options())
                 .map(response -> {
                     StoredNames.requireRead(permissions, request.name(), proposals.state());

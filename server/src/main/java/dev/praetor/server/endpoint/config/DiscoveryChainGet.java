@@ -36,7 +36,7 @@ final class DiscoveryChainGet implements ServiceMethod<DiscoveryChainRequest, Di
         Read<?, ?, Result> read = Read.listing(
                         new CompileChain(request.name(), datacenter, request.overrides()),
                         (compiled, meta) -> new Result(compiled.value(), meta))
-                .allowedBy(permissions);
+                .authorizedFor(permissions);
         return context.meshCa()
                 .trustDomain()
                 .then(_ -> virtualIps.ensure())

@@ -27,12 +27,12 @@ public final class EntryPermissions {
     private EntryPermissions() {}
 
     private static boolean mayRead(Authorizer permissions, EntryKind kind, String name) {
-        return switch (reading(kind)) {
+        return switch (readResource(kind)) {
             case null -> true;
             case MESH ->
                 permissions.allows(Resource.MESH, Access.READ, "")
                         || kind == EntryKind.JWT_PROVIDER && permissions.allowsAny(Resource.SERVICE, Access.WRITE);
-            case Resource named -> permissions.allows(named, Access.READ, name);
+            case Resource namedResource -> permissions.allows(namedResource, Access.READ, name);
         };
     }
 
@@ -40,7 +40,7 @@ public final class EntryPermissions {
      * @throws RpcException if the token cannot read the entry
      */
     static void requireRead(Permissions permissions, EntryKind kind, String name) {
-        Resource resource = reading(kind);
+        Resource resource = readResource(kind);
         if (resource != null && !mayRead(permissions.authorizer(), kind, name)) {
             throw permissions.denied(resource, Access.READ, resource == Resource.MESH ? "" : name);
         }
@@ -54,14 +54,14 @@ public final class EntryPermissions {
      */
     static void requireReadStored(Permissions permissions, ConfigEntry stored, String requested) {
         EntryKind kind = EntryKind.of(stored);
-        Resource resource = reading(kind);
+        Resource resource = readResource(kind);
         if (resource != null && !mayRead(permissions.authorizer(), kind, stored.name())) {
             throw permissions.denied(resource, Access.READ, requested);
         }
     }
 
     /** Returns the resource that requires read access, or {@code null} if anyone can read this kind. */
-    private static @Nullable Resource reading(EntryKind kind) {
+    private static @Nullable Resource readResource(EntryKind kind) {
         return switch (kind) {
             case SERVICE_DEFAULTS,
                     SERVICE_ROUTER,
@@ -86,7 +86,7 @@ public final class EntryPermissions {
         if (kind == EntryKind.BOUND_API_GATEWAY) {
             throw new RpcException("Permission denied: only writeable by controller");
         }
-        Resource resource = writing(kind);
+        Resource resource = writeResource(kind);
         permissions.require(resource, Access.WRITE, resource == Resource.MESH ? "" : entry.name());
         linkedServices(entry).forEach(service -> permissions.require(Resource.SERVICE, Access.READ, service));
     }
@@ -106,7 +106,7 @@ public final class EntryPermissions {
      */
     static void requireWriteStored(
             Permissions permissions, ConfigEntry entry, @Nullable ConfigEntry stored, StateSnapshot state) {
-        Resource resource = writing(EntryKind.of(entry));
+        Resource resource = writeResource(EntryKind.of(entry));
         if (!StoredNames.mayWrite(permissions, resource, entry.name(), stored, state)) {
             throw permissions.denied(resource, Access.WRITE, entry.name());
         }
@@ -119,10 +119,10 @@ public final class EntryPermissions {
 
     /** Whether the token may write entries of this kind under every name, so that the stored name does not matter. */
     static boolean mayWriteAll(Permissions permissions, ConfigEntry entry) {
-        return permissions.authorizer().allowsAll(writing(EntryKind.of(entry)), Access.WRITE);
+        return permissions.authorizer().allowsAll(writeResource(EntryKind.of(entry)), Access.WRITE);
     }
 
-    private static Resource writing(EntryKind kind) {
+    private static Resource writeResource(EntryKind kind) {
         return switch (kind) {
             case SERVICE_DEFAULTS, SERVICE_ROUTER, SERVICE_SPLITTER, SERVICE_RESOLVER -> Resource.SERVICE;
             case SERVICE_INTENTIONS -> Resource.INTENTION;

@@ -35,20 +35,21 @@ public final class CoordinateListDatacenters implements ServiceMethod<Nothing, L
     }
 
     private static List<DatacenterMap> maps(Pool wan) {
-        SortedMap<String, List<Coordinate>> known = new TreeMap<>();
+        SortedMap<String, List<Coordinate>> byDatacenter = new TreeMap<>();
         for (Member member : wan.members()) {
             ServerMember server = ServerMember.of(member);
             if (server == null || server.status() == MemberStatus.LEFT) {
                 continue;
             }
-            List<Coordinate> present = known.computeIfAbsent(server.datacenter(), datacenter -> new ArrayList<>());
+            List<Coordinate> serverCoordinates =
+                    byDatacenter.computeIfAbsent(server.datacenter(), datacenter -> new ArrayList<>());
             Coord coordinate = wan.coordinate(member.name());
             if (coordinate != null) {
-                present.add(new Coordinate(server.name(), "", "", coordinate));
+                serverCoordinates.add(new Coordinate(server.name(), "", "", coordinate));
             }
         }
         List<DatacenterMap> maps = new ArrayList<>();
-        known.forEach((datacenter, coordinates) -> maps.add(new DatacenterMap(datacenter, "wan", coordinates)));
+        byDatacenter.forEach((datacenter, coordinates) -> maps.add(new DatacenterMap(datacenter, "wan", coordinates)));
         return maps;
     }
 }

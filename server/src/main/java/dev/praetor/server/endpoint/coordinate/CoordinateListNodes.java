@@ -24,7 +24,7 @@ public final class CoordinateListNodes implements ServiceMethod<DCSpecificReques
     public Reply<RpcResponse<IndexedCoordinates>> call(DCSpecificRequest request, Permissions permissions) {
         return watches.read(
                 Read.listing(new ListCoordinates(), IndexedCoordinates::new)
-                        .seenBy(permissions, AclFilters.COORDINATES),
+                        .withAclFilter(permissions, AclFilters.COORDINATES),
                 request.options());
     }
 }

@@ -23,7 +23,7 @@ public final class CoordinateNode implements ServiceMethod<NodeSpecificRequest, 
     public Reply<RpcResponse<IndexedCoordinates>> call(NodeSpecificRequest request, Permissions permissions) {
         return watches.read(
                 Read.row(new ListNodeCoordinates(request.node()), IndexedCoordinates::new)
-                        .allowedBy(permissions),
+                        .authorizedFor(permissions),
                 request.options());
     }
 }

@@ -29,10 +29,10 @@ public final class CoordinateUpdates {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.coordinate");
 
     /** The maximum number of coordinates per log entry. */
-    private static final int BATCH = 128;
+    private static final int MAX_BATCH_SIZE = 128;
 
     /** The maximum number of log entries per period. Further updates are dropped. */
-    private static final int BATCHES = 5;
+    private static final int MAX_BATCHES = 5;
 
     private final Consensus consensus;
     private final Timers timers;
@@ -59,18 +59,18 @@ public final class CoordinateUpdates {
 
     /** Queues a coordinate for the next write. */
     public void add(Coordinate coordinate) {
-        NodeSegment place = new NodeSegment(Names.lower(coordinate.node()), coordinate.segment());
+        NodeSegment key = new NodeSegment(Names.lower(coordinate.node()), coordinate.segment());
         boolean changed = isNew(coordinate);
         synchronized (this) {
             if (!changed) {
-                pending.remove(place);
+                pending.remove(key);
                 return;
             }
-            if (pending.size() >= BATCH * BATCHES && !pending.containsKey(place)) {
+            if (pending.size() >= MAX_BATCH_SIZE * MAX_BATCHES && !pending.containsKey(key)) {
                 discarded++;
                 return;
             }
-            pending.put(place, coordinate);
+            pending.put(key, coordinate);
             if (scheduled) {
                 return;
             }
@@ -81,19 +81,19 @@ public final class CoordinateUpdates {
 
     private void write() {
         List<Coordinate> updates;
-        long lost;
+        long dropped;
         synchronized (this) {
             scheduled = false;
             updates = new ArrayList<>(pending.values());
             pending.clear();
-            lost = discarded;
+            dropped = discarded;
             discarded = 0;
         }
-        if (lost > 0) {
-            LOG.atWarn().addKeyValue("number_discarded", lost).log("Discarded coordinate updates");
+        if (dropped > 0) {
+            LOG.atWarn().addKeyValue("number_discarded", dropped).log("Discarded coordinate updates");
         }
-        for (int from = 0; from < updates.size(); from += BATCH) {
-            write(updates.subList(from, Math.min(from + BATCH, updates.size())));
+        for (int from = 0; from < updates.size(); from += MAX_BATCH_SIZE) {
+            write(updates.subList(from, Math.min(from + MAX_BATCH_SIZE, updates.size())));
         }
     }
 

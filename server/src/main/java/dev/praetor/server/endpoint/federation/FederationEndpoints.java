@@ -54,7 +54,7 @@ final class FederationEndpoints {
                 && !request.op().equals(FederationStateRequest.DELETE)) {
             throw new RpcException("Invalid federation state operation: " + request.op());
         }
-        FederationState dated = state.updatedAt().equals(FederationStateCodec.ZERO.updatedAt())
+        FederationState timestamped = state.updatedAt().equals(FederationStateCodec.ZERO.updatedAt())
                 ? new FederationState(
                         state.datacenter(),
                         state.meshGateways(),
@@ -65,7 +65,7 @@ final class FederationEndpoints {
         return proposals
                 .propose(
                         MessageType.FEDERATION_STATE,
-                        new FederationStateRequest(request.datacenter(), request.op(), dated, Responses.NO_TOKEN),
+                        new FederationStateRequest(request.datacenter(), request.op(), timestamped, Responses.NO_TOKEN),
                         "")
                 .map(_ -> Responses.unshared(true));
     }
@@ -73,14 +73,14 @@ final class FederationEndpoints {
     Reply<RpcResponse<FederationStateResponse>> get(FederationStateQuery request, Permissions permissions) {
         return watches.read(
                 Read.row(new GetFederationState(request.datacenter()), FederationStateResponse::new)
-                        .allowedBy(permissions),
+                        .authorizedFor(permissions),
                 request.options());
     }
 
     Reply<RpcResponse<IndexedFederationStates>> list(DCSpecificRequest request, Permissions permissions) {
         return watches.read(
                 Read.listing(new ListFederationStates(), IndexedFederationStates::new)
-                        .allowedBy(permissions),
+                        .authorizedFor(permissions),
                 request.options());
     }
 
@@ -88,7 +88,7 @@ final class FederationEndpoints {
             DCSpecificRequest request, Permissions permissions) {
         return watches.read(
                         Read.listing(new ListFederationStates(), IndexedFederationStates::new)
-                                .allowedBy(permissions),
+                                .authorizedFor(permissions),
                         request.options())
                 .map(response -> Responses.unshared(visibleGateways(response.value(), permissions)));
     }
@@ -98,10 +98,10 @@ final class FederationEndpoints {
         TreeMap<String, List<CheckServiceNode>> gateways = new TreeMap<>();
         boolean hidden = false;
         for (FederationState state : all.states() == null ? List.<FederationState>of() : all.states()) {
-            List<CheckServiceNode> own = state.meshGateways() == null ? List.of() : state.meshGateways();
+            List<CheckServiceNode> meshGateways = state.meshGateways() == null ? List.of() : state.meshGateways();
             List<CheckServiceNode> visible =
-                    AclFilters.HEALTHY_INSTANCES.visible().apply(permissions.authorizer(), own);
-            hidden |= visible.size() < own.size();
+                    AclFilters.HEALTHY_INSTANCES.visible().apply(permissions.authorizer(), meshGateways);
+            hidden |= visible.size() < meshGateways.size();
             if (!visible.isEmpty()) {
                 gateways.put(state.datacenter(), visible);
             }

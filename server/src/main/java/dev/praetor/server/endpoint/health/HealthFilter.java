@@ -25,15 +25,15 @@ public enum HealthFilter {
         };
     }
 
-    boolean shows(@Nullable List<HealthCheck> checks) {
+    boolean matches(@Nullable List<HealthCheck> checks) {
         if (checks == null || this == ALL) {
             return true;
         }
         for (HealthCheck check : checks) {
-            boolean hides = this == PASSING
+            boolean excluded = this == PASSING
                     ? !check.status().equals(PASSING_STATUS)
                     : check.status().equals(CRITICAL_STATUS);
-            if (hides) {
+            if (excluded) {
                 return false;
             }
         }

@@ -31,7 +31,7 @@ public final class HealthNodeChecks implements ServiceMethod<NodeSpecificRequest
                                 new ListNodeChecks(Scope.ofPeer(request.peerName()), request.node()),
                                 new ExpressionView<>(Filters.expression(request.options(), HealthCheckSelectors.ALL)),
                                 IndexedHealthChecks::new)
-                        .seenBy(permissions, AclFilters.CHECKS),
+                        .withAclFilter(permissions, AclFilters.CHECKS),
                 request.options());
     }
 }

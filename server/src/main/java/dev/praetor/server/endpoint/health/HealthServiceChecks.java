@@ -26,16 +26,16 @@ public final class HealthServiceChecks implements ServiceMethod<ServiceSpecificR
             (response, sorted) -> new IndexedHealthChecks(sorted, response.meta()));
 
     private final Watches watches;
-    private final DistanceSorter nearest;
+    private final DistanceSorter sorter;
 
-    public HealthServiceChecks(Watches watches, DistanceSorter nearest) {
+    public HealthServiceChecks(Watches watches, DistanceSorter sorter) {
         this.watches = watches;
-        this.nearest = nearest;
+        this.sorter = sorter;
     }
 
     @Override
     public Reply<RpcResponse<IndexedHealthChecks>> call(ServiceSpecificRequest request, Permissions permissions) {
-        return nearest.nearestFirst(
+        return sorter.nearestFirst(
                 watches.read(
                         Read.listing(
                                         new ListServiceChecks(
@@ -45,7 +45,7 @@ public final class HealthServiceChecks implements ServiceMethod<ServiceSpecificR
                                         new ExpressionView<>(
                                                 Filters.expression(request.options(), HealthCheckSelectors.ALL)),
                                         IndexedHealthChecks::new)
-                                .seenBy(permissions, AclFilters.CHECKS)
+                                .withAclFilter(permissions, AclFilters.CHECKS)
                                 .filteredByNodeMeta(permissions, Filters.orEmpty(request.nodeMetaFilters())),
                         request.options()),
                 request.source(),

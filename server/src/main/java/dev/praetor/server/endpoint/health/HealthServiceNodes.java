@@ -35,11 +35,11 @@ public final class HealthServiceNodes implements ServiceMethod<ServiceSpecificRe
                     (response, sorted) -> new IndexedCheckServiceNodes(sorted, response.meta()));
 
     private final Watches watches;
-    private final DistanceSorter nearest;
+    private final DistanceSorter sorter;
 
-    public HealthServiceNodes(Watches watches, DistanceSorter nearest) {
+    public HealthServiceNodes(Watches watches, DistanceSorter sorter) {
         this.watches = watches;
-        this.nearest = nearest;
+        this.sorter = sorter;
     }
 
     @Override
@@ -59,7 +59,7 @@ public final class HealthServiceNodes implements ServiceMethod<ServiceSpecificRe
                                             Scope.ofPeer(request.peerName()), request.serviceName(), false),
                                     new NoGateways(),
                                     IndexedCheckServiceNodes::new)
-                            .allowedBy(permissions),
+                            .authorizedFor(permissions),
                     request.options());
         }
         Read<List<CheckServiceNode>, List<CheckServiceNode>, IndexedCheckServiceNodes> read = Read.listing(
@@ -67,8 +67,8 @@ public final class HealthServiceNodes implements ServiceMethod<ServiceSpecificRe
                                 Scope.ofPeer(request.peerName()), request.serviceName(), request.connect()),
                         matching,
                         IndexedCheckServiceNodes::new)
-                .seenBy(permissions, AclFilters.HEALTHY_INSTANCES);
-        return nearest.nearestFirst(
+                .withAclFilter(permissions, AclFilters.HEALTHY_INSTANCES);
+        return sorter.nearestFirst(
                 watches.read(
                         CentralReads.mergeIf(request.mergeCentralConfig(), read, CentralMerge.CHECK_SERVICE_NODES),
                         request.options()),
@@ -84,7 +84,7 @@ public final class HealthServiceNodes implements ServiceMethod<ServiceSpecificRe
     record NoGateways() implements ViewRule<List<CheckServiceNode>, List<CheckServiceNode>> {
 
         @Override
-        public List<CheckServiceNode> see(List<CheckServiceNode> instances) {
+        public List<CheckServiceNode> apply(List<CheckServiceNode> instances) {
             return List.of();
         }
     }
@@ -106,20 +106,20 @@ public final class HealthServiceNodes implements ServiceMethod<ServiceSpecificRe
         }
 
         @Override
-        public List<CheckServiceNode> see(List<CheckServiceNode> instances) {
+        public List<CheckServiceNode> apply(List<CheckServiceNode> instances) {
             if (filter.isEmpty() && health == HealthFilter.ALL && expression.isEmpty()) {
                 return instances;
             }
-            return Filters.keep(instances, this::shows);
+            return Filters.keep(instances, this::matches);
         }
 
-        private boolean shows(CheckServiceNode instance) {
+        private boolean matches(CheckServiceNode instance) {
             return filter.matches(
                             instance.service() == null
                                     ? null
                                     : instance.service().tags(),
                             instance.node() == null ? null : instance.node().meta())
-                    && health.shows(instance.checks())
+                    && health.matches(instance.checks())
                     && expression.test(instance);
         }
     }

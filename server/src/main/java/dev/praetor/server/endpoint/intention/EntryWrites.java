@@ -39,12 +39,12 @@ final class EntryWrites {
         /**
          * Returns the new entry, which is validated afterwards.
          *
-         * @param present {@code null} if there is no entry
+         * @param current {@code null} if there is no entry
          * @return an entry without sources to delete it, or {@code null} to change nothing
          * @throws RpcException if the change is invalid
          */
         @Nullable
-        ServiceIntentionsConfigEntry of(@Nullable ServiceIntentionsConfigEntry present);
+        ServiceIntentionsConfigEntry of(@Nullable ServiceIntentionsConfigEntry current);
     }
 
     /**
@@ -56,29 +56,29 @@ final class EntryWrites {
      */
     Reply<Void> change(String destination, boolean withIds, Permissions permissions, Change change) {
         StateSnapshot state = proposals.state();
-        ServiceIntentionsConfigEntry present = FindIntentions.entry(state, destination);
-        if (!StoredNames.mayWrite(permissions, Resource.INTENTION, destination, present, state)) {
+        ServiceIntentionsConfigEntry current = FindIntentions.entry(state, destination);
+        if (!StoredNames.mayWrite(permissions, Resource.INTENTION, destination, current, state)) {
             throw new RpcException(IntentionPermissions.DENIED);
         }
-        ServiceIntentionsConfigEntry next = change.of(present);
+        ServiceIntentionsConfigEntry next = change.of(current);
         if (next == null) {
             return Reply.done();
         }
-        @Unsigned long index = present == null ? 0 : present.raftIndex().modifyIndex();
-        boolean remains = next.sources() != null && !next.sources().isEmpty();
-        ConfigEntry written = remains ? EntryHash.hashed(checked(next, withIds)) : next;
-        if (present != null
-                && written.stored(present.hash(), present.raftIndex()).equals(present)) {
+        @Unsigned long index = current == null ? 0 : current.raftIndex().modifyIndex();
+        boolean hasSources = next.sources() != null && !next.sources().isEmpty();
+        ConfigEntry written = hasSources ? EntryHash.withHash(validate(next, withIds)) : next;
+        if (current != null
+                && written.withHashAndIndex(current.hash(), current.raftIndex()).equals(current)) {
             return Reply.done();
         }
-        String operation = remains ? ConfigEntryRequest.UPSERT_CAS : ConfigEntryRequest.DELETE_CAS;
+        String operation = hasSources ? ConfigEntryRequest.UPSERT_CAS : ConfigEntryRequest.DELETE_CAS;
         return proposals
                 .propose(
                         MessageType.CONFIG_ENTRY,
                         new ConfigEntryRequest(
                                 "",
                                 operation,
-                                written.stored(written.hash(), new RaftIndex(0, index)),
+                                written.withHashAndIndex(written.hash(), new RaftIndex(0, index)),
                                 Responses.NO_TOKEN),
                         "")
                 .then(applied -> Boolean.TRUE.equals(applied.result())
@@ -86,13 +86,13 @@ final class EntryWrites {
                         : change(destination, withIds, permissions, change));
     }
 
-    private static ServiceIntentionsConfigEntry checked(ServiceIntentionsConfigEntry entry, boolean withIds) {
+    private static ServiceIntentionsConfigEntry validate(ServiceIntentionsConfigEntry entry, boolean withIds) {
         try {
             return withIds
-                    ? EntryRules.checkedWithIds(entry)
-                    : (ServiceIntentionsConfigEntry) EntryRules.checked(entry);
+                    ? EntryRules.validateLegacy(entry)
+                    : (ServiceIntentionsConfigEntry) EntryRules.validate(entry);
         } catch (EntryException e) {
-            throw new RpcException(e.text());
+            throw new RpcException(e.message());
         }
     }
 }

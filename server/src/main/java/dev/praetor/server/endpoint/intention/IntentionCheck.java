@@ -25,14 +25,14 @@ import java.util.List;
 public final class IntentionCheck implements ServiceMethod<IntentionQueryRequest, IntentionQueryCheckResponse> {
 
     private final Consensus consensus;
-    private final boolean byDefault;
+    private final boolean allowByDefault;
 
     /**
-     * @param byDefault whether to allow a connection that matches no intention; this is the ACL default policy
+     * @param allowByDefault whether to allow a connection that matches no intention; this is the ACL default policy
      */
-    public IntentionCheck(Consensus consensus, boolean byDefault) {
+    public IntentionCheck(Consensus consensus, boolean allowByDefault) {
         this.consensus = consensus;
-        this.byDefault = byDefault;
+        this.allowByDefault = allowByDefault;
     }
 
     @Override
@@ -56,6 +56,6 @@ public final class IntentionCheck implements ServiceMethod<IntentionQueryRequest
         List<Intention> intentions = FindIntentions.toDestination(consensus.snapshot(), check.destinationName());
         IntentionPermissions.requireStoredDestination(
                 permissions, Resource.SERVICE, check.destinationName(), intentions);
-        return Intentions.allow(intentions, check.sourceName(), byDefault);
+        return Intentions.isAllowed(intentions, check.sourceName(), allowByDefault);
     }
 }

@@ -45,7 +45,8 @@ public final class IntentionGet implements ServiceMethod<IntentionQueryRequest, 
                 new GetIntention(request.intentionId(), names),
                 (intention, meta) -> new IndexedIntentions(
                         intention == null ? null : List.of(intention), IndexedIntentions.FROM_ENTRIES, meta));
-        return watches.read(read.allowedBy(permissions), exists ? request.options() : nonBlocking(request.options()))
+        return watches.read(
+                        read.authorizedFor(permissions), exists ? request.options() : nonBlocking(request.options()))
                 .map(response -> Responses.unshared(requireVisible(response.value(), permissions)));
     }
 

@@ -35,7 +35,7 @@ public final class IntentionList implements ServiceMethod<IntentionListRequest, 
                                         request.legacy()),
                                 (intentions, meta) ->
                                         new IndexedIntentions(intentions, IndexedIntentions.FROM_ENTRIES, meta))
-                        .seenBy(permissions, IntentionPermissions.VISIBLE),
+                        .withAclFilter(permissions, IntentionPermissions.VISIBLE),
                 request.options());
     }
 
@@ -47,7 +47,7 @@ public final class IntentionList implements ServiceMethod<IntentionListRequest, 
             implements ViewRule<List<Intention>, List<Intention>> {
 
         @Override
-        public List<Intention> see(List<Intention> intentions) {
+        public List<Intention> apply(List<Intention> intentions) {
             return expression.isEmpty() && !legacy
                     ? intentions
                     : Filters.keep(intentions, intention -> !legacy && expression.test(intention));

@@ -45,7 +45,7 @@ final class IntentionLookup {
             missing.add("DestinationName is missing");
         }
         if (!missing.isEmpty()) {
-            throw new RpcException(GoErrors.together(missing));
+            throw new RpcException(GoErrors.format(missing));
         }
         return FindIntentions.between(state, names);
     }

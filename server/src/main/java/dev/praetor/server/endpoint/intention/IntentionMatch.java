@@ -55,14 +55,14 @@ public final class IntentionMatch implements ServiceMethod<IntentionQueryRequest
                         Read.listing(
                                         new MatchIntentions(bySource, names),
                                         (matches, meta) -> new IndexedIntentionMatches(
-                                                matches.tooLarge() ? null : orNone(matches.lists()), meta))
-                                .allowedBy(permissions),
+                                                matches.tooLarge() ? null : emptyToNull(matches.lists()), meta))
+                                .authorizedFor(permissions),
                         request.options())
-                .map(response -> checked(response, bySource, names, permissions));
+                .map(response -> requireAllowed(response, bySource, names, permissions));
     }
 
     /** Runs on the result, since a blocking query may find an entry that did not exist when it began. */
-    private static RpcResponse<IndexedIntentionMatches> checked(
+    private static RpcResponse<IndexedIntentionMatches> requireAllowed(
             RpcResponse<IndexedIntentionMatches> response,
             boolean bySource,
             List<String> names,
@@ -88,7 +88,7 @@ public final class IntentionMatch implements ServiceMethod<IntentionQueryRequest
         };
     }
 
-    private static List<@Nullable List<Intention>> orNone(List<List<Intention>> matches) {
+    private static List<@Nullable List<Intention>> emptyToNull(List<List<Intention>> matches) {
         List<@Nullable List<Intention>> lists = new ArrayList<>();
         matches.forEach(match -> lists.add(match.isEmpty() ? null : match));
         return lists;

@@ -12,20 +12,20 @@ final class Namespaces {
     /**
      * Requires the default namespace.
      *
-     * @param place the field name, for the error message
+     * @param field the field name, for the error message
      */
-    static void require(String place, String namespace) {
-        require(place, namespace, "Namespaces");
+    static void require(String field, String namespace) {
+        require(field, namespace, "Namespaces");
     }
 
     /** Requires the default partition. */
-    static void requirePartition(String place, String partition) {
-        require(place, partition, "Partitions");
+    static void requirePartition(String field, String partition) {
+        require(field, partition, "Partitions");
     }
 
-    private static void require(String place, String name, String feature) {
+    private static void require(String field, String name, String feature) {
         if (!name.isEmpty() && !name.equals(Intention.DEFAULT_NAMESPACE)) {
-            throw new RpcException("Invalid " + place + " " + GoQuote.quote(name) + ": " + feature
+            throw new RpcException("Invalid " + field + " " + GoQuote.quote(name) + ": " + feature
                     + " is a Consul Enterprise feature");
         }
     }

@@ -42,59 +42,59 @@ final class WritesById {
     }
 
     /** Creates an intention and returns its ID. */
-    Reply<String> create(Intention given, Permissions permissions) {
-        IntentionPermissions.requireWrite(permissions, given.destinationName());
-        if (!given.id().isEmpty()) {
+    Reply<String> create(Intention submitted, Permissions permissions) {
+        IntentionPermissions.requireWrite(permissions, submitted.destinationName());
+        if (!submitted.id().isEmpty()) {
             throw new RpcException("ID must be empty when creating a new intention");
         }
         Intention intention =
-                checked(IntentionBuilder.from(given).id(unusedId()).build());
+                validate(IntentionBuilder.from(submitted).id(unusedId()).build());
         Instant now = Instant.ofEpochMilli(clock.wallMillis());
         return writes.change(
                         intention.destinationName(),
                         true,
                         permissions,
-                        present -> IntentionEntryEdits.adding(
-                                onlyWithIds(present), intention.destinationName(), source(intention, now, now)))
+                        current -> IntentionEntryEdits.withSource(
+                                requireLegacyIds(current), intention.destinationName(), source(intention, now, now)))
                 .map(_ -> intention.id());
     }
 
     /** Updates an intention. Its destination cannot change. */
-    Reply<Void> update(Intention given, Permissions permissions) {
-        String missing = "Cannot modify non-existent intention: '" + given.id() + "'";
-        Intention before = find(given.id(), missing);
-        IntentionPermissions.requireWrite(permissions, before.destinationName());
-        if (!given.destinationName().equals(before.destinationName())) {
+    Reply<Void> update(Intention submitted, Permissions permissions) {
+        String notFoundMessage = "Cannot modify non-existent intention: '" + submitted.id() + "'";
+        Intention existing = find(submitted.id(), notFoundMessage);
+        IntentionPermissions.requireWrite(permissions, existing.destinationName());
+        if (!submitted.destinationName().equals(existing.destinationName())) {
             throw new RpcException(
                     "Cannot modify Destination partition/namespace/name for an intention once it exists.");
         }
-        Intention intention = checked(given);
-        SourceIntention source = source(intention, before.createdAt(), Instant.ofEpochMilli(clock.wallMillis()));
+        Intention intention = validate(submitted);
+        SourceIntention source = source(intention, existing.createdAt(), Instant.ofEpochMilli(clock.wallMillis()));
         return writes.change(
-                before.destinationName(),
+                existing.destinationName(),
                 true,
                 permissions,
-                present -> IntentionEntryEdits.replacing(
-                        requireContains(present, given.id(), missing),
-                        before.destinationName(),
-                        each -> each.legacyId().equalsIgnoreCase(given.id()),
+                current -> IntentionEntryEdits.withSourceReplaced(
+                        requireContains(current, submitted.id(), notFoundMessage),
+                        existing.destinationName(),
+                        each -> each.legacyId().equalsIgnoreCase(submitted.id()),
                         source));
     }
 
     Reply<Void> delete(String id, Permissions permissions) {
-        String missing = "Cannot delete non-existent intention: '" + id + "'";
-        Intention before = find(id, missing);
-        IntentionPermissions.requireWrite(permissions, before.destinationName());
+        String notFoundMessage = "Cannot delete non-existent intention: '" + id + "'";
+        Intention existing = find(id, notFoundMessage);
+        IntentionPermissions.requireWrite(permissions, existing.destinationName());
         return writes.change(
-                before.destinationName(),
+                existing.destinationName(),
                 true,
                 permissions,
-                present -> IntentionEntryEdits.without(
-                        requireContains(present, id, missing),
+                current -> IntentionEntryEdits.withoutSource(
+                        requireContains(current, id, notFoundMessage),
                         each -> each.legacyId().equalsIgnoreCase(id)));
     }
 
-    private Intention find(String id, String missing) {
+    private Intention find(String id, String notFoundMessage) {
         Intention found;
         try {
             found = IntentionLookup.byId(proposals.state(), id);
@@ -102,21 +102,21 @@ final class WritesById {
             throw new RpcException("Intention lookup failed: " + malformed.getMessage());
         }
         if (found == null) {
-            throw new RpcException(missing);
+            throw new RpcException(notFoundMessage);
         }
         return found;
     }
 
-    private static Intention checked(Intention given) {
-        Intention intention = given.sourceType().isEmpty()
-                ? IntentionBuilder.from(given).sourceType(Intention.CONSUL).build()
-                : given;
+    private static Intention validate(Intention submitted) {
+        Intention intention = submitted.sourceType().isEmpty()
+                ? IntentionBuilder.from(submitted).sourceType(Intention.CONSUL).build()
+                : submitted;
         Namespaces.require("source namespace", intention.sourceNamespace());
         Namespaces.require("destination namespace", intention.destinationNamespace());
         try {
             SingleIntentionRules.check(intention);
         } catch (EntryException e) {
-            throw new RpcException(e.text());
+            throw new RpcException(e.message());
         }
         return intention;
     }
@@ -137,26 +137,27 @@ final class WritesById {
 
     /** Checks that the entry still contains the ID, which may have been deleted concurrently. */
     private static ServiceIntentionsConfigEntry requireContains(
-            @Nullable ServiceIntentionsConfigEntry present, String id, String missing) {
-        if (present == null
-                || present.sources() == null
-                || present.sources().stream()
+            @Nullable ServiceIntentionsConfigEntry current, String id, String notFoundMessage) {
+        if (current == null
+                || current.sources() == null
+                || current.sources().stream()
                         .noneMatch(source -> source.legacyId().equalsIgnoreCase(id))) {
-            throw new RpcException(missing);
+            throw new RpcException(notFoundMessage);
         }
-        onlyWithIds(present);
-        return present;
+        requireLegacyIds(current);
+        return current;
     }
 
-    private static @Nullable ServiceIntentionsConfigEntry onlyWithIds(@Nullable ServiceIntentionsConfigEntry present) {
-        if (present != null
-                && present.sources() != null
-                && present.sources().stream()
+    private static @Nullable ServiceIntentionsConfigEntry requireLegacyIds(
+            @Nullable ServiceIntentionsConfigEntry current) {
+        if (current != null
+                && current.sources() != null
+                && current.sources().stream()
                         .anyMatch(source -> source.legacyId().isEmpty())) {
             throw new RpcException("cannot use legacy intention API to edit intentions with a destination of "
-                    + GoQuote.quote(present.name()) + " after editing them via a service-intentions config entry");
+                    + GoQuote.quote(current.name()) + " after editing them via a service-intentions config entry");
         }
-        return present;
+        return current;
     }
 
     private String unusedId() {

@@ -39,21 +39,22 @@ final class WritesByName {
                 .description(intention.description())
                 .samenessGroup(intention.sourceSamenessGroup())
                 .build();
-        return writes.change(destination, false, permissions, present -> {
-            requireSameMeta(present, Filters.orEmpty(intention.meta()));
-            return IntentionEntryEdits.replacing(present, destination, hasSource(intention.sourceName()), source);
+        return writes.change(destination, false, permissions, current -> {
+            requireSameMeta(current, Filters.orEmpty(intention.meta()));
+            return IntentionEntryEdits.withSourceReplaced(
+                    current, destination, hasSource(intention.sourceName()), source);
         });
     }
 
     /** Meta belongs to the whole entry. It is accepted if unchanged, so that clients can write back what they read. */
-    private static void requireSameMeta(@Nullable ServiceIntentionsConfigEntry present, Map<String, String> meta) {
+    private static void requireSameMeta(@Nullable ServiceIntentionsConfigEntry current, Map<String, String> meta) {
         if (meta.isEmpty()) {
             return;
         }
-        if (present == null) {
+        if (current == null) {
             throw new RpcException("Meta must not be specified");
         }
-        if (!meta.equals(present.meta())) {
+        if (!meta.equals(current.meta())) {
             throw new RpcException("Meta must not be specified, or should be unchanged during an update.");
         }
     }
@@ -62,15 +63,15 @@ final class WritesByName {
     Reply<Void> delete(Intention names, Permissions permissions) {
         IntentionPermissions.requireWrite(permissions, names.destinationName());
         if (names.sourceName().isEmpty()) {
-            throw new RpcException("Intention lookup failed: " + GoErrors.together(List.of(IntentionLookup.NO_SOURCE)));
+            throw new RpcException("Intention lookup failed: " + GoErrors.format(List.of(IntentionLookup.NO_SOURCE)));
         }
         return writes.change(
                 names.destinationName(),
                 false,
                 permissions,
-                present -> present == null || !containsSource(present, names.sourceName())
+                current -> current == null || !containsSource(current, names.sourceName())
                         ? null
-                        : IntentionEntryEdits.without(present, hasSource(names.sourceName())));
+                        : IntentionEntryEdits.withoutSource(current, hasSource(names.sourceName())));
     }
 
     private static boolean containsSource(ServiceIntentionsConfigEntry entry, String source) {

@@ -19,7 +19,7 @@ import java.util.List;
 public final class InternalExportedServicesForPeer implements ServiceMethod<ServiceDumpRequest, IndexedServiceList> {
 
     /** A name that matches no service. */
-    private static final String NOBODY = "\u0000";
+    private static final String NO_SUCH_SERVICE = "\u0000";
 
     private final Watches watches;
 
@@ -34,7 +34,7 @@ public final class InternalExportedServicesForPeer implements ServiceMethod<Serv
         }
         return watches.read(
                 Read.row(
-                        new ListServiceInstances(NOBODY, false),
+                        new ListServiceInstances(NO_SUCH_SERVICE, false),
                         (none, meta) -> new IndexedServiceList(List.of(), meta)),
                 request.options());
     }

@@ -31,7 +31,7 @@ public final class InternalNodeDump implements ServiceMethod<DCSpecificRequest, 
                                 new ListNodeInfos(Scope.ofPeer(request.peerName())),
                                 new ExpressionView<>(Filters.expression(request.options(), NodeInfoSelectors.ALL)),
                                 (nodes, meta) -> new IndexedNodeDump(null, nodes, meta))
-                        .seenBy(permissions, AclFilters.NODES_WITH_SERVICES),
+                        .withAclFilter(permissions, AclFilters.NODES_WITH_SERVICES),
                 request.options());
     }
 }

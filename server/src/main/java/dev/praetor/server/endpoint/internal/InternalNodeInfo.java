@@ -29,7 +29,7 @@ public final class InternalNodeInfo implements ServiceMethod<NodeSpecificRequest
                                 new GetNodeInfo(Scope.ofPeer(request.peerName()), request.node()),
                                 (node, meta) ->
                                         new IndexedNodeDump(null, node == null ? List.of() : List.of(node), meta))
-                        .seenBy(permissions, AclFilters.NODE),
+                        .withAclFilter(permissions, AclFilters.NODE),
                 request.options());
     }
 }

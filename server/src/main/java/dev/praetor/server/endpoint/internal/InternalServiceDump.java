@@ -40,24 +40,24 @@ public final class InternalServiceDump implements ServiceMethod<ServiceDumpReque
                                         request.useServiceKind() ? request.serviceKind() : "",
                                         Filters.expression(request.options(), CheckServiceNodeSelectors.ALL)),
                                 (instances, meta) -> new IndexedNodesWithGateways(null, instances, null, meta))
-                        .seenBy(permissions, AclFilters.HEALTHY_INSTANCES),
+                        .withAclFilter(permissions, AclFilters.HEALTHY_INSTANCES),
                 request.options());
     }
 
     /**
      * Selects the instances of a kind that match the filter expression.
      */
-    record Matching(boolean ofKind, String kind, Filter<CheckServiceNode> expression)
+    record Matching(boolean filterByKind, String kind, Filter<CheckServiceNode> expression)
             implements ViewRule<List<CheckServiceNode>, List<CheckServiceNode>> {
 
         @Override
-        public List<CheckServiceNode> see(List<CheckServiceNode> instances) {
+        public List<CheckServiceNode> apply(List<CheckServiceNode> instances) {
 
-            return ofKind || !expression.isEmpty() ? Filters.keep(instances, this::shows) : instances;
+            return filterByKind || !expression.isEmpty() ? Filters.keep(instances, this::matches) : instances;
         }
 
-        private boolean shows(CheckServiceNode instance) {
-            return (!ofKind
+        private boolean matches(CheckServiceNode instance) {
+            return (!filterByKind
                             || (instance.service() != null
                                     && instance.service().kind().equals(kind)))
                     && expression.test(instance);

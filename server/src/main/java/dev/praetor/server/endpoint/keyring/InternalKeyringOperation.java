@@ -27,15 +27,15 @@ public final class InternalKeyringOperation implements ServiceMethod<KeyringRequ
 
     private final Pools pools;
     private final String datacenter;
-    private final DatacenterCalls others;
+    private final DatacenterCalls remoteDatacenters;
 
     /**
      * @param datacenter the local datacenter
      */
-    public InternalKeyringOperation(Pools pools, String datacenter, DatacenterCalls others) {
+    public InternalKeyringOperation(Pools pools, String datacenter, DatacenterCalls remoteDatacenters) {
         this.pools = pools;
         this.datacenter = datacenter;
-        this.others = others;
+        this.remoteDatacenters = remoteDatacenters;
     }
 
     @Override
@@ -46,17 +46,17 @@ public final class InternalKeyringOperation implements ServiceMethod<KeyringRequ
         }
         Pool wan = pools.wan();
         if (wan == null || request.forwarded() || request.localOnly()) {
-            return local(request, List.of());
+            return runOnLan(request, List.of());
         }
         return run(wan, request)
-                .then(response -> local(request, List.of(response(response, true))))
-                .then(here -> inAllDatacenters(request, here.value()));
+                .then(response -> runOnLan(request, List.of(toResponse(response, true))))
+                .then(localResponses -> forwardToOtherDatacenters(request, localResponses.value()));
     }
 
-    private Reply<RpcResponse<KeyringResponses>> local(KeyringRequest request, List<KeyringResponse> before) {
+    private Reply<RpcResponse<KeyringResponses>> runOnLan(KeyringRequest request, List<KeyringResponse> before) {
         return run(pools.lan(), request).map(response -> {
             List<KeyringResponse> all = new ArrayList<>(before);
-            all.add(response(response, false));
+            all.add(toResponse(response, false));
             return Responses.unshared(new KeyringResponses(all, QueryMetaCodec.ZERO));
         });
     }
@@ -65,9 +65,10 @@ public final class InternalKeyringOperation implements ServiceMethod<KeyringRequ
      * Calls the other datacenters in parallel. If one does not respond the request fails, although the others have
      * applied the operation.
      */
-    private Reply<RpcResponse<KeyringResponses>> inAllDatacenters(KeyringRequest request, KeyringResponses here) {
-        List<Reply<RpcResponse<KeyringResponses>>> requested = others.names().stream()
-                .map(name -> others.call(
+    private Reply<RpcResponse<KeyringResponses>> forwardToOtherDatacenters(
+            KeyringRequest request, KeyringResponses localResponses) {
+        List<Reply<RpcResponse<KeyringResponses>>> calls = remoteDatacenters.names().stream()
+                .map(name -> remoteDatacenters.call(
                         name,
                         InternalMethods.KEYRING_OPERATION,
                         KeyringRequestBuilder.from(request)
@@ -75,12 +76,12 @@ public final class InternalKeyringOperation implements ServiceMethod<KeyringRequ
                                 .forwarded(true)
                                 .build()))
                 .toList();
-        Reply<List<KeyringResponse>> all = Reply.of(responsesOf(here));
-        for (Reply<RpcResponse<KeyringResponses>> next : requested) {
+        Reply<List<KeyringResponse>> all = Reply.of(responsesOf(localResponses));
+        for (Reply<RpcResponse<KeyringResponses>> next : calls) {
             all = all.then(before -> next.map(response -> {
-                List<KeyringResponse> longer = new ArrayList<>(before);
-                longer.addAll(responsesOf(response.value()));
-                return longer;
+                List<KeyringResponse> combined = new ArrayList<>(before);
+                combined.addAll(responsesOf(response.value()));
+                return combined;
             }));
         }
         return all.map(responses -> Responses.unshared(new KeyringResponses(responses, QueryMetaCodec.ZERO)));
@@ -101,7 +102,7 @@ public final class InternalKeyringOperation implements ServiceMethod<KeyringRequ
         };
     }
 
-    private KeyringResponse response(KeyringResult response, boolean wan) {
+    private KeyringResponse toResponse(KeyringResult response, boolean wan) {
         return new KeyringResponse(
                 wan,
                 datacenter,

@@ -7,7 +7,7 @@ public final class DeletionMark {
 
     private volatile @Unsigned long newest;
 
-    public void deleted(@Unsigned long index) {
+    public void recordDeletion(@Unsigned long index) {
         newest = index;
     }
 

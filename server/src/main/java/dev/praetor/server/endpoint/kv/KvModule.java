@@ -27,11 +27,11 @@ public final class KvModule implements ServerModule {
         listeners.add(
                 "tombstone_reaper",
                 (snapshot, changes) -> {
-                    if (Tombstones.leftBy(changes)) {
-                        deletions.deleted(snapshot.index());
+                    if (Tombstones.createdBy(changes)) {
+                        deletions.recordDeletion(snapshot.index());
                     }
                 },
-                snapshot -> deletions.deleted(snapshot.index()));
+                snapshot -> deletions.recordDeletion(snapshot.index()));
     }
 
     @Override

@@ -39,9 +39,9 @@ public final class KvsApply implements ServiceMethod<KVSRequest, Boolean> {
                 && lockDelays.remaining(request.dirEnt().key()).isPositive()) {
             return Reply.of(Responses.unshared(false));
         }
-        KVSRequest logged = new KVSRequest(request.datacenter(), request.op(), request.dirEnt(), Responses.NO_TOKEN);
+        KVSRequest command = new KVSRequest(request.datacenter(), request.op(), request.dirEnt(), Responses.NO_TOKEN);
         return proposals
-                .propose(MessageType.KVS, logged, "raft apply failed: ")
-                .map(applied -> Responses.unshared(applied.result() instanceof Boolean done && done));
+                .propose(MessageType.KVS, command, "raft apply failed: ")
+                .map(applied -> Responses.unshared(applied.result() instanceof Boolean succeeded && succeeded));
     }
 }

@@ -26,6 +26,6 @@ public final class KvsGet implements ServiceMethod<KeyRequest, IndexedDirEntries
         Read<DirEntry, DirEntry, IndexedDirEntries> read = Read.row(
                 new GetKey(request.key()),
                 (entry, meta) -> new IndexedDirEntries(entry == null ? null : List.of(entry), meta));
-        return watches.read(read.allowedBy(permissions), request.options());
+        return watches.read(read.authorizedFor(permissions), request.options());
     }
 }

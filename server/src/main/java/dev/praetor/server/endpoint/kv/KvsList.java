@@ -36,7 +36,7 @@ public final class KvsList implements ServiceMethod<KeyRequest, IndexedDirEntrie
         }
         return watches.read(
                 Read.listing(ListEntries.in(consensus.snapshot(), request.key()), IndexedDirEntries::new)
-                        .seenBy(permissions, AclFilters.KEYS),
+                        .withAclFilter(permissions, AclFilters.KEYS),
                 request.options());
     }
 }

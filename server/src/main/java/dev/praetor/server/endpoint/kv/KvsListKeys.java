@@ -44,12 +44,12 @@ public final class KvsListKeys implements ServiceMethod<KeyListRequest, IndexedK
         StateSnapshot state = consensus.snapshot();
         Read<?, List<Bytes>, IndexedKeyList> read = permissions.authorizer().allowsAll(Resource.KEY, Access.READ)
                 ? Read.listing(ListKeyNames.in(state, request.prefix(), request.separator()), IndexedKeyList::new)
-                        .allowedBy(permissions)
+                        .authorizedFor(permissions)
                 : Read.listing(
                                 ListEntries.in(state, request.prefix()),
                                 new Grouped(request.prefix(), request.separator()),
                                 IndexedKeyList::new)
-                        .seenBy(permissions, AclFilters.KEYS);
+                        .withAclFilter(permissions, AclFilters.KEYS);
         return watches.read(read, request.options());
     }
 
@@ -57,8 +57,8 @@ public final class KvsListKeys implements ServiceMethod<KeyListRequest, IndexedK
     record Grouped(Bytes prefix, Bytes separator) implements ViewRule<List<DirEntry>, List<Bytes>> {
 
         @Override
-        public List<Bytes> see(List<DirEntry> entries) {
-            return ListKeyNames.grouped(entries, prefix, separator);
+        public List<Bytes> apply(List<DirEntry> entries) {
+            return ListKeyNames.groupKeys(entries, prefix, separator);
         }
     }
 }

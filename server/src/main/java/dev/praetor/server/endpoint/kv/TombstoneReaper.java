@@ -42,7 +42,7 @@ public final class TombstoneReaper implements LeaderTask {
     private final ArrayDeque<Step> steps = new ArrayDeque<>();
     private @Unsigned long recordedIndex;
     /** The upper bound on the index of deletions from before this term. */
-    private @Unsigned long inherited;
+    private @Unsigned long inheritedIndex;
 
     private Timers.@Nullable Timeout next;
     private boolean leading;
@@ -83,7 +83,7 @@ public final class TombstoneReaper implements LeaderTask {
         leading = true;
         term = newTerm;
         recordedIndex = 0;
-        inherited = consensus.snapshot().index();
+        inheritedIndex = consensus.snapshot().index();
         next = timers.schedule(granularity, () -> executor.execute(this::tick));
     }
 
@@ -102,7 +102,7 @@ public final class TombstoneReaper implements LeaderTask {
         }
         long now = clock.nanoTime();
         reap(now);
-        @Unsigned long index = Math.max(deletions.newest(), inherited);
+        @Unsigned long index = Math.max(deletions.newest(), inheritedIndex);
         if (index != recordedIndex) {
             recordedIndex = index;
             steps.add(new Step(now, index));
@@ -117,7 +117,7 @@ public final class TombstoneReaper implements LeaderTask {
                 step = steps.peek()) {
             last = steps.remove();
         }
-        if (last == null || !Tombstones.areIn(consensus.snapshot())) {
+        if (last == null || !Tombstones.existIn(consensus.snapshot())) {
             return;
         }
         Step reaped = last;

@@ -42,7 +42,7 @@ record IntentionUpstreams(Watches watches, boolean destinations, boolean default
                                                 .map(ServiceName::new)
                                                 .toList(),
                                         meta))
-                        .seenBy(permissions, READABLE),
+                        .withAclFilter(permissions, READABLE),
                 request.options());
     }
 

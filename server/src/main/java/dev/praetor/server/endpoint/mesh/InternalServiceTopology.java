@@ -45,7 +45,7 @@ record InternalServiceTopology(Watches watches, boolean defaultAllow)
                                 new GetServiceTopology(request.serviceName(), gateway, defaultAllow),
                                 (topology, meta) ->
                                         new IndexedServiceTopology(topology, meta.resultsFilteredByAcls(), meta))
-                        .seenBy(permissions, READABLE),
+                        .withAclFilter(permissions, READABLE),
                 request.options());
     }
 

@@ -18,10 +18,10 @@ public record OperatorAutopilotSetConfiguration(Proposals proposals)
 
     @Override
     public Reply<RpcResponse<Boolean>> call(AutopilotSetConfigRequest request, Permissions permissions) {
-        AutopilotSetConfigRequest logged = new AutopilotSetConfigRequest(
+        AutopilotSetConfigRequest command = new AutopilotSetConfigRequest(
                 request.datacenter(), request.config(), request.cas(), Responses.NO_TOKEN);
         return proposals
-                .propose(MessageType.AUTOPILOT, logged, "raft apply failed: ")
-                .map(applied -> Responses.unshared(applied.result() instanceof Boolean done && done));
+                .propose(MessageType.AUTOPILOT, command, "raft apply failed: ")
+                .map(applied -> Responses.unshared(applied.result() instanceof Boolean succeeded && succeeded));
     }
 }

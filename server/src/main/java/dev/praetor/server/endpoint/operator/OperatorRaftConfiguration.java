@@ -46,20 +46,20 @@ public final class OperatorRaftConfiguration implements ServiceMethod<DCSpecific
     }
 
     /** Returns the index that the server last reported, or the local index if it has not reported one. */
-    private long lastIndex(Member member, AutopilotOverview overview, long own) {
+    private long lastIndex(Member member, AutopilotOverview overview, long localIndex) {
         AutopilotOverview.Server known = overview.servers().get(member.id());
         if (known == null || known.stats().lastIndex() == 0 || autopilot.isSelf(member.id())) {
-            return own;
+            return localIndex;
         }
         return known.stats().lastIndex();
     }
 
-    private RaftServer server(Member member, boolean leads, long lastIndex) {
+    private RaftServer server(Member member, boolean isLeader, long lastIndex) {
         return new RaftServer(
                 member.id(),
                 nodeNames.apply(member.id()),
                 member.address(),
-                leads,
+                isLeader,
                 PROTOCOL_VERSION,
                 member.voter(),
                 lastIndex);

@@ -48,19 +48,19 @@ public final class OperatorRaftRemovePeer implements ServiceMethod<RaftRemovePee
     public Reply<RpcResponse<Nothing>> call(RaftRemovePeerRequest request, Permissions permissions) {
         String value = field.apply(request);
         Member found = null;
-        long others = 0;
+        long otherVoters = 0;
         for (Member member : consensus.members()) {
             if (property.apply(member).equals(value)) {
                 found = member;
             } else if (member.voter()) {
-                others++;
+                otherVoters++;
             }
         }
         if (found == null) {
             return Reply.failed(new RpcException(
                     fieldName + " " + GoQuote.quote(value) + " was not found in the Raft configuration"));
         }
-        if (others == 0) {
+        if (otherVoters == 0) {
             return Reply.failed(new RpcException("need at least one voter in configuration: {[]}"));
         }
         return consensus.removeMember(found.id()).map(removed -> {

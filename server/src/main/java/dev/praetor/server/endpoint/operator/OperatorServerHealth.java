@@ -42,7 +42,7 @@ public record OperatorServerHealth(Autopilot autopilot)
                 server.stats().lastTerm(),
                 server.stats().lastIndex(),
                 server.healthy(),
-                server.votes(),
+                server.isVoter(),
                 GoTime.encode(server.stableSince()),
                 server.missingFeatures().isEmpty() ? null : server.missingFeatures());
     }

@@ -36,9 +36,9 @@ public final class OperatorTransferLeader implements ServiceMethod<LeaderTransfe
     }
 
     private String errorWithoutTarget() {
-        boolean others = consensus.members().stream()
+        boolean hasOtherVoters = consensus.members().stream()
                 .anyMatch(member -> member.voter() && !member.id().equals(self));
-        return others ? "" : "cannot find peer";
+        return hasOtherVoters ? "" : "cannot find peer";
     }
 
     private String errorForTarget(String id) {

@@ -31,12 +31,12 @@ public final class OperatorUsage implements ServiceMethod<OperatorUsageRequest, 
 
     private final Watches watches;
     private final String datacenter;
-    private final DatacenterCalls others;
+    private final DatacenterCalls remoteDatacenters;
 
-    public OperatorUsage(Watches watches, String datacenter, DatacenterCalls others) {
+    public OperatorUsage(Watches watches, String datacenter, DatacenterCalls remoteDatacenters) {
         this.watches = watches;
         this.datacenter = datacenter;
-        this.others = others;
+        this.remoteDatacenters = remoteDatacenters;
     }
 
     @Override
@@ -46,31 +46,34 @@ public final class OperatorUsage implements ServiceMethod<OperatorUsageRequest, 
                 request.request().options());
         PendingReply<RpcResponse<Usage>> reply = new PendingReply<>(read::cancel);
         read.whenDone(outcome -> reply.complete(withoutRetry(outcome)));
-        return request.global() ? reply.then(here -> inAllDatacenters(request, here, others.names())) : reply;
+        return request.global()
+                ? reply.then(local -> addOtherDatacenters(request, local, remoteDatacenters.names()))
+                : reply;
     }
 
     /** Queries the other datacenters in turn, skipping any that do not respond. */
-    private Reply<RpcResponse<Usage>> inAllDatacenters(
-            OperatorUsageRequest request, RpcResponse<Usage> before, List<String> left) {
-        if (left.isEmpty()) {
-            return Reply.of(before);
+    private Reply<RpcResponse<Usage>> addOtherDatacenters(
+            OperatorUsageRequest request, RpcResponse<Usage> accumulated, List<String> remaining) {
+        if (remaining.isEmpty()) {
+            return Reply.of(accumulated);
         }
-        DCSpecificRequest present = new DCSpecificRequest(
-                left.getFirst(),
+        DCSpecificRequest remote = new DCSpecificRequest(
+                remaining.getFirst(),
                 request.request().nodeMetaFilters(),
                 request.request().source(),
                 request.request().peerName(),
                 request.request().options());
-        return others.call(left.getFirst(), OperatorMethods.USAGE, new OperatorUsageRequest(present, false))
-                .map(response -> merge(before.value(), response.value()))
-                .otherwise(unreachable -> Reply.of(before))
-                .then(response -> inAllDatacenters(request, response, left.subList(1, left.size())));
+        return remoteDatacenters
+                .call(remaining.getFirst(), OperatorMethods.USAGE, new OperatorUsageRequest(remote, false))
+                .map(response -> merge(accumulated.value(), response.value()))
+                .otherwise(unreachable -> Reply.of(accumulated))
+                .then(response -> addOtherDatacenters(request, response, remaining.subList(1, remaining.size())));
     }
 
-    private static RpcResponse<Usage> merge(Usage here, Usage present) {
-        Map<String, ServiceUsage> all = new TreeMap<>(orEmpty(here.usage()));
-        all.putAll(orEmpty(present.usage()));
-        return new RpcResponse<>(new Usage(all, here.meta()), Encodings.NONE);
+    private static RpcResponse<Usage> merge(Usage local, Usage remote) {
+        Map<String, ServiceUsage> all = new TreeMap<>(orEmpty(local.usage()));
+        all.putAll(orEmpty(remote.usage()));
+        return new RpcResponse<>(new Usage(all, local.meta()), Encodings.NONE);
     }
 
     private static Map<String, ServiceUsage> orEmpty(@Nullable Map<String, ServiceUsage> usage) {

@@ -20,17 +20,17 @@ record AccessReason(boolean allowed, String sentence, String policy, String rule
     /** @param anonymous whether the request had no token */
     static AccessReason of(AccessExplanation reason, boolean anonymous) {
         boolean stored = !SyntheticPolicies.isSynthetic(reason.policy());
-        String sentence =
-                (anonymous ? ANONYMOUS : "") + (reason.rule().isEmpty() ? byDefault(reason) : byRule(reason, stored));
+        String sentence = (anonymous ? ANONYMOUS : "")
+                + (reason.rule().isEmpty() ? describeDefault(reason) : describeRule(reason, stored));
         return new AccessReason(
                 reason.allowed(), sentence, stored ? reason.policy() : "", reason.rule(), reason.missing());
     }
 
-    private static String byDefault(AccessExplanation reason) {
+    private static String describeDefault(AccessExplanation reason) {
         return "No rule matches, and the default policy " + (reason.allowed() ? "allows" : "denies") + " access.";
     }
 
-    private static String byRule(AccessExplanation reason, boolean stored) {
+    private static String describeRule(AccessExplanation reason, boolean stored) {
         String rule = stored
                 ? "A rule in policy " + reason.policy()
                 : "A rule from one of the token's identities or templated policies";

@@ -12,16 +12,16 @@ final class CheckRemedies {
     private CheckRemedies() {}
 
     /**
-     * @param answered whether the catalog shows the node's agent as reachable
+     * @param agentReachable whether the catalog shows the node's agent as reachable
      */
-    static String of(HealthCheck check, boolean answered) {
+    static String of(HealthCheck check, boolean agentReachable) {
         String node = check.node();
         if (check.checkId().equals(HealthCheck.SERF_HEALTH)) {
             return "The agent on node " + node
                     + " is not responding to other agents. Check that it is running and that its gossip port (8301 by"
                     + " default) is reachable over TCP and UDP.";
         }
-        if (!check.type().isEmpty() && !answered) {
+        if (!check.type().isEmpty() && !agentReachable) {
             return "The agent on node " + node + " runs this check but is not responding. See the node's "
                     + HealthCheck.SERF_HEALTH + " check first.";
         }
@@ -40,13 +40,13 @@ final class CheckRemedies {
             case "ttl" ->
                 "The application must update this check before each TTL expires. Send PUT /v1/agent/check/pass/"
                         + check.checkId() + " to the agent on node " + node + ".";
-            case "http" -> "The endpoint must return a 2xx status" + every(check);
-            case "tcp" -> "The target must accept TCP connections" + every(check);
-            case "udp" -> "The target must accept UDP datagrams" + every(check);
-            case "h2ping" -> "The target must respond to HTTP/2 pings" + every(check);
-            case "grpc" -> "The gRPC health service must report SERVING" + every(check);
-            case "script", "docker" -> "The check command must exit with code 0" + every(check);
-            case "os_service" -> "The operating system service must be running" + every(check);
+            case "http" -> "The endpoint must return a 2xx status" + intervalSuffix(check);
+            case "tcp" -> "The target must accept TCP connections" + intervalSuffix(check);
+            case "udp" -> "The target must accept UDP datagrams" + intervalSuffix(check);
+            case "h2ping" -> "The target must respond to HTTP/2 pings" + intervalSuffix(check);
+            case "grpc" -> "The gRPC health service must report SERVING" + intervalSuffix(check);
+            case "script", "docker" -> "The check command must exit with code 0" + intervalSuffix(check);
+            case "os_service" -> "The operating system service must be running" + intervalSuffix(check);
             case "alias" -> "This check mirrors another service or node. Its output names the failing check.";
             case "session" -> "Create a session with the name that this check tracks.";
             default ->
@@ -55,7 +55,7 @@ final class CheckRemedies {
         };
     }
 
-    private static String every(HealthCheck check) {
+    private static String intervalSuffix(HealthCheck check) {
         return check.interval().isEmpty()
                 ? "."
                 : ". The agent on node " + check.node() + " checks every " + check.interval() + ".";

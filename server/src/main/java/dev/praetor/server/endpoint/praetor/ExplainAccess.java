@@ -32,18 +32,18 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
     private final Watches watches;
     private final AclSettings settings;
     private final Clock clock;
-    private final PermissionsFactory granted;
+    private final PermissionsFactory factory;
 
     public ExplainAccess(Watches watches, AclSettings settings, Clock clock, String datacenter) {
         this.watches = watches;
         this.settings = settings;
         this.clock = clock;
-        this.granted = new PermissionsFactory(datacenter, settings.allowByDefault());
+        this.factory = new PermissionsFactory(datacenter, settings.allowByDefault());
     }
 
     @Override
     public Reply<RpcResponse<List<ExplainedAccess>>> call(ExplainAccessRequest request, Permissions permissions) {
-        boolean own = request.accessorId().isEmpty();
+        boolean ownToken = request.accessorId().isEmpty();
         List<ACLAuthorizationRequest> requests = request.requests() == null ? List.of() : request.requests();
         try {
             ExplainLimits.check(requests);
@@ -53,15 +53,15 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
         return watches.once(
                 state -> {
                     Function<AccessCheck, AccessReason> reasons =
-                            own ? ofOwn(request, permissions, state) : ofOther(request, state);
+                            ownToken ? forOwnToken(request, permissions, state) : forOtherToken(request, state);
                     return Responses.unshared(requests.stream()
-                            .map(question -> explained(question, reasons))
+                            .map(check -> explain(check, reasons))
                             .toList());
                 },
                 request.options());
     }
 
-    private static ExplainedAccess explained(
+    private static ExplainedAccess explain(
             ACLAuthorizationRequest requested, Function<AccessCheck, AccessReason> reasons) {
         AccessCheck request;
         try {
@@ -81,7 +81,7 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
                 reason.missing());
     }
 
-    private Function<AccessCheck, AccessReason> ofOwn(
+    private Function<AccessCheck, AccessReason> forOwnToken(
             ExplainAccessRequest request, Permissions permissions, StateSnapshot state) {
         if (!settings.enabled()) {
             return _ -> AccessReason.fixed(true, "ACLs are disabled, so every request is allowed.");
@@ -92,15 +92,15 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
                 .rows(AclTables.TOKENS_BY_SECRET)
                 .get(AclTables.secretKey(anonymous ? Builtin.ANONYMOUS_SECRET : secret));
         if (token == null && !anonymous) {
-            return question -> AccessReason.fixed(
-                    question.isAllowedBy(permissions.authorizer()),
+            return check -> AccessReason.fixed(
+                    check.isAllowedBy(permissions.authorizer()),
                     "This is an agent recovery token. Its permissions are fixed.");
         }
         AccessExplainer explainer = explainer(state, token);
-        return question -> AccessReason.of(explainer.explain(question), anonymous);
+        return check -> AccessReason.of(explainer.explain(check), anonymous);
     }
 
-    private Function<AccessCheck, AccessReason> ofOther(ExplainAccessRequest request, StateSnapshot state) {
+    private Function<AccessCheck, AccessReason> forOtherToken(ExplainAccessRequest request, StateSnapshot state) {
         ACLToken token = state.table(AclTables.TOKENS).rows().get(AclTables.key(request.accessorId()));
         if (token == null) {
             throw new RpcException("Requested token does not exist: ACL not found");
@@ -109,7 +109,7 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
             return _ -> AccessReason.fixed(false, "The token has expired.");
         }
         AccessExplainer explainer = explainer(state, token);
-        return question -> AccessReason.of(explainer.explain(question), false);
+        return check -> AccessReason.of(explainer.explain(check), false);
     }
 
     /**
@@ -118,6 +118,6 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
     private AccessExplainer explainer(StateSnapshot state, @Nullable ACLToken token) {
         return token == null
                 ? new AccessExplainer(List.of(), settings.allowByDefault())
-                : granted.explainer(AclLookup.in(state), token);
+                : factory.explainer(AclLookup.in(state), token);
     }
 }

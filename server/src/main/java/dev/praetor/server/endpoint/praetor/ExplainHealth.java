@@ -49,18 +49,18 @@ public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, 
     private RpcResponse<IndexedHealthExplanation> explain(
             ExplainHealthRequest request, Permissions permissions, StateSnapshot state) {
         Checks checks = request.service().isEmpty()
-                ? ofNode(request, permissions, state)
-                : ofService(request, permissions, state);
+                ? nodeChecks(request, permissions, state)
+                : serviceChecks(request, permissions, state);
         List<ExplainedCheck> explained = checks.visible().stream()
                 .filter(check -> !check.status().equals(PASSING))
-                .map(check -> explained(check, state))
+                .map(check -> explainCheck(check, state))
                 .toList();
         return Responses.unshared(new IndexedHealthExplanation(
                 new HealthExplanation(explained),
                 watches.metaSource().meta(state.index()).filteredByAcls(checks.hidden() && permissions.hasToken())));
     }
 
-    private static Checks ofNode(ExplainHealthRequest request, Permissions permissions, StateSnapshot state) {
+    private static Checks nodeChecks(ExplainHealthRequest request, Permissions permissions, StateSnapshot state) {
         List<HealthCheck> checks = CatalogReads.checks(state, request.node());
         if (!request.serviceId().isEmpty()) {
             checks = new ArrayList<>(CatalogReads.checks(state, request.node(), ""));
@@ -71,7 +71,7 @@ public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, 
     }
 
     /** Instances on the same node share its checks, so duplicates are removed. */
-    private static Checks ofService(ExplainHealthRequest request, Permissions permissions, StateSnapshot state) {
+    private static Checks serviceChecks(ExplainHealthRequest request, Permissions permissions, StateSnapshot state) {
         List<CheckServiceNode> instances =
                 new ListCheckServiceNodes(request.service(), false).run(state).value();
         List<CheckServiceNode> visible =
@@ -83,12 +83,12 @@ public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, 
         return new Checks(checks, visible.size() < instances.size());
     }
 
-    private ExplainedCheck explained(HealthCheck check, StateSnapshot state) {
+    private ExplainedCheck explainCheck(HealthCheck check, StateSnapshot state) {
         CheckHistory.Since since = history.since(check, state);
         String time = Instant.ofEpochMilli(since.millis())
                 .truncatedTo(ChronoUnit.SECONDS)
                 .toString();
-        HealthCheck ofAgent = CatalogReads.check(state, check.node(), HealthCheck.SERF_HEALTH);
+        HealthCheck serfCheck = CatalogReads.check(state, check.node(), HealthCheck.SERF_HEALTH);
         return new ExplainedCheck(
                 check.node(),
                 check.serviceName(),
@@ -101,6 +101,6 @@ public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, 
                 check.output(),
                 since.exact() ? time : "",
                 since.exact() ? "" : time,
-                CheckRemedies.of(check, ofAgent == null || ofAgent.status().equals(PASSING)));
+                CheckRemedies.of(check, serfCheck == null || serfCheck.status().equals(PASSING)));
     }
 }

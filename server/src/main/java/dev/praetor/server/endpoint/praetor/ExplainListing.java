@@ -43,10 +43,10 @@ public final class ExplainListing implements ServiceMethod<ExplainListingRequest
     @Override
     public Reply<RpcResponse<IndexedListingExplanation>> call(ExplainListingRequest request, Permissions permissions) {
         Member member = member(request.node());
-        Reply<Duration> remembered = member == null ? Reply.of(Duration.ZERO) : lan.untilForgotten(member.name());
-        return remembered.then(left -> watches.once(
+        Reply<Duration> untilReaped = member == null ? Reply.of(Duration.ZERO) : lan.timeUntilReaped(member.name());
+        return untilReaped.then(remaining -> watches.once(
                 state -> Responses.unshared(new IndexedListingExplanation(
-                        explain(request, permissions, state, member, left),
+                        explain(request, permissions, state, member, remaining),
                         watches.metaSource().meta(state.index()))),
                 request.options()));
     }
@@ -63,7 +63,7 @@ public final class ExplainListing implements ServiceMethod<ExplainListingRequest
             Permissions permissions,
             StateSnapshot state,
             @Nullable Member member,
-            Duration left) {
+            Duration remaining) {
         Node node = CatalogReads.node(state, request.node());
         ServiceInstance instance = CatalogReads.service(state, request.node(), request.serviceId());
         new StoredPermissions(permissions, state).requireOnNode(Resource.NODE, Access.READ, request.node());
@@ -81,17 +81,17 @@ public final class ExplainListing implements ServiceMethod<ExplainListingRequest
                 instance == null ? null : instance.service(),
                 member,
                 hadAgent,
-                left);
+                remaining);
         return new ListingExplanation(
                 node.node(),
                 instance == null ? "" : instance.service().id(),
                 instance == null ? "" : instance.service().service(),
                 listed.agent(),
                 listed.reason(),
-                left.isZero()
+                remaining.isZero()
                         ? ""
                         : Instant.ofEpochMilli(clock.wallMillis())
-                                .plus(left)
+                                .plus(remaining)
                                 .truncatedTo(ChronoUnit.SECONDS)
                                 .toString(),
                 instance == null ? "" : deregisterAfter(state, instance),

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param instance {@code null} for the node itself
  * @param member the node's gossip member; {@code null} if there is none
  * @param hadAgent whether the catalog shows that the node had an agent
- * @param untilForgotten the time until a failed agent is reaped
+ * @param untilReaped the time until a failed agent is reaped
  */
 record Listed(
         String datacenter,
@@ -24,10 +24,10 @@ record Listed(
         @Nullable NodeService instance,
         @Nullable Member member,
         boolean hadAgent,
-        Duration untilForgotten) {
+        Duration untilReaped) {
 
     /** The service that servers register for themselves. */
-    private static final String SERVERS = "consul";
+    private static final String SERVER_SERVICE = "consul";
 
     /** Returns the agent's gossip status, or an empty string if there is no agent. */
     String agent() {
@@ -44,7 +44,7 @@ record Listed(
 
     private boolean isServerItself() {
         return instance != null
-                && instance.service().equals(SERVERS)
+                && instance.service().equals(SERVER_SERVICE)
                 && member != null
                 && member.tag("role").equals(ServerMember.ROLE);
     }
@@ -68,7 +68,7 @@ record Listed(
 
     Removal removal() {
         if (isAlive()) {
-            return instance == null || isServerItself() ? stop() : deregisterAtAgent(instance.id());
+            return instance == null || isServerItself() ? stopAgent() : deregisterAtAgent(instance.id());
         }
         if (isFailed() && instance == null) {
             return new Removal(
@@ -80,7 +80,7 @@ record Listed(
         return deregister();
     }
 
-    private Removal stop() {
+    private Removal stopAgent() {
         return new Removal(
                 Removal.AGENT,
                 "The agent on node " + node + " in datacenter " + datacenter

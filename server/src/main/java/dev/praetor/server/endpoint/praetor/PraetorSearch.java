@@ -22,7 +22,7 @@ public final class PraetorSearch implements ServiceMethod<SearchRequest, Indexed
     private static final Search.Bounds WORK_LIMIT = new Search.Bounds(100_000, 8L << 20);
 
     private final Watches watches;
-    private final Access ofKeys;
+    private final Access keyAccess;
 
     /**
      * @param keyList whether listing keys requires {@code list} access ({@code acl.enable_key_list_policy}); searching
@@ -30,25 +30,24 @@ public final class PraetorSearch implements ServiceMethod<SearchRequest, Indexed
      */
     public PraetorSearch(Watches watches, boolean keyList) {
         this.watches = watches;
-        this.ofKeys = keyList ? Access.LIST : Access.READ;
+        this.keyAccess = keyList ? Access.LIST : Access.READ;
     }
 
     @Override
     public Reply<RpcResponse<IndexedSearchAnswer>> call(SearchRequest request, Permissions permissions) {
         List<String> in = request.in() == null ? List.of() : request.in();
-        SearchQuery question;
+        SearchQuery query;
         try {
-            question = SearchQuery.of(request.text(), in, request.limit(), request.after());
+            query = SearchQuery.of(request.text(), in, request.limit(), request.after());
         } catch (IllegalArgumentException e) {
             return Reply.failed(new RpcException(String.valueOf(e.getMessage())));
         }
-        return watches.once(state -> response(state, question, permissions), request.options());
+        return watches.once(state -> search(state, query, permissions), request.options());
     }
 
-    private RpcResponse<IndexedSearchAnswer> response(
-            StateSnapshot state, SearchQuery request, Permissions permissions) {
+    private RpcResponse<IndexedSearchAnswer> search(StateSnapshot state, SearchQuery request, Permissions permissions) {
         Search.Result result =
-                Search.run(state, request, permissions.authorizer(), ofKeys, WORK_LIMIT.dividedAmongTerms(request));
+                Search.run(state, request, permissions.authorizer(), keyAccess, WORK_LIMIT.dividedAmongTerms(request));
         return Responses.unshared(new IndexedSearchAnswer(
                 result.response(),
                 watches.metaSource().meta(state.index()).filteredByAcls(result.hidden() && permissions.hasToken())));

@@ -29,32 +29,33 @@ public final class Failover {
 
     private final QuerySearch search;
     private final QueryOrder order;
-    private final OtherDatacenters others;
+    private final OtherDatacenters otherDatacenters;
     private final Timers timers;
 
-    public Failover(QuerySearch search, QueryOrder order, OtherDatacenters others, Timers timers) {
+    public Failover(QuerySearch search, QueryOrder order, OtherDatacenters otherDatacenters, Timers timers) {
         this.timers = timers;
         this.search = search;
         this.order = order;
-        this.others = others;
+        this.otherDatacenters = otherDatacenters;
     }
 
     /**
      * Returns the first response that has instances, or else the last response, which may be the local one.
      *
-     * @param here the local datacenter's empty response
+     * @param local the local datacenter's empty response
      */
     Reply<PreparedQueryExecuteResponse> run(
             PreparedQuery query,
             PreparedQueryExecuteRequest request,
             Permissions permissions,
-            PreparedQueryExecuteResponse here) {
-        List<QueryFailoverTarget> places = FailoverPlan.of(query.service().failover(), others.nearestFirst());
+            PreparedQueryExecuteResponse local) {
+        List<QueryFailoverTarget> targets =
+                FailoverPlan.of(query.service().failover(), otherDatacenters.nearestFirst());
         return new StaggeredAttempts<>(
-                        places.size(),
-                        position -> attempt(query, request, permissions, places.get(position)),
+                        targets.size(),
+                        position -> attempt(query, request, permissions, targets.get(position)),
                         Failover::hasInstances,
-                        here,
+                        local,
                         timers,
                         NEXT_TARGET_DELAY)
                 .run()
@@ -72,12 +73,12 @@ public final class Failover {
             PreparedQuery query,
             PreparedQueryExecuteRequest request,
             Permissions permissions,
-            QueryFailoverTarget place) {
-        return executeIn(query, request, permissions, place).otherwise(failure -> {
+            QueryFailoverTarget target) {
+        return executeIn(query, request, permissions, target).otherwise(failure -> {
             LOG.warn(
                     "Failed querying for service in datacenter: service={} target={} error={}",
                     query.service().service(),
-                    place,
+                    target,
                     failure.getMessage());
             return Reply.failed(failure);
         });
@@ -87,17 +88,17 @@ public final class Failover {
             PreparedQuery query,
             PreparedQueryExecuteRequest request,
             Permissions permissions,
-            QueryFailoverTarget place) {
-        PreparedQuery present = PreparedQueryBuilder.from(query)
+            QueryFailoverTarget target) {
+        PreparedQuery targetQuery = PreparedQueryBuilder.from(query)
                 .service(ServiceQueryBuilder.from(query.service())
-                        .peer(place.peer())
+                        .peer(target.peer())
                         .build())
                 .build();
-        if (place.peer().isEmpty()) {
-            return others.execute(new PreparedQueryExecuteRemoteRequest(
-                    place.datacenter(), present, request.limit(), request.connect(), request.options()));
+        if (target.peer().isEmpty()) {
+            return otherDatacenters.execute(new PreparedQueryExecuteRemoteRequest(
+                    target.datacenter(), targetQuery, request.limit(), request.connect(), request.options()));
         }
-        return search.run(present, request.connect(), permissions)
+        return search.run(targetQuery, request.connect(), permissions)
                 .map(response -> PreparedQueryExecuteResponseBuilder.from(response.value())
                         .nodes(order.shuffled(response.value().nodes(), request.limit()))
                         .build());

@@ -38,16 +38,16 @@ public final class PreparedQueryApply implements ServiceMethod<PreparedQueryRequ
 
     @Override
     public Reply<RpcResponse<String>> call(PreparedQueryRequest request, Permissions permissions) {
-        PreparedQuery given = request.query() == null ? PreparedQueryCodec.ZERO : request.query();
-        boolean creates = request.op().equals(PreparedQueryRequest.CREATE);
-        if (creates && !given.id().isEmpty()) {
+        PreparedQuery submitted = request.query() == null ? PreparedQueryCodec.ZERO : request.query();
+        boolean isCreate = request.op().equals(PreparedQueryRequest.CREATE);
+        if (isCreate && !submitted.id().isEmpty()) {
             throw new RpcException("ID must be empty when creating a new prepared query");
         }
-        String id = creates ? unusedId() : QueryIds.resolve(proposals.state(), given.id());
-        PreparedQuery query = PreparedQueryBuilder.from(given).id(id).build();
+        String id = isCreate ? unusedId() : QueryIds.resolve(proposals.state(), submitted.id());
+        PreparedQuery query = PreparedQueryBuilder.from(submitted).id(id).build();
         requireWrite(query, permissions);
-        if (!creates) {
-            requireWrite(existing(query.id()), permissions);
+        if (!isCreate) {
+            requireWrite(requireExisting(query.id()), permissions);
         }
         switch (request.op()) {
             case PreparedQueryRequest.CREATE, PreparedQueryRequest.UPDATE -> {
@@ -57,10 +57,10 @@ public final class PreparedQueryApply implements ServiceMethod<PreparedQueryRequ
             case PreparedQueryRequest.DELETE -> {}
             default -> throw new RpcException("Unknown prepared query operation: " + request.op());
         }
-        PreparedQueryRequest logged =
+        PreparedQueryRequest command =
                 new PreparedQueryRequest(request.datacenter(), request.op(), query, Responses.NO_TOKEN);
         return proposals
-                .propose(MessageType.PREPARED_QUERY, logged, APPLY_FAILED)
+                .propose(MessageType.PREPARED_QUERY, command, APPLY_FAILED)
                 .map(applied -> Responses.unshared(query.id()));
     }
 
@@ -71,17 +71,17 @@ public final class PreparedQueryApply implements ServiceMethod<PreparedQueryRequ
         }
     }
 
-    private PreparedQuery existing(String id) {
-        PreparedQuery present;
+    private PreparedQuery requireExisting(String id) {
+        PreparedQuery stored;
         try {
-            present = QueryIds.find(proposals.state(), id);
+            stored = QueryIds.find(proposals.state(), id);
         } catch (RpcException malformed) {
             throw new RpcException("Prepared Query lookup failed: " + malformed.getMessage());
         }
-        if (present == null) {
+        if (stored == null) {
             throw new RpcException("Cannot modify non-existent prepared query: '" + id + "'");
         }
-        return present;
+        return stored;
     }
 
     private String unusedId() {

@@ -35,9 +35,9 @@ final class PreparedQueryCache<T> {
     /** Returns the value for a query, computing it if needed. Exceptions propagate. */
     @SuppressWarnings("ReferenceEquality") // an updated row is a new instance
     T of(PreparedQuery row) {
-        CacheEntry<T> known = byId.get(row.id());
-        if (known != null && known.row() == row) {
-            return known.value();
+        CacheEntry<T> cached = byId.get(row.id());
+        if (cached != null && cached.row() == row) {
+            return cached.value();
         }
         CacheEntry<T> created = new CacheEntry<>(row, factory.apply(row));
         long added = size.applyAsLong(created.value());

@@ -18,12 +18,12 @@ public final class PreparedQueryExplain
 
     private final Consensus consensus;
     private final MetaSource meta;
-    private final QueryResolver resolution;
+    private final QueryResolver resolver;
 
-    public PreparedQueryExplain(Consensus consensus, MetaSource meta, QueryResolver resolution) {
+    public PreparedQueryExplain(Consensus consensus, MetaSource meta, QueryResolver resolver) {
         this.consensus = consensus;
         this.meta = meta;
-        this.resolution = resolution;
+        this.resolver = resolver;
     }
 
     @Override
@@ -34,12 +34,12 @@ public final class PreparedQueryExplain
     }
 
     private PreparedQueryExplainResponse explain(PreparedQueryExecuteRequest request, Permissions permissions) {
-        PreparedQuery query = resolution.resolve(
+        PreparedQuery query = resolver.resolve(
                 consensus.snapshot(), request.queryIdOrName(), request.agent().segment());
-        QueryAclFilter viewRule = new QueryAclFilter(permissions.authorizer());
-        if (!viewRule.mayRead(query)) {
+        QueryAclFilter aclFilter = new QueryAclFilter(permissions.authorizer());
+        if (!aclFilter.mayRead(query)) {
             throw new RpcException("Permission denied");
         }
-        return new PreparedQueryExplainResponse(viewRule.withoutToken(query), meta.meta(1));
+        return new PreparedQueryExplainResponse(aclFilter.withoutToken(query), meta.meta(1));
     }
 }

@@ -36,7 +36,8 @@ public final class PreparedQueryGet implements ServiceMethod<PreparedQuerySpecif
         Read<PreparedQuery, PreparedQuery, IndexedPreparedQueries> read = Read.row(
                 new GetPreparedQuery(id),
                 (query, meta) -> new IndexedPreparedQueries(query == null ? null : List.of(query), meta));
-        return watches.read(read.allowedBy(permissions), exists ? request.options() : nonBlocking(request.options()))
+        return watches.read(
+                        read.authorizedFor(permissions), exists ? request.options() : nonBlocking(request.options()))
                 .map(response -> Responses.unshared(requireVisible(response.value(), permissions)));
     }
 
@@ -50,10 +51,10 @@ public final class PreparedQueryGet implements ServiceMethod<PreparedQuerySpecif
             throw new RpcException(QueryResolver.NOT_FOUND);
         }
         PreparedQuery query = found.queries().getFirst();
-        QueryAclFilter viewRule = new QueryAclFilter(permissions.authorizer());
-        if (query.isNamed() && !viewRule.mayRead(query)) {
+        QueryAclFilter aclFilter = new QueryAclFilter(permissions.authorizer());
+        if (query.isNamed() && !aclFilter.mayRead(query)) {
             throw new RpcException("Permission denied");
         }
-        return new IndexedPreparedQueries(List.of(viewRule.withoutToken(query)), found.meta());
+        return new IndexedPreparedQueries(List.of(aclFilter.withoutToken(query)), found.meta());
     }
 }

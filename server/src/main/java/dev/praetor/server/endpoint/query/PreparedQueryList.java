@@ -28,7 +28,7 @@ public final class PreparedQueryList implements ServiceMethod<DCSpecificRequest,
                                 new QueryAclFilter(permissions.authorizer()),
                                 (visible, meta) -> new IndexedPreparedQueries(
                                         visible.queries(), meta.filteredByAcls(hasToken && visible.filtered())))
-                        .allowedBy(permissions),
+                        .authorizedFor(permissions),
                 request.options());
     }
 }

@@ -24,15 +24,15 @@ record QueryAclFilter(Authorizer authorizer) implements ViewRule<List<PreparedQu
     record Result(List<PreparedQuery> queries, boolean filtered) {}
 
     @Override
-    public Result see(List<PreparedQuery> queries) {
+    public Result apply(List<PreparedQuery> queries) {
         if (canReadAll()) {
             return new Result(queries, false);
         }
         List<PreparedQuery> readable = Filters.keep(queries, this::mayRead);
-        boolean leavesOut = queries.stream().anyMatch(query -> query.isNamed() && !mayRead(query));
-        List<PreparedQuery> shown = new ArrayList<>(readable);
-        shown.replaceAll(this::withoutToken);
-        return new Result(List.copyOf(shown), leavesOut);
+        boolean anyHidden = queries.stream().anyMatch(query -> query.isNamed() && !mayRead(query));
+        List<PreparedQuery> redacted = new ArrayList<>(readable);
+        redacted.replaceAll(this::withoutToken);
+        return new Result(List.copyOf(redacted), anyHidden);
     }
 
     private boolean canReadAll() {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param onlyPassing whether a warning excludes an instance; a critical check always does
  * @param ignoredChecks the IDs of checks to ignore
- * @param tags the required tags, normalized by {@link Filters#tags}
+ * @param tags the required tags, normalized by {@link Filters#normalizeTags}
  * @param forbiddenTags the excluded tags, normalized the same way
  */
 record QueryInstanceFilter(
@@ -34,8 +34,9 @@ record QueryInstanceFilter(
         return new QueryInstanceFilter(
                 service.onlyPassing(),
                 Set.copyOf(orEmpty(service.ignoreCheckIds())),
-                Filters.tags(tags.stream().filter(tag -> !tag.startsWith(NOT)).toList()),
-                Filters.tags(tags.stream()
+                Filters.normalizeTags(
+                        tags.stream().filter(tag -> !tag.startsWith(NOT)).toList()),
+                Filters.normalizeTags(tags.stream()
                         .filter(tag -> tag.startsWith(NOT))
                         .map(tag -> tag.substring(NOT.length()))
                         .toList()),
@@ -48,7 +49,7 @@ record QueryInstanceFilter(
     }
 
     @Override
-    public List<CheckServiceNode> see(List<CheckServiceNode> instances) {
+    public List<CheckServiceNode> apply(List<CheckServiceNode> instances) {
         return Filters.keep(instances, this::includes);
     }
 
@@ -56,12 +57,12 @@ record QueryInstanceFilter(
         if (instance.service() == null || instance.node() == null) {
             return false;
         }
-        List<String> itsTags = instance.service().tags();
+        List<String> instanceTags = instance.service().tags();
         return isHealthy(instance.checks())
                 && Filters.hasMeta(instance.node().meta(), nodeMeta)
                 && Filters.hasMeta(instance.service().meta(), serviceMeta)
-                && Filters.hasTags(itsTags, tags)
-                && forbiddenTags.stream().noneMatch(tag -> Filters.hasTags(itsTags, List.of(tag)));
+                && Filters.hasTags(instanceTags, tags)
+                && forbiddenTags.stream().noneMatch(tag -> Filters.hasTags(instanceTags, List.of(tag)));
     }
 
     private boolean isHealthy(@Nullable List<HealthCheck> checks) {

@@ -27,9 +27,9 @@ public final class QueryOrder {
     private static final String ADDRESS = "_ip";
 
     /** The source node moves to the front if it is among this many nearest results. */
-    private static final int FIRST = 10;
+    private static final int SOURCE_NODE_WINDOW = 10;
 
-    private final DistanceSorter nearest;
+    private final DistanceSorter sorter;
     private final String datacenter;
     private final Supplier<RandomGenerator> random;
 
@@ -37,8 +37,8 @@ public final class QueryOrder {
      * @param datacenter the local datacenter
      * @param random supplies a generator for the calling thread
      */
-    public QueryOrder(DistanceSorter nearest, String datacenter, Supplier<RandomGenerator> random) {
-        this.nearest = nearest;
+    public QueryOrder(DistanceSorter sorter, String datacenter, Supplier<RandomGenerator> random) {
+        this.sorter = sorter;
         this.datacenter = datacenter;
         this.random = random;
     }
@@ -65,12 +65,12 @@ public final class QueryOrder {
 
     /** Sorts the instances by distance from a node, or shuffles them if there is none, and applies the limit. */
     List<CheckServiceNode> ordered(@Nullable List<CheckServiceNode> found, String node, int limit) {
-        List<CheckServiceNode> mixed = shuffle(found);
-        if (mixed.size() < 2 || node.isEmpty()) {
-            return limited(mixed, limit);
+        List<CheckServiceNode> shuffled = shuffle(found);
+        if (shuffled.size() < 2 || node.isEmpty()) {
+            return limited(shuffled, limit);
         }
-        List<CheckServiceNode> sorted = new ArrayList<>(nearest.nearestFirst(mixed, node, QueryOrder::node));
-        for (int position = 0; position < Math.min(FIRST, sorted.size()); position++) {
+        List<CheckServiceNode> sorted = new ArrayList<>(sorter.nearestFirst(shuffled, node, QueryOrder::node));
+        for (int position = 0; position < Math.min(SOURCE_NODE_WINDOW, sorted.size()); position++) {
             if (Names.same(node(sorted.get(position)), node)) {
                 Collections.swap(sorted, 0, position);
                 break;
@@ -84,9 +84,9 @@ public final class QueryOrder {
     }
 
     private List<CheckServiceNode> shuffle(@Nullable List<CheckServiceNode> found) {
-        List<CheckServiceNode> mixed = found == null ? new ArrayList<>() : new ArrayList<>(found);
-        Collections.shuffle(mixed, random.get());
-        return mixed;
+        List<CheckServiceNode> shuffled = found == null ? new ArrayList<>() : new ArrayList<>(found);
+        Collections.shuffle(shuffled, random.get());
+        return shuffled;
     }
 
     private static List<CheckServiceNode> limited(List<CheckServiceNode> instances, int limit) {

@@ -45,7 +45,7 @@ public final class QueryResolver {
         try {
             return templates.of(query).render(idOrName, segment);
         } catch (TemplateException invalid) {
-            throw new RpcException(invalid.text());
+            throw new RpcException(invalid.message());
         }
     }
 }

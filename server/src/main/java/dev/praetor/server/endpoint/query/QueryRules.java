@@ -26,7 +26,7 @@ final class QueryRules {
      * @throws RpcException with the first validation error
      */
     static void check(PreparedQuery query) {
-        String error = error(query);
+        String error = validationError(query);
         if (error != null) {
             throw new RpcException("Invalid prepared query: " + error);
         }
@@ -40,11 +40,11 @@ final class QueryRules {
         try {
             QueryTemplate.compile(query);
         } catch (TemplateException invalid) {
-            throw new RpcException(errorPrefix + QueryStore.BAD_TEMPLATE + invalid.text());
+            throw new RpcException(errorPrefix + QueryStore.BAD_TEMPLATE + invalid.message());
         }
     }
 
-    private static @Nullable String error(PreparedQuery query) {
+    private static @Nullable String validationError(PreparedQuery query) {
         if (!query.isNamed() && query.session().isEmpty()) {
             return "Must be bound to a session";
         }
@@ -52,11 +52,11 @@ final class QueryRules {
             return "Bad Token '" + HIDDEN_TOKEN
                     + "', it looks like a query definition with a redacted token was submitted";
         }
-        String error = error(query.service());
+        String error = validationError(query.service());
         return error == null ? ttlError(query.dns().ttl()) : error;
     }
 
-    private static @Nullable String error(ServiceQuery service) {
+    private static @Nullable String validationError(ServiceQuery service) {
         if (service.service().isEmpty()) {
             return "Must provide a Service name to query";
         }

@@ -64,7 +64,7 @@ public final class QuerySearch {
                         "",
                         0,
                         meta().filteredByAcls(meta.resultsFilteredByAcls())));
-        return watches.read(read.seenBy(permissions, AclFilters.HEALTHY_INSTANCES), NON_BLOCKING);
+        return watches.read(read.withAclFilter(permissions, AclFilters.HEALTHY_INSTANCES), NON_BLOCKING);
     }
 
     /** Executions cannot block, so the index is a constant. */

@@ -29,7 +29,7 @@ public final class CatalogRemovalDone implements ServiceMethod<RemovalDoneReques
 
     @Override
     public Reply<RpcResponse<Nothing>> call(RemovalDoneRequest request, Permissions permissions) {
-        permissions.require(Resource.NODE, Access.WRITE, RemovalTools.spelled(proposals.state(), request.node()));
+        permissions.require(Resource.NODE, Access.WRITE, RemovalTools.storedName(proposals.state(), request.node()));
         SystemMetadataRequest command = RemovalMarks.remove(
                 proposals.state(), datacenter, request.node(), request.serviceId(), request.index());
         if (command == null) {

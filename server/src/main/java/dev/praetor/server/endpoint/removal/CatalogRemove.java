@@ -34,7 +34,7 @@ public final class CatalogRemove implements ServiceMethod<RemoveRequest, RemoveR
             return Reply.failed(new RpcException("Must provide node"));
         }
         Member member = tools.member(request.node());
-        String node = RemovalTools.spelled(tools.proposals().state(), request.node());
+        String node = RemovalTools.storedName(tools.proposals().state(), request.node());
         if (request.serviceId().isEmpty()) {
             if (member != null) {
                 // The gossip pool may spell the name differently, or know a node that the catalog does not.
@@ -42,20 +42,20 @@ public final class CatalogRemove implements ServiceMethod<RemoveRequest, RemoveR
                 new StoredPermissions(permissions, tools.proposals().state())
                         .requireOnStored(Resource.NODE, Access.WRITE, member.name());
             }
-            return node(node, RegistrationOwner.of(member), permissions).map(Responses::unshared);
+            return removeNode(node, RegistrationOwner.of(member), permissions).map(Responses::unshared);
         }
         return instances
                 .remove(node, request.serviceId(), request.force(), member, permissions)
                 .map(Responses::unshared);
     }
 
-    private Reply<RemoveReply> node(String node, RegistrationOwner holder, Permissions permissions) {
+    private Reply<RemoveReply> removeNode(String node, RegistrationOwner owner, Permissions permissions) {
         permissions.require(Resource.NODE, Access.WRITE, node);
-        if (holder.isAlive()) {
-            return Reply.of(RemoveReply.refused(RemovalMessages.aliveNode(node, holder)));
+        if (owner.isAlive()) {
+            return Reply.of(RemoveReply.refused(RemovalMessages.aliveNode(node, owner)));
         }
-        if (holder == RegistrationOwner.FAILED) {
-            return tools.forceOut(node).map(applied -> RemoveReply.removed(RemoveReply.FORCE_LEAVE, ""));
+        if (owner == RegistrationOwner.FAILED) {
+            return tools.forceLeave(node).map(applied -> RemoveReply.removed(RemoveReply.FORCE_LEAVE, ""));
         }
         if (CatalogReads.node(tools.proposals().state(), node) == null) {
             return Reply.of(RemoveReply.unknown(RemovalMessages.unknownNode(node)));

@@ -47,15 +47,15 @@ final class InstanceRemoval {
         }
         permissions.require(Resource.SERVICE, Access.WRITE, instance.service().service());
         String id = instance.service().id();
-        RegistrationOwner holder = RegistrationOwner.of(member);
-        if (holder.isAlive() && id.equals(SERVERS_SERVICE) && isServer(member)) {
+        RegistrationOwner owner = RegistrationOwner.of(member);
+        if (owner.isAlive() && id.equals(SERVERS_SERVICE) && isServer(member)) {
             return Reply.of(RemoveReply.refused(RemovalMessages.runningServer(node)));
         }
-        if (holder == RegistrationOwner.OTHER && !force) {
+        if (owner == RegistrationOwner.OTHER && !force) {
             return Reply.of(RemoveReply.refused(RemovalMessages.needsForce(node, id)));
         }
         Reply<?> marked = mayFetchRemovals(member, node, state) ? mark(node, id) : Reply.done();
-        return marked.then(done -> tools.deregister(node, id)).then(applied -> finish(node, id, holder, permissions));
+        return marked.then(done -> tools.deregister(node, id)).then(applied -> finish(node, id, owner, permissions));
     }
 
     private static boolean isServer(@Nullable Member member) {
@@ -78,8 +78,8 @@ final class InstanceRemoval {
                 .propose(MessageType.SYSTEM_METADATA, RemovalMarks.write(tools.datacenter(), node, serviceId, now), "");
     }
 
-    private Reply<RemoveReply> finish(String node, String id, RegistrationOwner holder, Permissions permissions) {
-        return switch (holder) {
+    private Reply<RemoveReply> finish(String node, String id, RegistrationOwner owner, Permissions permissions) {
+        return switch (owner) {
             case NOBODY -> Reply.of(RemoveReply.removed(RemoveReply.CATALOG, ""));
             case OTHER -> Reply.of(RemoveReply.removed(RemoveReply.CATALOG, RemovalMessages.willReappear(node, id)));
             case PRAETOR -> {
@@ -99,7 +99,7 @@ final class InstanceRemoval {
         if (!empty || !permissions.allows(Resource.NODE, Access.WRITE, node)) {
             return Reply.of(RemoveReply.removed(RemoveReply.CATALOG, RemovalMessages.nodeStillListed(node)));
         }
-        return tools.forceOut(node)
-                .map(applied -> RemoveReply.removed(RemoveReply.FORCE_LEAVE, RemovalMessages.nodeGoneToo(node)));
+        return tools.forceLeave(node)
+                .map(applied -> RemoveReply.removed(RemoveReply.FORCE_LEAVE, RemovalMessages.nodeAlsoRemoved(node)));
     }
 }

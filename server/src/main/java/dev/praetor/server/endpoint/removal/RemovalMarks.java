@@ -35,7 +35,7 @@ public final class RemovalMarks {
     private RemovalMarks() {}
 
     /** Returns the key prefix of a node's marks, which the service ID follows. Slashes in the node name are escaped. */
-    private static String ofNode(String node) {
+    private static String nodePrefix(String node) {
         return PREFIX + URLEncoder.encode(Names.lower(node), StandardCharsets.UTF_8) + "/";
     }
 
@@ -43,7 +43,7 @@ public final class RemovalMarks {
     static SystemMetadataRequest write(String datacenter, String node, String serviceId, Instant now) {
         byte[] value = JsonWriter.encode(new RemovalMark(serviceId, now), RemovalMarkCodec.INSTANCE);
         SystemMetadataEntry entry = new SystemMetadataEntry(
-                ofNode(node) + serviceId, new String(value, StandardCharsets.UTF_8), new RaftIndex(0, 0));
+                nodePrefix(node) + serviceId, new String(value, StandardCharsets.UTF_8), new RaftIndex(0, 0));
         return new SystemMetadataRequest(datacenter, SystemMetadataRequest.UPSERT, entry, Responses.NO_TOKEN);
     }
 
@@ -59,14 +59,14 @@ public final class RemovalMarks {
     /** Returns the command that deletes a service's mark, or {@code null} if there is no mark with this index. */
     static @Nullable SystemMetadataRequest remove(
             StateReader state, String datacenter, String node, String serviceId, @Unsigned long index) {
-        SystemMetadataEntry mark = SystemMetadata.get(state, ofNode(node) + serviceId);
+        SystemMetadataEntry mark = SystemMetadata.get(state, nodePrefix(node) + serviceId);
         return mark == null || mark.raftIndex().modifyIndex() != index ? null : remove(datacenter, mark);
     }
 
     /** Returns the pending removals for a node's agent. {@code now} is wall-clock time. */
     public static List<PendingRemoval> pending(StateReader state, String node, Instant now) {
         List<PendingRemoval> pending = new ArrayList<>();
-        for (SystemMetadataEntry entry : SystemMetadata.beginningWith(state, ofNode(node))) {
+        for (SystemMetadataEntry entry : SystemMetadata.withPrefix(state, nodePrefix(node))) {
             RemovalMark mark = decode(entry);
             if (mark != null) {
                 pending.add(new PendingRemoval(
@@ -83,16 +83,17 @@ public final class RemovalMarks {
      *
      * @param max the maximum number of commands
      */
-    public static List<SystemMetadataRequest> outdated(StateReader state, String datacenter, Instant now, int max) {
-        return SystemMetadata.beginningWith(state, PREFIX).stream()
-                .filter(entry -> isOutdated(entry, now))
+    public static List<SystemMetadataRequest> deleteExpired(
+            StateReader state, String datacenter, Instant now, int max) {
+        return SystemMetadata.withPrefix(state, PREFIX).stream()
+                .filter(entry -> isExpired(entry, now))
                 .limit(max)
                 .map(entry -> remove(datacenter, entry))
                 .toList();
     }
 
     /** An unreadable mark, which could come from a restored snapshot, counts as expired. */
-    private static boolean isOutdated(SystemMetadataEntry entry, Instant now) {
+    private static boolean isExpired(SystemMetadataEntry entry, Instant now) {
         RemovalMark mark = decode(entry);
         return mark == null || !now.isBefore(mark.time().plus(TTL));
     }

@@ -22,9 +22,9 @@ final class RemovalMessages {
                 + " in the catalog.";
     }
 
-    static String aliveNode(String node, RegistrationOwner holder) {
+    static String aliveNode(String node, RegistrationOwner owner) {
         return "Node " + GoQuote.quote(node) + " is alive and would register again. Stop its agent first: run \""
-                + (holder == RegistrationOwner.PRAETOR ? "praetor" : "consul") + " leave\" on that node.";
+                + (owner == RegistrationOwner.PRAETOR ? "praetor" : "consul") + " leave\" on that node.";
     }
 
     static String runningServer(String node) {
@@ -48,7 +48,7 @@ final class RemovalMessages {
                 + " request without ServiceID.";
     }
 
-    static String nodeGoneToo(String node) {
+    static String nodeAlsoRemoved(String node) {
         return "Node " + GoQuote.quote(node) + " had failed and had no other services, so it was removed too.";
     }
 

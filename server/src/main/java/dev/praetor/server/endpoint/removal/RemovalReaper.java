@@ -64,7 +64,8 @@ public final class RemovalReaper implements LeaderTask {
             return;
         }
         Instant now = Instant.ofEpochMilli(clock.wallMillis());
-        for (SystemMetadataRequest removal : RemovalMarks.outdated(consensus.snapshot(), datacenter, now, BATCH_SIZE)) {
+        for (SystemMetadataRequest removal :
+                RemovalMarks.deleteExpired(consensus.snapshot(), datacenter, now, BATCH_SIZE)) {
             writes.write(
                     term,
                     MessageType.SYSTEM_METADATA,

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 public record RemovalTools(Proposals proposals, Pools pools, EventBroadcast events, Clock clock, String datacenter) {
 
     /** Returns the node name as the catalog spells it. Requests are case-insensitive, but ACL rules are not. */
-    static String spelled(StateReader state, String node) {
-        Node known = CatalogReads.node(state, node);
-        return known == null ? node : known.node();
+    static String storedName(StateReader state, String node) {
+        Node stored = CatalogReads.node(state, node);
+        return stored == null ? node : stored.node();
     }
 
     /** Returns the node's LAN pool member, or {@code null}. */
@@ -50,9 +50,9 @@ public record RemovalTools(Proposals proposals, Pools pools, EventBroadcast even
      * Removes a failed node from the pool and then from the catalog. In the opposite order, the leader could register
      * it again. A broadcast timeout is ignored, because gossip delivers the change later.
      */
-    Reply<Submission.Applied> forceOut(String node) {
-        PendingReply<Boolean> notified = new PendingReply<>();
-        new ForceLeave(pools, datacenter).inBothPools(node, false).whenDone(outcome -> notified.succeed(true));
-        return notified.then(done -> deregister(node, ""));
+    Reply<Submission.Applied> forceLeave(String node) {
+        PendingReply<Boolean> broadcast = new PendingReply<>();
+        new ForceLeave(pools, datacenter).inBothPools(node, false).whenDone(outcome -> broadcast.succeed(true));
+        return broadcast.then(done -> deregister(node, ""));
     }
 }

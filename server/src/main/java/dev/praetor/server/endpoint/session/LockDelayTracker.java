@@ -17,7 +17,7 @@ public final class LockDelayTracker implements LockDelays {
 
     private final Clock clock;
     private final Timers timers;
-    private final ConcurrentHashMap<Bytes, Long> ends = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<Bytes, Long> deadlines = new ConcurrentHashMap<>();
 
     public LockDelayTracker(Clock clock, Timers timers) {
         this.clock = clock;
@@ -32,28 +32,28 @@ public final class LockDelayTracker implements LockDelays {
             return;
         }
         Duration applied = delay.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : delay;
-        Long end = clock.nanoTime() + applied.toNanos();
-        ends.put(key, end);
-        timers.schedule(applied, () -> ends.remove(key, end));
+        Long deadline = clock.nanoTime() + applied.toNanos();
+        deadlines.put(key, deadline);
+        timers.schedule(applied, () -> deadlines.remove(key, deadline));
     }
 
     /** Clears all delays after the state has been replaced. */
     public void clear() {
-        ends.clear();
+        deadlines.clear();
     }
 
     @Override
     public Duration remaining(Bytes key) {
-        Long end = ends.get(key);
-        if (end == null) {
+        Long deadline = deadlines.get(key);
+        if (deadline == null) {
             return Duration.ZERO;
         }
-        long left = end - clock.nanoTime();
-        return left > 0 ? Duration.ofNanos(left) : Duration.ZERO;
+        long remainingNanos = deadline - clock.nanoTime();
+        return remainingNanos > 0 ? Duration.ofNanos(remainingNanos) : Duration.ZERO;
     }
 
     /** Returns the number of keys under a lock delay. */
     public int size() {
-        return ends.size();
+        return deadlines.size();
     }
 }

@@ -24,7 +24,7 @@ public final class SessionApply implements ServiceMethod<SessionRequest, String>
 
     private static final String CREATE = "create";
     private static final String DESTROY = "destroy";
-    private static final String PREFIX = "apply failed: ";
+    private static final String ERROR_PREFIX = "apply failed: ";
 
     private final Consensus consensus;
     private final Proposals proposals;
@@ -85,9 +85,9 @@ public final class SessionApply implements ServiceMethod<SessionRequest, String>
         if (id.isEmpty()) {
             throw new RpcException("Must provide ID");
         }
-        Session present = new GetSession(id).run(consensus.snapshot()).value();
-        if (present != null) {
-            permissions.require(Resource.SESSION, Access.WRITE, present.node());
+        Session existing = new GetSession(id).run(consensus.snapshot()).value();
+        if (existing != null) {
+            permissions.require(Resource.SESSION, Access.WRITE, existing.node());
         }
         return propose(request, request.session()).map(applied -> {
             expiry.forget(id);
@@ -96,8 +96,8 @@ public final class SessionApply implements ServiceMethod<SessionRequest, String>
     }
 
     private Reply<Submission.Applied> propose(SessionRequest request, Session session) {
-        SessionRequest logged = new SessionRequest(request.datacenter(), request.op(), session, Responses.NO_TOKEN);
-        return proposals.propose(MessageType.SESSION, logged, PREFIX);
+        SessionRequest command = new SessionRequest(request.datacenter(), request.op(), session, Responses.NO_TOKEN);
+        return proposals.propose(MessageType.SESSION, command, ERROR_PREFIX);
     }
 
     private String unusedId() {

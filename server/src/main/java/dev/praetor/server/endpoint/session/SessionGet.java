@@ -27,6 +27,6 @@ public final class SessionGet implements ServiceMethod<SessionSpecificRequest, I
         Read<Session, Session, IndexedSessions> read = Read.row(
                 new GetSession(SessionIds.of(request)),
                 (session, meta) -> new IndexedSessions(session == null ? null : List.of(session), meta));
-        return watches.read(read.seenBy(permissions, AclFilters.SESSION), request.options());
+        return watches.read(read.withAclFilter(permissions, AclFilters.SESSION), request.options());
     }
 }

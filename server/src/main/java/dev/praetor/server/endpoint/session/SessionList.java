@@ -23,7 +23,7 @@ public final class SessionList implements ServiceMethod<SessionSpecificRequest, 
     @Override
     public Reply<RpcResponse<IndexedSessions>> call(SessionSpecificRequest request, Permissions permissions) {
         return watches.read(
-                Read.listing(new ListSessions(), IndexedSessions::new).seenBy(permissions, AclFilters.SESSIONS),
+                Read.listing(new ListSessions(), IndexedSessions::new).withAclFilter(permissions, AclFilters.SESSIONS),
                 request.options());
     }
 }

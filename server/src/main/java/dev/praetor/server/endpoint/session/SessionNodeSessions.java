@@ -24,7 +24,7 @@ public final class SessionNodeSessions implements ServiceMethod<NodeSpecificRequ
     public Reply<RpcResponse<IndexedSessions>> call(NodeSpecificRequest request, Permissions permissions) {
         return watches.read(
                 Read.row(new ListNodeSessions(request.node()), IndexedSessions::new)
-                        .seenBy(permissions, AclFilters.SESSIONS),
+                        .withAclFilter(permissions, AclFilters.SESSIONS),
                 request.options());
     }
 }

@@ -59,7 +59,7 @@ public final class SessionRules {
     }
 
     /** Rejects a TTL unless it is empty, zero, or between the minimum and one day. */
-    static void requireValidTtl(String ttl, Duration shortest) {
+    static void requireValidTtl(String ttl, Duration minTtl) {
         if (ttl.isEmpty()) {
             return;
         }
@@ -69,9 +69,9 @@ public final class SessionRules {
         } catch (GoParseException invalid) {
             throw new RpcException("Session TTL '" + ttl + "' invalid: " + invalid.getMessage());
         }
-        if (!parsed.isZero() && (parsed.compareTo(shortest) < 0 || parsed.compareTo(MAX_TTL) > 0)) {
+        if (!parsed.isZero() && (parsed.compareTo(minTtl) < 0 || parsed.compareTo(MAX_TTL) > 0)) {
             throw new RpcException("Invalid Session TTL '" + parsed.toNanos() + "', must be between ["
-                    + GoDuration.format(shortest) + "=" + GoDuration.format(MAX_TTL) + "]");
+                    + GoDuration.format(minTtl) + "=" + GoDuration.format(MAX_TTL) + "]");
         }
     }
 

@@ -35,9 +35,9 @@ public final class SessionTimers implements SessionExpiry, LeaderTask {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.session");
     private static final int TTL_FACTOR = 2;
-    private static final Duration LATE = Duration.ofSeconds(1);
-    private static final Duration GRACE = Duration.ofSeconds(3);
-    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final Duration LATE_THRESHOLD = Duration.ofSeconds(1);
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(3);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     private final String datacenter;
     private final Consensus consensus;
@@ -47,13 +47,13 @@ public final class SessionTimers implements SessionExpiry, LeaderTask {
     private final Timers timers;
     private final Executor executor;
     /** Concurrent for {@link #size} only. */
-    private final Map<String, Running> running = new ConcurrentHashMap<>();
+    private final Map<String, SessionTimer> running = new ConcurrentHashMap<>();
 
     private boolean leading;
     private long term;
 
     /** The timer of one session. */
-    private record Running(Timers.Timeout timeout, long dueNanos) {}
+    private record SessionTimer(Timers.Timeout timeout, long dueNanos) {}
 
     /**
      * @param executor the leader's executor, which runs one task at a time
@@ -111,30 +111,30 @@ public final class SessionTimers implements SessionExpiry, LeaderTask {
         return running.size();
     }
 
-    private void restart(String id, Duration after) {
+    private void restart(String id, Duration delay) {
         clear(id);
         if (!leading) {
             return;
         }
-        long due = clock.nanoTime() + after.toNanos();
-        Timers.Timeout timeout = timers.schedule(after, () -> executor.execute(() -> expire(id, due)));
-        running.put(id, new Running(timeout, due));
+        long due = clock.nanoTime() + delay.toNanos();
+        Timers.Timeout timeout = timers.schedule(delay, () -> executor.execute(() -> expire(id, due)));
+        running.put(id, new SessionTimer(timeout, due));
     }
 
     private void clear(String id) {
-        Running known = running.remove(id);
-        if (known != null) {
-            known.timeout().cancel();
+        SessionTimer timer = running.remove(id);
+        if (timer != null) {
+            timer.timeout().cancel();
         }
     }
 
     private void expire(String id, long due) {
-        Running known = running.get(id);
-        if (known == null || known.dueNanos() != due) {
+        SessionTimer timer = running.get(id);
+        if (timer == null || timer.dueNanos() != due) {
             return;
         }
-        if (clock.nanoTime() - due > LATE.toNanos()) {
-            restart(id, GRACE);
+        if (clock.nanoTime() - due > LATE_THRESHOLD.toNanos()) {
+            restart(id, GRACE_PERIOD);
             return;
         }
         running.remove(id);
@@ -153,7 +153,7 @@ public final class SessionTimers implements SessionExpiry, LeaderTask {
         writes.write(term, MessageType.SESSION, request, LOG, "Session destroy failed", applied -> {
             observer.recordDuration(LeaderObserver.Work.INVALIDATE_SESSION, clock.nanoTime() - started);
             if (!applied) {
-                executor.execute(() -> restart(id, RETRY));
+                executor.execute(() -> restart(id, RETRY_DELAY));
             }
         });
     }

@@ -63,7 +63,7 @@ final class TransactionResults {
     }
 
     private void offer(TxnResult result) {
-        if (reads(permissions, result)) {
+        if (canRead(permissions, result)) {
             add(result);
         } else {
             filtered = true;
@@ -89,14 +89,14 @@ final class TransactionResults {
     /** Estimates the size of a KV result as JSON without encoding its value. */
     private static long size(DirEntry entry) {
         long size = ENTRY_BYTES + entry.session().length();
-        for (byte letter : entry.key().array()) {
-            boolean plain = letter >= ' ' && "\"\\<>&".indexOf(letter) < 0;
-            size += plain ? 1 : ESCAPE_BYTES;
+        for (byte character : entry.key().array()) {
+            boolean unescaped = character >= ' ' && "\"\\<>&".indexOf(character) < 0;
+            size += unescaped ? 1 : ESCAPE_BYTES;
         }
         return entry.value() == null ? size : size + (entry.value().length() + 2L) / 3 * 4;
     }
 
-    private static boolean reads(Permissions permissions, TxnResult result) {
+    private static boolean canRead(Permissions permissions, TxnResult result) {
         if (result.kv() != null) {
             return permissions
                     .authorizer()

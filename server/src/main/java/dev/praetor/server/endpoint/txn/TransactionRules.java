@@ -77,7 +77,7 @@ final class TransactionRules {
         List<TxnOp> prepared = new ArrayList<>(operations.size());
         List<TxnError> errors = new ArrayList<>(0);
         DryRun dryRun = new DryRun(state);
-        boolean restricted = !writesWholeCatalog(permissions.authorizer());
+        boolean restricted = !canWriteWholeCatalog(permissions.authorizer());
         for (int index = 0; index < operations.size(); index++) {
             try {
                 TxnOp operation = prepare(operations.get(index), new StoredPermissions(permissions, dryRun.state()));
@@ -92,7 +92,7 @@ final class TransactionRules {
         return new Prepared(List.copyOf(prepared), List.copyOf(errors));
     }
 
-    private static boolean writesWholeCatalog(Authorizer authorizer) {
+    private static boolean canWriteWholeCatalog(Authorizer authorizer) {
         return authorizer.allowsAll(Resource.NODE, Access.WRITE)
                 && authorizer.allowsAll(Resource.SERVICE, Access.WRITE);
     }
@@ -160,10 +160,10 @@ final class TransactionRules {
         if (operation.verb().equals(GET)) {
             return operation;
         }
-        HealthCheck given = operation.check();
-        HealthCheck check = given.checkId().isEmpty()
-                ? HealthCheckBuilder.from(given).checkId(given.name()).build()
-                : given;
+        HealthCheck submitted = operation.check();
+        HealthCheck check = submitted.checkId().isEmpty()
+                ? HealthCheckBuilder.from(submitted).checkId(submitted.name()).build()
+                : submitted;
         if (check.serviceId().isEmpty()) {
             stored.requireOnNode(Resource.NODE, Access.WRITE, check.node());
         } else {
@@ -180,7 +180,7 @@ final class TransactionRules {
     private static void requireOwner(HealthCheck check, StoredPermissions stored) {
         stored.requireInstance(check.node(), check.serviceId());
         if (CatalogReads.service(stored.state(), check.node(), check.serviceId()) == null
-                && !writesWholeCatalog(stored.permissions().authorizer())) {
+                && !canWriteWholeCatalog(stored.permissions().authorizer())) {
             // Left to the state machine, the check could join an instance that is registered in the meantime.
             boolean hasNode = CatalogReads.node(stored.state(), check.node()) != null;
             throw new RpcException(hasNode ? "Missing service registration" : "Missing node registration");

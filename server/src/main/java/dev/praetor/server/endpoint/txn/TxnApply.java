@@ -43,12 +43,12 @@ public final class TxnApply implements ServiceMethod<TxnRequest, TxnResponse> {
             // Reject a response that is too large while nothing is written yet.
             TransactionResults.visible(DryRun.response(state, prepared.operations()), permissions);
         }
-        TxnRequest logged = new TxnRequest(request.datacenter(), prepared.operations(), Responses.NO_TOKEN);
+        TxnRequest command = new TxnRequest(request.datacenter(), prepared.operations(), Responses.NO_TOKEN);
         boolean usesMesh = prepared.operations().stream()
                 .anyMatch(operation -> operation.service() != null
                         && VirtualIpActivation.usesMesh(operation.service().service()));
         return virtualIps
-                .after(proposals.propose(MessageType.TXN, logged, "raft apply failed: "), usesMesh)
+                .after(proposals.propose(MessageType.TXN, command, "raft apply failed: "), usesMesh)
                 .map(applied -> Responses.unshared(visible(response(applied), permissions)));
     }
 

@@ -18,7 +18,7 @@ import java.time.Duration;
 /** Runs a read-only transaction on one snapshot. It never blocks, and its index is always 1 (http-api.md 2.5.1). */
 public final class TxnRead implements ServiceMethod<TxnReadRequest, TxnReadResponse> {
 
-    private static final QueryMeta REFUSED = new QueryMeta(0, Duration.ZERO, false, "", false, 0, false);
+    private static final QueryMeta REJECTED_META = new QueryMeta(0, Duration.ZERO, false, "", false, 0, false);
 
     private final Consensus consensus;
     private final MetaSource meta;
@@ -34,7 +34,8 @@ public final class TxnRead implements ServiceMethod<TxnReadRequest, TxnReadRespo
     public Reply<RpcResponse<TxnReadResponse>> call(TxnReadRequest request, Permissions permissions) {
         TransactionRules.Prepared prepared = rules.prepare(request.ops(), permissions, consensus.snapshot());
         if (!prepared.errors().isEmpty()) {
-            return Reply.of(Responses.unshared(new TxnReadResponse(new TxnResponse(null, prepared.errors()), REFUSED)));
+            return Reply.of(
+                    Responses.unshared(new TxnReadResponse(new TxnResponse(null, prepared.errors()), REJECTED_META)));
         }
         if (request.options().requireConsistent()) {
             return consensus.readIndex().map(confirmed -> run(prepared, permissions));

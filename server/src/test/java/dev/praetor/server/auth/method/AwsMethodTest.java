@@ -42,8 +42,8 @@ final class AwsMethodTest {
     }
 
     @AfterEach
-    void nothingWentToTheHostInTheToken() {
-        assertThat(signedFor.requested()).isEmpty();
+    void assertSignedHostReceivedNothing() {
+        assertThat(signedFor.requests()).isEmpty();
         aws.close();
         signedFor.close();
     }
@@ -68,15 +68,15 @@ final class AwsMethodTest {
                         + "</Value></member></Tags></Role></GetRoleResult></GetRoleResponse>");
     }
 
-    private AuthMethod method(Map<String, @Nullable Object> more) throws MethodException {
+    private AuthMethod method(Map<String, @Nullable Object> extraConfig) throws MethodException {
         Map<String, @Nullable Object> config =
                 new HashMap<>(Map.of("STSEndpoint", aws.url(), "IAMEndpoint", aws.url()));
         config.put("BoundIAMPrincipalARNs", List.of(USER, "arn:aws:iam::1234567890:role/my-role"));
-        config.putAll(more);
+        config.putAll(extraConfig);
         return AuthMethods.of("aws-iam", config, TestTools.create());
     }
 
-    private AuthMethod detailed() throws MethodException {
+    private AuthMethod methodWithEntityDetails() throws MethodException {
         return method(Map.of(
                 "BoundIAMPrincipalARNs", List.of("arn:aws:iam::1234567890:role/some/*"),
                 "EnableIAMEntityDetails", true,
@@ -88,12 +88,12 @@ final class AwsMethodTest {
     }
 
     private static String token(String method, String url, String headers, String body) {
-        return "{\"iam_http_request_method\":\"" + method + "\",\"iam_request_url\":\"" + encoded(url)
-                + "\",\"iam_request_headers\":\"" + encoded(headers.replace('\'', '"')) + "\",\"iam_request_body\":\""
-                + encoded(body) + "\"}";
+        return "{\"iam_http_request_method\":\"" + method + "\",\"iam_request_url\":\"" + base64(url)
+                + "\",\"iam_request_headers\":\"" + base64(headers.replace('\'', '"')) + "\",\"iam_request_body\":\""
+                + base64(body) + "\"}";
     }
 
-    private static String encoded(String text) {
+    private static String base64(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -118,15 +118,15 @@ final class AwsMethodTest {
 
         assertThat(identity.projected())
                 .isEqualTo(Map.of("entity_name", "bob", "entity_id", "AIDA", "account_id", "1234567890"));
-        assertThat(aws.requested()).hasSize(1);
-        SmallServer.Received requested = aws.requested().getFirst();
-        assertThat(requested.method()).isEqualTo("POST");
-        assertThat(requested.body()).isEqualTo(GET_CALLER_IDENTITY);
-        assertThat(requested.headers().get("Host"))
+        assertThat(aws.requests()).hasSize(1);
+        SmallServer.Received received = aws.requests().getFirst();
+        assertThat(received.method()).isEqualTo("POST");
+        assertThat(received.body()).isEqualTo(GET_CALLER_IDENTITY);
+        assertThat(received.headers().get("Host"))
                 .containsExactly(signedFor.url().substring("http://".length()));
-        assertThat(requested.headers().get("X-Amz-Date")).containsExactly("today");
-        assertThat(requested.headers().get("Foo")).containsExactly("a", "b");
-        assertThat(requested.headers()).doesNotContainKey("Transfer-encoding");
+        assertThat(received.headers().get("X-Amz-Date")).containsExactly("today");
+        assertThat(received.headers().get("Foo")).containsExactly("a", "b");
+        assertThat(received.headers()).doesNotContainKey("Transfer-encoding");
     }
 
     @Test
@@ -145,14 +145,14 @@ final class AwsMethodTest {
 
         assertThatThrownBy(() -> method.login(token("")))
                 .hasMessage("invalid request URL \"" + signedFor.url() + "\": not an AWS sts endpoint");
-        assertThat(aws.requested()).isEmpty();
+        assertThat(aws.requests()).isEmpty();
     }
 
     @Test
-    void followsNoRedirect() throws MethodException {
+    void doesNotFollowRedirects() throws MethodException {
         aws.respond(
                 "/",
-                new SmallServer.Given(
+                new SmallServer.Response(
                         307, Map.of("Content-Type", "text/xml", "Location", signedFor.url() + "/"), "<moved/>"));
 
         assertThatThrownBy(() -> method(Map.of()).login(token(""))).hasMessage("received error code 307: <moved/>");
@@ -207,7 +207,7 @@ final class AwsMethodTest {
             })
     void rejectsMalformedTokens(String token, String text) {
         assertThatThrownBy(() -> method(Map.of()).login(token)).hasMessage(text);
-        assertThat(aws.requested()).isEmpty();
+        assertThat(aws.requests()).isEmpty();
     }
 
     @ParameterizedTest
@@ -223,7 +223,7 @@ final class AwsMethodTest {
     void rejectsInvalidHeaders(String headers, String text) {
         assertThatThrownBy(() -> method(Map.of()).login(token("POST", signedFor.url(), headers, GET_CALLER_IDENTITY)))
                 .hasMessage(text);
-        assertThat(aws.requested()).isEmpty();
+        assertThat(aws.requests()).isEmpty();
     }
 
     @Test
@@ -233,7 +233,7 @@ final class AwsMethodTest {
                         + aws.url() + "/\": net/http: invalid header field value for \"Foo\"");
         assertThatThrownBy(() -> method(Map.of()).login(token("'Fo o':['a']")))
                 .hasMessageEndingWith("net/http: invalid header field name \"Fo o\"");
-        assertThat(aws.requested()).isEmpty();
+        assertThat(aws.requests()).isEmpty();
     }
 
     @Test
@@ -261,7 +261,7 @@ final class AwsMethodTest {
     void rejectsOtherActions(String body, String text) {
         assertThatThrownBy(() -> method(Map.of()).login(token("POST", signedFor.url(), "{}", body)))
                 .hasMessage("iam_request_body error: " + text);
-        assertThat(aws.requested()).isEmpty();
+        assertThat(aws.requests()).isEmpty();
     }
 
     @Test
@@ -299,7 +299,7 @@ final class AwsMethodTest {
 
         assertThatThrownBy(() -> method(Map.of("MaxRetries", 1)).login(token("")))
                 .hasMessage("error making request: POST " + aws.url() + "/ giving up after 2 attempt(s)");
-        assertThat(aws.requested()).hasSize(2);
+        assertThat(aws.requests()).hasSize(2);
     }
 
     @Test
@@ -316,7 +316,7 @@ final class AwsMethodTest {
                 .hasMessage("server id header wasn't signed");
         assertThatThrownBy(() -> method.login(token(name + ":['srv'],'Authorization':['SignedHeaders=host, x']")))
                 .hasMessage("header wasn't signed");
-        assertThat(aws.requested()).isEmpty();
+        assertThat(aws.requests()).isEmpty();
         assertThatCode(() -> method.login(token(name + ":['srv']," + AUTHORIZATION)))
                 .doesNotThrowAnyException();
     }
@@ -326,7 +326,7 @@ final class AwsMethodTest {
         respondWithCaller("arn:aws:sts::1234567890:assumed-role/my-role/session", "AROA:session");
         respondWithRole(ROLE, "AROA");
 
-        Identity identity = detailed().login(detailedToken("Action=GetRole&RoleName=my-role&Version=1"));
+        Identity identity = methodWithEntityDetails().login(detailedToken("Action=GetRole&RoleName=my-role&Version=1"));
 
         assertThat(identity.projected())
                 .containsEntry("entity_path", "/some/path/")
@@ -334,8 +334,8 @@ final class AwsMethodTest {
                 .containsEntry("entity_tags.none", "")
                 .doesNotContainKey("entity_tags.x");
         assertThat(identity.selectable()).containsEntry("entity_tags", Map.of("env", "prod", "none", ""));
-        assertThat(aws.requested()).extracting(SmallServer.Received::path).containsExactly("/", "/iam");
-        assertThat(aws.requested().getLast().headers().getFirst("X-Amz-Date")).isEqualTo("today");
+        assertThat(aws.requests()).extracting(SmallServer.Received::path).containsExactly("/", "/iam");
+        assertThat(aws.requests().getLast().headers().getFirst("X-Amz-Date")).isEqualTo("today");
     }
 
     @Test
@@ -343,18 +343,19 @@ final class AwsMethodTest {
         String token = detailedToken("Action=GetRole&RoleName=my-role");
         respondWithCaller("arn:aws:sts::1234567890:assumed-role/my-role/session", "AROA:session");
         respondWithRole(ROLE, "OTHER");
-        assertThatThrownBy(() -> detailed().login(token)).hasMessage("unique id mismatch in login token");
+        assertThatThrownBy(() -> methodWithEntityDetails().login(token))
+                .hasMessage("unique id mismatch in login token");
 
         respondWithRole("arn:aws:iam::1234567890:role/else/my-role", "AROA");
-        assertThatThrownBy(() -> detailed().login(token))
+        assertThatThrownBy(() -> methodWithEntityDetails().login(token))
                 .hasMessage("IAM principal arn:aws:iam::1234567890:role/else/my-role is not trusted");
 
         aws.respond("/iam", 200, "text/xml", "<GetUserResponse/>");
-        assertThatThrownBy(() -> detailed().login(token))
+        assertThatThrownBy(() -> methodWithEntityDetails().login(token))
                 .hasMessage("error parsing IAM response: expected element type <GetRoleResponse> but have "
                         + "<GetUserResponse>");
         aws.respond("/iam", 200, "text/xml", "<GetRoleResponse/>");
-        assertThatThrownBy(() -> detailed().login(token))
+        assertThatThrownBy(() -> methodWithEntityDetails().login(token))
                 .hasMessage("error parsing IAM response: received 0 identities in GetRole response but expected 1");
     }
 
@@ -367,29 +368,31 @@ final class AwsMethodTest {
                 "Action=GetUser&RoleName=a&UserName=b"
             })
     void rejectsInconsistentEntityRequests(String body) {
-        assertThatThrownBy(() -> detailed().login(detailedToken(body)))
+        assertThatThrownBy(() -> methodWithEntityDetails().login(detailedToken(body)))
                 .hasMessage("iam_request_headers[\"X-Consul-IAM-GetEntity-Body\"] error: invalid request body \"" + body
                         + "\"");
-        assertThat(aws.requested()).isEmpty();
+        assertThat(aws.requests()).isEmpty();
     }
 
     @Test
     void requiresAnEntityRequestForDetails() {
-        assertThatThrownBy(() -> detailed().login(token("")))
+        assertThatThrownBy(() -> methodWithEntityDetails().login(token("")))
                 .hasMessage("missing header \"X-Consul-IAM-GetEntity-Method\"");
-        assertThatThrownBy(() -> detailed().login(token("'X-Consul-Iam-Getentity-Method':['POST','POST']")))
+        assertThatThrownBy(
+                        () -> methodWithEntityDetails().login(token("'X-Consul-Iam-Getentity-Method':['POST','POST']")))
                 .hasMessage("invalid value for header \"X-Consul-IAM-GetEntity-Method\" (expected 1 item)");
     }
 
     @Test
     void exposesFieldsToBindingRules() throws MethodException {
-        assertThat(method(Map.of()).blank().projected()).containsOnlyKeys("entity_name", "entity_id", "account_id");
-        assertThat(detailed().blank().projected())
+        assertThat(method(Map.of()).emptyIdentity().projected())
+                .containsOnlyKeys("entity_name", "entity_id", "account_id");
+        assertThat(methodWithEntityDetails().emptyIdentity().projected())
                 .containsOnlyKeys(
                         "entity_name", "entity_id", "account_id", "entity_path", "entity_tags.env", "entity_tags.none");
         assertThatCode(() -> Bindings.check(
                         new BindingRule("entity_path == x and entity_tags.env == y", "service", "x", null),
-                        method(Map.of()).blank(),
+                        method(Map.of()).emptyIdentity(),
                         new FewTemplates()))
                 .doesNotThrowAnyException();
     }

@@ -37,13 +37,13 @@ final class BindingsTest {
         Bindings.check(new BindingRule(selector, type, name, variable), BLANK, new FewTemplates());
     }
 
-    private static Grants granted(BindingRule... rules) throws MethodException {
+    private static Grants grantsFor(BindingRule... rules) throws MethodException {
         return Bindings.of(List.of(rules), ALICE, new FewTemplates());
     }
 
     @Test
     void grantsTheSameAsTheTranscript() throws MethodException {
-        Grants grants = granted(
+        Grants grants = grantsFor(
                 rule("value.team == red and ops in list.groups", "service", "svc-${value.user}"),
                 rule("", "role", "team-${value.team}"),
                 rule("value.env == \"prod\"", "node", "node-${value.user}"));
@@ -55,19 +55,20 @@ final class BindingsTest {
 
     @Test
     void grantsNothingWhenNoSelectorMatches() throws MethodException {
-        assertThat(granted(rule("value.team == blue", "service", "web"), rule("gone == x", "service", "web")))
+        assertThat(grantsFor(rule("value.team == blue", "service", "web"), rule("gone == x", "service", "web")))
                 .isEqualTo(new Grants(List.of(), List.of(), List.of(), List.of(), List.of()));
     }
 
     @Test
     void deduplicatesGrants() throws MethodException {
-        assertThat(granted(rule("", "policy", "a/b"), rule("", "policy", "a/b")).policies())
+        assertThat(grantsFor(rule("", "policy", "a/b"), rule("", "policy", "a/b"))
+                        .policies())
                 .containsExactly("a/b");
     }
 
     @Test
     void fillsTheVariableOfATemplatedPolicy() throws MethodException {
-        Grants grants = granted(
+        Grants grants = grantsFor(
                 new BindingRule("", "templated-policy", "builtin/service", "s-${value.user}"),
                 new BindingRule("", "templated-policy", "builtin/dns", null));
 

@@ -37,28 +37,30 @@ final class CredentialFuzzTest {
     }
 
     /** Runs an attempt that may fail, but only with a readable message. */
-    private static boolean succeeds(String given, Attempt attempt) {
+    private static boolean succeeds(String input, Attempt attempt) {
         try {
             attempt.run();
             return true;
         } catch (MethodException | IOException rejected) {
-            assertThat(rejected.getMessage()).as(given).isNotEmpty().doesNotContain("Exception");
+            assertThat(rejected.getMessage()).as(input).isNotEmpty().doesNotContain("Exception");
             return false;
         } catch (RuntimeException unexpected) {
-            return fail(given, unexpected);
+            return fail(input, unexpected);
         }
     }
 
-    private String mutated(String original) {
+    private String mutate(String original) {
         StringBuilder text = new StringBuilder(original);
         for (int count = 1 + random.nextInt(4); count > 0 && !text.isEmpty(); count--) {
-            int at = random.nextInt(text.length());
+            int position = random.nextInt(text.length());
             char character = CHARACTERS.charAt(random.nextInt(CHARACTERS.length()));
             switch (random.nextInt(4)) {
-                case 0 -> text.setCharAt(at, character);
-                case 1 -> text.insert(at, character);
-                case 2 -> text.delete(at, Math.min(text.length(), at + 1 + random.nextInt(5)));
-                default -> text.insert(at, text.substring(at, Math.min(text.length(), at + random.nextInt(20))));
+                case 0 -> text.setCharAt(position, character);
+                case 1 -> text.insert(position, character);
+                case 2 -> text.delete(position, Math.min(text.length(), position + 1 + random.nextInt(5)));
+                default ->
+                    text.insert(
+                            position, text.substring(position, Math.min(text.length(), position + random.nextInt(20))));
             }
         }
         return text.toString();
@@ -83,7 +85,7 @@ final class CredentialFuzzTest {
         assertThat(succeeds(token, () -> method.login(token))).isTrue();
 
         for (int round = 0; round < 2_000; round++) {
-            String other = mutated(token);
+            String other = mutate(token);
             if (succeeds(other, () -> method.login(other))) {
                 assertThat(other.replaceAll("\\s", "")).startsWith(signed + ".");
             }
@@ -95,7 +97,7 @@ final class CredentialFuzzTest {
         AuthMethod method = jwt();
         int accepted = 0;
         for (int round = 0; round < 1_000; round++) {
-            String claims = mutated(CLAIMS);
+            String claims = mutate(CLAIMS);
             accepted += succeeds(claims, () -> method.login(SIGNER.token(claims))) ? 1 : 0;
         }
         assertThat(accepted).isBetween(50, 950);
@@ -114,18 +116,19 @@ final class CredentialFuzzTest {
                 + inner
                 + "\"],\"X-Consul-Iam-Getentity-Body\":[\"Action=GetUser&UserName=x\"]}";
         for (int round = 0; round < 5_000; round++) {
-            boolean outside = round % 4 == 0;
+            boolean mutateEnvelope = round % 4 == 0;
             String token = "{\"iam_http_request_method\":\"POST\",\"iam_request_url\":\""
-                    + encoded("http://127.0.0.1/?a=b", outside) + "\",\"iam_request_headers\":\""
-                    + encoded(headers, outside)
-                    + "\",\"iam_request_body\":\"" + encoded("Action=GetCallerIdentity&Version=1", outside) + "\"}";
-            String given = outside ? mutated(token) : token;
-            assertThat(succeeds(given, () -> method.login(given))).isFalse();
+                    + encode("http://127.0.0.1/?a=b", mutateEnvelope) + "\",\"iam_request_headers\":\""
+                    + encode(headers, mutateEnvelope)
+                    + "\",\"iam_request_body\":\"" + encode("Action=GetCallerIdentity&Version=1", mutateEnvelope)
+                    + "\"}";
+            String input = mutateEnvelope ? mutate(token) : token;
+            assertThat(succeeds(input, () -> method.login(input))).isFalse();
         }
     }
 
-    private String encoded(String text, boolean asItIs) {
-        String chosen = asItIs || random.nextBoolean() ? text : mutated(text);
+    private String encode(String text, boolean unchanged) {
+        String chosen = unchanged || random.nextBoolean() ? text : mutate(text);
         return Base64.getEncoder().encodeToString(chosen.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -141,15 +144,15 @@ final class CredentialFuzzTest {
         String other = "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\nhello";
         String xml = "<a xmlns=\"urn:b\"><c>d</c><c/><!-- e --></a>";
         for (int round = 0; round < 1_000; round++) {
-            String set = mutated(keys);
-            succeeds(set, () -> TrustedKey.ofSet(set.getBytes(StandardCharsets.UTF_8)));
-            String message = mutated(round % 2 == 0 ? response : other);
+            String set = mutate(keys);
+            succeeds(set, () -> TrustedKey.parseJwks(set.getBytes(StandardCharsets.UTF_8)));
+            String message = mutate(round % 2 == 0 ? response : other);
             succeeds(
                     message,
                     () -> WebResponse.read(new ByteArrayInputStream(message.getBytes(StandardCharsets.UTF_8))));
-            String document = mutated(xml);
+            String document = mutate(xml);
             succeeds(document, () -> XmlElement.parse(document).text("c"));
-            String url = mutated("http://user@127.0.0.1:80/path?query=%20#fragment");
+            String url = mutate("http://user@127.0.0.1:80/path?query=%20#fragment");
             succeeds(url, () -> assertThat(Url.parse(url).port()).isNotNegative());
         }
     }
@@ -157,7 +160,7 @@ final class CredentialFuzzTest {
     @Test
     void readsAnyBindName() {
         for (int round = 0; round < 10_000; round++) {
-            String name = mutated("a-${value.user}-$${b}${ value.x }");
+            String name = mutate("a-${value.user}-$${b}${ value.x }");
             succeeds(name, () -> Interpolation.of(name, Map.of("value.user", "u", "value.x", "")));
         }
     }

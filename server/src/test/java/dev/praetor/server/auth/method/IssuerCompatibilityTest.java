@@ -10,7 +10,7 @@ import dev.praetor.base.time.ManualTimers;
 import dev.praetor.base.tls.EphemeralCa;
 import dev.praetor.base.tls.PemText;
 import dev.praetor.base.tls.SystemCas;
-import dev.praetor.server.auth.method.SmallServer.Given;
+import dev.praetor.server.auth.method.SmallServer.Response;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +63,7 @@ final class IssuerCompatibilityTest {
         assertThat(method.login(token).projected()).containsEntry("value.user", "alice");
     }
 
-    private AuthMethod discovered() throws MethodException {
+    private AuthMethod discoveryMethod() throws MethodException {
         server.respondJson(
                 "/.well-known/openid-configuration",
                 "{'issuer':'URL','jwks_uri':'URL/keys','id_token_signing_alg_values_supported':['ES256']}"
@@ -72,12 +72,12 @@ final class IssuerCompatibilityTest {
         return method("OIDCDiscoveryURL", server.url());
     }
 
-    private static Given gzipped(byte[] body) throws IOException {
+    private static Response gzipped(byte[] body) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {
             out.write(body);
         }
-        return new Given(200, Map.of("Content-Encoding", "gzip"), bytes.toByteArray());
+        return new Response(200, Map.of("Content-Encoding", "gzip"), bytes.toByteArray());
     }
 
     @Test
@@ -85,16 +85,16 @@ final class IssuerCompatibilityTest {
         server.respond(
                 "/keys",
                 request -> request.headers().getFirst("Accept").contains("*/*")
-                        ? new Given(200, Map.of("Content-Type", "application/jwk-set+json"), KEYS)
-                        : new Given(406, Map.of(), ""));
+                        ? new Response(200, Map.of("Content-Type", "application/jwk-set+json"), KEYS)
+                        : new Response(406, Map.of(), ""));
 
         assertLogsIn(method("JWKSURL", server.url() + "/keys"), TOKEN);
     }
 
     @Test
     void followsRelativeRedirects() throws MethodException {
-        server.respond("/a/b/old", new Given(302, Map.of("Location", "new"), ""));
-        server.respond("/a/b/new", new Given(308, Map.of("Location", "../../keys"), ""));
+        server.respond("/a/b/old", new Response(302, Map.of("Location", "new"), ""));
+        server.respond("/a/b/new", new Response(308, Map.of("Location", "../../keys"), ""));
 
         assertLogsIn(method("JWKSURL", server.url() + "/a/b/old"), TOKEN);
     }
@@ -116,7 +116,7 @@ final class IssuerCompatibilityTest {
         server.respond("/keys", gzipped((largest + " ").getBytes(UTF_8)));
         assertThatThrownBy(() -> method("JWKSURL", url)).hasMessageEndingWith("more than 1048576 bytes");
 
-        server.respond("/keys", new Given(200, Map.of("Content-Encoding", "gzip"), KEYS));
+        server.respond("/keys", new Response(200, Map.of("Content-Encoding", "gzip"), KEYS));
         assertThatThrownBy(() -> method("JWKSURL", url)).hasMessageEndingWith("gzip: invalid response body");
     }
 
@@ -132,16 +132,16 @@ final class IssuerCompatibilityTest {
     void sendsThePasswordOfTheUrlOnlyToItsOrigin() throws Exception {
         try (SmallServer other = SmallServer.start()) {
             other.respondJson("/keys", KEYS);
-            server.respond("/first", new Given(302, Map.of("Location", server.url() + "/second"), ""));
-            server.respond("/second", new Given(302, Map.of("Location", other.url() + "/keys"), ""));
+            server.respond("/first", new Response(302, Map.of("Location", server.url() + "/second"), ""));
+            server.respond("/second", new Response(302, Map.of("Location", other.url() + "/keys"), ""));
 
             assertLogsIn(method("JWKSURL", server.url().replace("//", "//u:p%2F+ä@") + "/first"), TOKEN);
 
             String basic = "Basic " + Base64.getEncoder().encodeToString("u:p/+ä".getBytes(UTF_8));
-            assertThat(server.requested())
+            assertThat(server.requests())
                     .extracting(request -> request.headers().getFirst("Authorization"))
                     .containsExactly(basic, basic);
-            assertThat(other.requested().getFirst().headers().containsKey("Authorization"))
+            assertThat(other.requests().getFirst().headers().containsKey("Authorization"))
                     .isFalse();
         }
     }
@@ -158,8 +158,8 @@ final class IssuerCompatibilityTest {
                 "u:secret@HOST/keys",
                 "http://u:secret@HOST"
             })
-    void showsNoPasswordInErrors(String template) throws MethodException {
-        discovered();
+    void redactsPasswordsInErrors(String template) throws MethodException {
+        discoveryMethod();
         String url = template.replace("HOST", server.url().substring("http://".length()));
 
         for (String setting : List.of("JWKSURL", "OIDCDiscoveryURL")) {
@@ -172,10 +172,10 @@ final class IssuerCompatibilityTest {
     @ParameterizedTest
     @ValueSource(strings = {"SSL_CERT_FILE", "SSL_CERT_DIR"})
     void trustsTheSystemCas(String variable, @TempDir Path directory) throws Exception {
-        EphemeralCa authority = new EphemeralCa("system");
-        Path file = Files.writeString(directory.resolve("ca.pem"), PemText.of(authority.certificate()));
+        EphemeralCa ca = new EphemeralCa("system");
+        Path file = Files.writeString(directory.resolve("ca.pem"), PemText.of(ca.certificate()));
         environment.put(variable, variable.endsWith("FILE") ? file.toString() : "/missing:" + directory);
-        try (SmallServer secure = SmallServer.start(authority)) {
+        try (SmallServer secure = SmallServer.start(ca)) {
             secure.respondJson("/keys", KEYS);
 
             assertLogsIn(method("JWKSURL", secure.url() + "/keys"), TOKEN);
@@ -195,7 +195,7 @@ final class IssuerCompatibilityTest {
 
     @Test
     void readsIdTokensLenientlyButStillChecksTheirTimes() throws MethodException {
-        AuthMethod method = discovered();
+        AuthMethod method = discoveryMethod();
         String start = "{'sub':'alice','jti':5,'aud':null,'iss':'" + server.url() + "','exp':";
 
         assertLogsIn(method, SIGNER.token(start + "'" + TOMORROW + "'}"));
@@ -219,7 +219,7 @@ final class IssuerCompatibilityTest {
     @ParameterizedTest
     @CsvSource({"public, 300", "'public, Max-Age=60', 60", "max-age=0, 1", "no-store, 1", "max-age=99999999999, 3600"})
     void stopsTrustingAWithdrawnKeyWhenTheCacheExpires(String cacheControl, int seconds) throws MethodException {
-        server.respond("/keys", new Given(200, Map.of("Cache-Control", cacheControl), KEYS));
+        server.respond("/keys", new Response(200, Map.of("Cache-Control", cacheControl), KEYS));
         AuthMethod method = method("JWKSURL", server.url() + "/keys");
         server.respondJson("/keys", "{\"keys\":[]}");
 
@@ -237,7 +237,7 @@ final class IssuerCompatibilityTest {
 
         assertLogsIn(method, TOKEN);
         assertLogsIn(method, TOKEN);
-        assertThat(server.requested()).hasSize(2);
+        assertThat(server.requests()).hasSize(2);
 
         server.respondJson("/keys", "{\"keys\":[]}");
         clock.advance(Duration.ofSeconds(30));

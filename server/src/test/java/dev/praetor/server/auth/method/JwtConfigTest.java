@@ -63,8 +63,8 @@ final class JwtConfigTest {
                 "{'JWTValidationPubKeys':[@key],'ListClaimMappings':{'a':'n','b':'n'}} | ListClaimMappings contains"
                         + " multiple mappings for key \"n\"",
             })
-    void rejectsInconsistentSettings(String config, String text) {
-        assertThatThrownBy(() -> create(config)).hasMessage(text);
+    void rejectsInconsistentSettings(String config, String message) {
+        assertThatThrownBy(() -> create(config)).hasMessage(message);
     }
 
     @ParameterizedTest
@@ -86,9 +86,9 @@ final class JwtConfigTest {
                 "'ClockSkewLeeway':[1]     | 'ClockSkewLeeway' expected type 'time.Duration', got unconvertible type"
                         + " '[]interface {}', value: '[1]'",
             })
-    void reportsTypeErrors(String field, String text) {
+    void reportsTypeErrors(String field, String message) {
         assertThatThrownBy(() -> create("{'JWTValidationPubKeys':[@key]," + field + "}"))
-                .hasMessage("error decoding config: 1 error(s) decoding:\n\n* " + text);
+                .hasMessage("error decoding config: 1 error(s) decoding:\n\n* " + message);
     }
 
     @Test
@@ -103,15 +103,15 @@ final class JwtConfigTest {
 
     @Test
     void rejectsMalformedKeys() {
-        String where = "error parsing public key JWTValidationPubKeys[1]: ";
+        String prefix = "error parsing public key JWTValidationPubKeys[1]: ";
         assertThatThrownBy(() -> create("{'JWTValidationPubKeys':[@key,'zzz']}"))
-                .hasMessage(where + "data does not contain any valid RSA, ECDSA, or ED25519 public keys");
+                .hasMessage(prefix + "data does not contain any valid RSA, ECDSA, or ED25519 public keys");
         assertThatThrownBy(() -> create("{'JWTValidationPubKeys':[@key,'-----BEGIN PUBLIC KEY-----\\nAAAA\\n"
                         + "-----END PUBLIC KEY-----\\n']}"))
-                .hasMessage(where + "x509: malformed certificate");
+                .hasMessage(prefix + "x509: malformed certificate");
         assertThatThrownBy(() -> create("{'JWTValidationPubKeys':[@key,'-----BEGIN PUBLIC KEY-----\\nMAMCAQE=\\n"
                         + "-----END PUBLIC KEY-----\\n']}"))
-                .hasMessage(where + "x509: malformed tbs certificate");
+                .hasMessage(prefix + "x509: malformed tbs certificate");
     }
 
     @Test

@@ -23,10 +23,10 @@ final class JwtMethodTest {
 
     private static final long NOW = TestTools.NOW;
     private static final Signer SIGNER = Signer.of("RS256");
-    private static final Signer STRANGER = Signer.of("RS256");
+    private static final Signer UNTRUSTED_SIGNER = Signer.of("RS256");
 
-    private static AuthMethod method(Map<String, @Nullable Object> more) throws MethodException {
-        Map<String, @Nullable Object> config = new HashMap<>(more);
+    private static AuthMethod method(Map<String, @Nullable Object> extraConfig) throws MethodException {
+        Map<String, @Nullable Object> config = new HashMap<>(extraConfig);
         config.putIfAbsent("JWTValidationPubKeys", List.of(SIGNER.pem()));
         return AuthMethods.of("jwt", config, TestTools.create());
     }
@@ -53,11 +53,11 @@ final class JwtMethodTest {
 
         assertThat(lines).hasSizeGreaterThan(8);
         for (String line : lines) {
-            String[] tokenAndText = line.split(" \\| ?", 2);
-            if (tokenAndText[1].isEmpty()) {
-                assertThat(method.login(tokenAndText[0]).projected()).containsEntry("value.env", "prod");
+            String[] tokenAndError = line.split(" \\| ?", 2);
+            if (tokenAndError[1].isEmpty()) {
+                assertThat(method.login(tokenAndError[0]).projected()).containsEntry("value.env", "prod");
             } else {
-                assertThatThrownBy(() -> method.login(tokenAndText[0])).hasMessage(tokenAndText[1]);
+                assertThatThrownBy(() -> method.login(tokenAndError[0])).hasMessage(tokenAndError[1]);
             }
         }
         assertThat(method.login(lines.getFirst().replaceFirst(" .*", "")))
@@ -73,13 +73,13 @@ final class JwtMethodTest {
     void verifiesEveryPublicKeyAlgorithm(String algorithm) throws MethodException {
         boolean rsa = !algorithm.startsWith("E");
         Signer signer = rsa ? new Signer(algorithm, SIGNER.keys()) : Signer.of(algorithm);
-        Signer stranger = rsa ? new Signer(algorithm, STRANGER.keys()) : Signer.of(algorithm);
+        Signer untrusted = rsa ? new Signer(algorithm, UNTRUSTED_SIGNER.keys()) : Signer.of(algorithm);
         AuthMethod method =
                 method(Map.of("JWTValidationPubKeys", List.of(Signer.of("ES256").pem(), signer.pem())));
 
         assertThatCode(() -> method.login(signer.token("{'exp':" + (NOW + 10) + "}")))
                 .doesNotThrowAnyException();
-        assertThatThrownBy(() -> method.login(stranger.token("{'exp':" + (NOW + 10) + "}")))
+        assertThatThrownBy(() -> method.login(untrusted.token("{'exp':" + (NOW + 10) + "}")))
                 .hasMessage("no known key successfully validated the token signature");
     }
 
@@ -211,7 +211,7 @@ final class JwtMethodTest {
         assertThat(method.login(token("{'exp':NOW,'g':'one'}")))
                 .isEqualTo(new Identity(
                         Map.of("value", Map.of(), "list", Map.of("g", List.of("one"))), Map.of("value.n", "")));
-        assertThat(method.blank())
+        assertThat(method.emptyIdentity())
                 .isEqualTo(new Identity(
                         Map.of("value", Map.of("n", ""), "list", Map.of("g", List.of())), Map.of("value.n", "")));
     }

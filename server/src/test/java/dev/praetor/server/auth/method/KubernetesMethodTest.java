@@ -20,16 +20,16 @@ final class KubernetesMethodTest {
 
     private static final String REVIEWS = "/apis/authentication.k8s.io/v1/tokenreviews";
     private static final String ACCOUNT = "/api/v1/namespaces/default/serviceaccounts/demo";
-    private static final EphemeralCa AUTHORITY = new EphemeralCa("kubernetes");
+    private static final EphemeralCa CA = new EphemeralCa("kubernetes");
     private static final Signer SIGNER = Signer.of("ES256");
-    private static final String OURS = SIGNER.token("{'sub':'consul'}");
+    private static final String REVIEWER_TOKEN = SIGNER.token("{'sub':'consul'}");
     private static final String TOKEN = SIGNER.token("{'sub':'demo'}");
 
     private SmallServer server;
 
     @BeforeEach
     void start() throws Exception {
-        server = SmallServer.start(AUTHORITY);
+        server = SmallServer.start(CA);
         review("'authenticated':true,'user':{'username':'system:serviceaccount:default:demo','uid':'u-1'}");
         account("");
     }
@@ -57,7 +57,8 @@ final class KubernetesMethodTest {
     }
 
     private static AuthMethod method(String host) throws MethodException {
-        return method(Map.of("Host", host, "CACert", PemText.of(AUTHORITY.certificate()), "ServiceAccountJWT", OURS));
+        return method(
+                Map.of("Host", host, "CACert", PemText.of(CA.certificate()), "ServiceAccountJWT", REVIEWER_TOKEN));
     }
 
     private static AuthMethod method(Map<String, @Nullable Object> config) throws MethodException {
@@ -75,11 +76,11 @@ final class KubernetesMethodTest {
                                 "serviceaccount.namespace", "default",
                                 "serviceaccount.name", "demo",
                                 "serviceaccount.uid", "u-1")));
-        assertThat(server.requested()).extracting(SmallServer.Received::path).containsExactly(REVIEWS, ACCOUNT);
-        assertThat(server.requested())
-                .allSatisfy(requested -> assertThat(requested.headers().getFirst("Authorization"))
-                        .isEqualTo("Bearer " + OURS));
-        assertThat(server.requested().getFirst().body())
+        assertThat(server.requests()).extracting(SmallServer.Received::path).containsExactly(REVIEWS, ACCOUNT);
+        assertThat(server.requests())
+                .allSatisfy(request ->
+                        assertThat(request.headers().getFirst("Authorization")).isEqualTo("Bearer " + REVIEWER_TOKEN));
+        assertThat(server.requests().getFirst().body())
                 .isEqualTo(
                         "{\"kind\":\"TokenReview\",\"apiVersion\":\"authentication.k8s.io/v1\",\"spec\":{\"token\":\""
                                 + TOKEN + "\"}}");
@@ -107,7 +108,7 @@ final class KubernetesMethodTest {
         assertThatThrownBy(() -> method(server.url() + "/base/x/").login(TOKEN))
                 .hasMessage(
                         "the server could not find the requested resource (post tokenreviews.authentication.k8s.io)");
-        assertThat(server.requested()).extracting(SmallServer.Received::path).containsExactly("/base/x" + REVIEWS);
+        assertThat(server.requests()).extracting(SmallServer.Received::path).containsExactly("/base/x" + REVIEWS);
     }
 
     @ParameterizedTest
@@ -122,10 +123,10 @@ final class KubernetesMethodTest {
                 "'authenticated':true,'user':{'username':'bob'} | unexpected username format",
                 "'authenticated':true,'user':{'username':'a:b:c:d'} | username returned is not a service account",
             })
-    void rejectsTokensWithoutAServiceAccount(String status, String text) {
+    void rejectsTokensWithoutAServiceAccount(String status, String message) {
         review(status);
 
-        assertThatThrownBy(() -> method(server.url()).login(TOKEN)).hasMessage("lookup failed: " + text);
+        assertThatThrownBy(() -> method(server.url()).login(TOKEN)).hasMessage("lookup failed: " + message);
     }
 
     @ParameterizedTest
@@ -139,11 +140,11 @@ final class KubernetesMethodTest {
                 "x:d?e     | invalid resource name \"d?e\": [may not contain '?']",
                 ":         | resource name may not be empty",
             })
-    void rejectsPathTraversalInNames(String name, String text) {
+    void rejectsPathTraversalInNames(String name, String message) {
         review("'authenticated':true,'user':{'username':'system:serviceaccount:" + name + "'}");
 
-        assertThatThrownBy(() -> method(server.url()).login(TOKEN)).hasMessage("annotation lookup failed: " + text);
-        assertThat(server.requested()).hasSize(1);
+        assertThatThrownBy(() -> method(server.url()).login(TOKEN)).hasMessage("annotation lookup failed: " + message);
+        assertThat(server.requests()).hasSize(1);
     }
 
     @ParameterizedTest
@@ -163,10 +164,10 @@ final class KubernetesMethodTest {
                 "200 | x | couldn't get version/kind; json parse error: invalid character 'x' looking for beginning of"
                         + " value",
             })
-    void reportsApiServerErrors(int code, String body, String text) {
+    void reportsApiServerErrors(int code, String body, String message) {
         server.respond(REVIEWS, code, "application/json", body.replace('\'', '"'));
 
-        assertThatThrownBy(() -> method(server.url()).login(TOKEN)).hasMessage(text);
+        assertThatThrownBy(() -> method(server.url()).login(TOKEN)).hasMessage(message);
     }
 
     @Test
@@ -188,7 +189,7 @@ final class KubernetesMethodTest {
                     .hasMessageStartingWith(
                             "Post \"" + other.url() + REVIEWS + "\": tls: failed to verify certificate: "
                                     + "x509: certificate signed by unknown authority");
-            assertThat(other.requested()).isEmpty();
+            assertThat(other.requests()).isEmpty();
         }
     }
 
@@ -197,7 +198,7 @@ final class KubernetesMethodTest {
         assertThatThrownBy(() -> method(server.url()).login("x"))
                 .hasMessage("failed to parse and validate JWT: "
                         + "go-jose/go-jose: compact JWS format must have three parts");
-        assertThat(server.requested()).isEmpty();
+        assertThat(server.requests()).isEmpty();
     }
 
     @Test
@@ -213,7 +214,7 @@ final class KubernetesMethodTest {
         config.put("CACert", "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n");
         assertThatThrownBy(() -> method(config))
                 .hasMessage("error parsing kubernetes ca cert: x509: malformed certificate");
-        config.put("CACert", PemText.of(AUTHORITY.certificate()));
+        config.put("CACert", PemText.of(CA.certificate()));
         assertThatThrownBy(() -> method(config)).hasMessage("Config.ServiceAccountJWT is required");
         config.put("ServiceAccountJWT", "x");
         assertThatThrownBy(() -> method(config))
@@ -225,7 +226,7 @@ final class KubernetesMethodTest {
 
     @Test
     void exposesFieldsToBindingRules() throws MethodException {
-        Identity blank = method(server.url()).blank();
+        Identity blank = method(server.url()).emptyIdentity();
 
         assertThatCode(() -> Bindings.check(
                         new BindingRule(

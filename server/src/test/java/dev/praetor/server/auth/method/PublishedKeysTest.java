@@ -35,7 +35,8 @@ final class PublishedKeysTest {
     void publishKeys() throws Exception {
         server = SmallServer.start();
         publish(FIRST.jwk("first"));
-        describe("{'issuer':'URL','jwks_uri':'URL/jwks','id_token_signing_alg_values_supported':['ES256','HS256']}");
+        publishDiscovery(
+                "{'issuer':'URL','jwks_uri':'URL/jwks','id_token_signing_alg_values_supported':['ES256','HS256']}");
     }
 
     @AfterEach
@@ -47,11 +48,11 @@ final class PublishedKeysTest {
         server.respondJson(KEYS, "{\"keys\":[" + String.join(",", keys) + "]}");
     }
 
-    private void describe(String document) {
+    private void publishDiscovery(String document) {
         server.respondJson(DOCUMENT, document.replace("URL", server.url()).replace('\'', '"'));
     }
 
-    private AuthMethod published() throws MethodException {
+    private AuthMethod jwksMethod() throws MethodException {
         return method(Map.of("JWKSURL", server.url() + KEYS));
     }
 
@@ -59,31 +60,31 @@ final class PublishedKeysTest {
         return AuthMethods.of("jwt", config, TestTools.create());
     }
 
-    private AuthMethod discovered(Map<String, @Nullable Object> more) throws MethodException {
-        Map<String, @Nullable Object> config = new HashMap<>(more);
+    private AuthMethod discoveryMethod(Map<String, @Nullable Object> extra) throws MethodException {
+        Map<String, @Nullable Object> config = new HashMap<>(extra);
         config.put("OIDCDiscoveryURL", server.url());
         return method(config);
     }
 
-    private String claims(String more) {
-        return "{'iss':'" + server.url() + "'" + more + "}";
+    private String claims(String extra) {
+        return "{'iss':'" + server.url() + "'" + extra + "}";
     }
 
     @Test
     void refetchesKeysOnlyWhenNoCachedKeyMatches() throws MethodException {
-        AuthMethod method = published();
+        AuthMethod method = jwksMethod();
         String good = FIRST.token("{'exp':" + NOW + "}", "first");
         method.login(good);
         method.login(FIRST.token("{'exp':" + NOW + "}"));
-        assertThat(server.requested()).hasSize(1);
+        assertThat(server.requests()).hasSize(1);
 
         publish(FIRST.jwk("first"), SECOND.jwk("second"));
         method.login(SECOND.token("{'exp':" + NOW + "}", "second"));
-        assertThat(server.requested()).hasSize(2);
+        assertThat(server.requests()).hasSize(2);
 
         assertThatThrownBy(() -> method.login(FIRST.token("{'exp':" + NOW + "}", "third")))
                 .hasMessage("error verifying token: failed to verify id token signature");
-        assertThat(server.requested()).hasSize(3);
+        assertThat(server.requests()).hasSize(3);
 
         server.respond(KEYS, 500, "", "down");
         assertThatCode(() -> method.login(good)).doesNotThrowAnyException();
@@ -97,14 +98,14 @@ final class PublishedKeysTest {
     void skipsUnsupportedKeys() throws MethodException {
         publish("{\"kty\":\"XX\"}", "5", "{\"kty\":\"RSA\"}", "{\"kty\":\"oct\",\"k\":\"AA\"}", FIRST.jwk("first"));
 
-        assertThatCode(() -> published().login(FIRST.token("{'exp':" + NOW + "}", "first")))
+        assertThatCode(() -> jwksMethod().login(FIRST.token("{'exp':" + NOW + "}", "first")))
                 .doesNotThrowAnyException();
     }
 
     @Test
     void followsRedirectsToKeys() throws MethodException {
-        server.respond("/old", new SmallServer.Given(302, Map.of("Location", KEYS), ""));
-        server.respond("/loop", new SmallServer.Given(302, Map.of("Location", "/loop"), ""));
+        server.respond("/old", new SmallServer.Response(302, Map.of("Location", KEYS), ""));
+        server.respond("/loop", new SmallServer.Response(302, Map.of("Location", "/loop"), ""));
 
         assertThatCode(() -> method(Map.of("JWKSURL", server.url() + "/old"))).doesNotThrowAnyException();
         assertThatThrownBy(() -> method(Map.of("JWKSURL", server.url() + "/loop")))
@@ -113,20 +114,20 @@ final class PublishedKeysTest {
 
     @Test
     void rejectsInvalidKeySets() {
-        String begin = "error checking JWKSURL: fetching keys oidc: ";
+        String prefix = "error checking JWKSURL: fetching keys oidc: ";
         assertThatThrownBy(() -> method(Map.of("JWKSURL", server.url() + "/x")))
-                .hasMessage(begin + "get keys failed: 404 Not Found nothing here");
+                .hasMessage(prefix + "get keys failed: 404 Not Found nothing here");
         assertThatThrownBy(() -> method(Map.of("JWKSURL", "xx")))
-                .hasMessage(begin + "get keys failed Get \"xx\": unsupported protocol scheme \"\"");
+                .hasMessage(prefix + "get keys failed Get \"xx\": unsupported protocol scheme \"\"");
         server.respond(KEYS, 200, "text/plain", "x");
-        assertThatThrownBy(this::published)
+        assertThatThrownBy(this::jwksMethod)
                 .hasMessage(
-                        begin + "failed to decode keys: expected Content-Type = application/json, got \"text/plain\": "
+                        prefix + "failed to decode keys: expected Content-Type = application/json, got \"text/plain\": "
                                 + "invalid character 'x' looking for beginning of value x");
         server.respondJson(KEYS, "[]");
-        assertThatThrownBy(this::published)
+        assertThatThrownBy(this::jwksMethod)
                 .hasMessage(
-                        begin + "failed to decode keys: got Content-Type = application/json, but could not unmarshal "
+                        prefix + "failed to decode keys: got Content-Type = application/json, but could not unmarshal "
                                 + "as JSON: json: cannot unmarshal array into Go value of type jose.JSONWebKeySet []");
     }
 
@@ -145,11 +146,11 @@ final class PublishedKeysTest {
 
     @Test
     void trustsTheConfiguredCa() throws Exception {
-        EphemeralCa authority = new EphemeralCa("authority");
-        try (SmallServer secure = SmallServer.start(authority)) {
+        EphemeralCa ca = new EphemeralCa("authority");
+        try (SmallServer secure = SmallServer.start(ca)) {
             secure.respondJson(KEYS, "{\"keys\":[" + FIRST.jwk("first") + "]}");
             String url = secure.url() + KEYS;
-            AuthMethod method = method(Map.of("JWKSURL", url, "JWKSCACert", PemText.of(authority.certificate())));
+            AuthMethod method = method(Map.of("JWKSURL", url, "JWKSCACert", PemText.of(ca.certificate())));
 
             assertThatCode(() -> method.login(FIRST.token("{'exp':" + NOW + "}")))
                     .doesNotThrowAnyException();
@@ -178,19 +179,19 @@ final class PublishedKeysTest {
                 "{'exp':5}              | error validating claims: go-jose/go-jose/jwt: validation failed, token is"
                         + " expired (exp)",
             })
-    void rejectsInvalidClaimsWithConsulsMessages(String claims, String text) throws MethodException {
-        assertThatThrownBy(() -> published().login(FIRST.token(claims))).hasMessage(text);
+    void rejectsInvalidClaimsWithConsulsMessages(String claims, String message) throws MethodException {
+        assertThatThrownBy(() -> jwksMethod().login(FIRST.token(claims))).hasMessage(message);
     }
 
     @Test
     void runsDiscoveryOnce() throws MethodException {
-        AuthMethod method = discovered(Map.of("ClaimMappings", Map.of("sub", "user")));
+        AuthMethod method = discoveryMethod(Map.of("ClaimMappings", Map.of("sub", "user")));
         String token = FIRST.token(claims(",'sub':'alice','aud':'anyone','exp':" + NOW), "first");
 
         assertThat(method.login(token).projected()).isEqualTo(Map.of("value.user", "alice"));
         method.login(token);
 
-        assertThat(server.requested()).extracting(SmallServer.Received::path).containsExactly(DOCUMENT, KEYS);
+        assertThat(server.requests()).extracting(SmallServer.Received::path).containsExactly(DOCUMENT, KEYS);
     }
 
     @ParameterizedTest
@@ -206,16 +207,16 @@ final class PublishedKeysTest {
                 "[]                 | oidc: failed to unmarshal claims: json: cannot unmarshal array into Go value of"
                         + " type oidc.idToken",
             })
-    void rejectsWrongIssuerAndValidityPeriod(String claims, String text) throws MethodException {
-        AuthMethod method = discovered(Map.of());
+    void rejectsWrongIssuerAndValidityPeriod(String claims, String message) throws MethodException {
+        AuthMethod method = discoveryMethod(Map.of());
 
         assertThatThrownBy(() -> method.login(FIRST.token(claims.replace("URL", server.url()))))
-                .hasMessage("error validating signature: " + text.replace("URL", server.url()));
+                .hasMessage("error validating signature: " + message.replace("URL", server.url()));
     }
 
     @Test
     void rejectsWrongSignatureAndAudience() throws MethodException {
-        AuthMethod method = discovered(Map.of("BoundAudiences", List.of("us")));
+        AuthMethod method = discoveryMethod(Map.of("BoundAudiences", List.of("us")));
         String claims = claims(",'exp':" + (NOW + 9) + ",'nbf':" + (NOW + 300));
 
         assertThatThrownBy(() -> method.login("x"))
@@ -233,7 +234,7 @@ final class PublishedKeysTest {
 
     @Test
     void enforcesConfiguredAlgorithms() throws MethodException {
-        AuthMethod method = discovered(Map.of("JWTSupportedAlgs", List.of("RS512")));
+        AuthMethod method = discoveryMethod(Map.of("JWTSupportedAlgs", List.of("RS512")));
 
         assertThatThrownBy(() -> method.login(FIRST.token(claims(",'exp':" + NOW))))
                 .hasMessageEndingWith("expected [\"RS512\"] got \"ES256\"");
@@ -241,23 +242,23 @@ final class PublishedKeysTest {
 
     @Test
     void reportsDiscoveryFailures() {
-        String begin = "error checking OIDCDiscoveryURL: ";
-        describe("{'issuer':'other'}");
-        assertThatThrownBy(() -> discovered(Map.of()))
-                .hasMessage(begin + "oidc: issuer did not match the issuer returned by provider, expected \""
+        String prefix = "error checking OIDCDiscoveryURL: ";
+        publishDiscovery("{'issuer':'other'}");
+        assertThatThrownBy(() -> discoveryMethod(Map.of()))
+                .hasMessage(prefix + "oidc: issuer did not match the issuer returned by provider, expected \""
                         + server.url() + "\" got \"other\"");
-        describe("{'issuer':5}");
-        assertThatThrownBy(() -> discovered(Map.of()))
-                .hasMessage(begin + "oidc: failed to decode provider discovery object: got Content-Type = "
+        publishDiscovery("{'issuer':5}");
+        assertThatThrownBy(() -> discoveryMethod(Map.of()))
+                .hasMessage(prefix + "oidc: failed to decode provider discovery object: got Content-Type = "
                         + "application/json, but could not unmarshal as JSON: json: cannot unmarshal number into Go "
                         + "struct field providerJSON.issuer of type string");
         server.respond(DOCUMENT, 200, "text/html", "<html>");
-        assertThatThrownBy(() -> discovered(Map.of()))
-                .hasMessage(begin + "oidc: failed to decode provider discovery object: expected Content-Type = "
+        assertThatThrownBy(() -> discoveryMethod(Map.of()))
+                .hasMessage(prefix + "oidc: failed to decode provider discovery object: expected Content-Type = "
                         + "application/json, got \"text/html\": invalid character '<' looking for beginning of value");
         server.respond(DOCUMENT, 503, "", "busy");
-        assertThatThrownBy(() -> discovered(Map.of())).hasMessage(begin + "503 Service Unavailable: busy");
+        assertThatThrownBy(() -> discoveryMethod(Map.of())).hasMessage(prefix + "503 Service Unavailable: busy");
         assertThatThrownBy(() -> method(Map.of("OIDCDiscoveryURL", "xx")))
-                .hasMessage(begin + "Get \"xx/.well-known/openid-configuration\": unsupported protocol scheme \"\"");
+                .hasMessage(prefix + "Get \"xx/.well-known/openid-configuration\": unsupported protocol scheme \"\"");
     }
 }

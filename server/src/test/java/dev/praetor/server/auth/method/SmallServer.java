@@ -25,16 +25,16 @@ final class SmallServer implements AutoCloseable {
     record Received(String method, String path, Headers headers, String body) {}
 
     /** A canned response. */
-    record Given(int code, Map<String, String> headers, byte[] body) {
+    record Response(int code, Map<String, String> headers, byte[] body) {
 
-        Given(int code, Map<String, String> headers, String body) {
+        Response(int code, Map<String, String> headers, String body) {
             this(code, headers, body.getBytes(StandardCharsets.UTF_8));
         }
     }
 
     private final HttpServer server;
-    private final Map<String, Function<Received, Given>> responses = new ConcurrentHashMap<>();
-    private final List<Received> requested = new CopyOnWriteArrayList<>();
+    private final Map<String, Function<Received, Response>> responses = new ConcurrentHashMap<>();
+    private final List<Received> requests = new CopyOnWriteArrayList<>();
 
     private SmallServer(HttpServer server) {
         this.server = server;
@@ -47,10 +47,10 @@ final class SmallServer implements AutoCloseable {
     }
 
     /** Starts an HTTPS server with a certificate from the given CA. */
-    static SmallServer start(EphemeralCa authority) throws IOException, TlsException {
+    static SmallServer start(EphemeralCa ca) throws IOException, TlsException {
         HttpsServer server = HttpsServer.create(address(), 0);
         server.setHttpsConfigurator(
-                new HttpsConfigurator(TlsContexts.of(authority.issue("small server", "127.0.0.1"), List.of())));
+                new HttpsConfigurator(TlsContexts.of(ca.issue("small server", "127.0.0.1"), List.of())));
         return new SmallServer(server);
     }
 
@@ -65,14 +65,14 @@ final class SmallServer implements AutoCloseable {
 
     /** Sets the response for a path. Other paths return 404. */
     void respond(String path, int code, String type, String body) {
-        respond(path, new Given(code, type.isEmpty() ? Map.of() : Map.of("Content-Type", type), body));
+        respond(path, new Response(code, type.isEmpty() ? Map.of() : Map.of("Content-Type", type), body));
     }
 
-    void respond(String path, Given given) {
-        respond(path, request -> given);
+    void respond(String path, Response response) {
+        respond(path, request -> response);
     }
 
-    void respond(String path, Function<Received, Given> handler) {
+    void respond(String path, Function<Received, Response> handler) {
         responses.put(path, handler);
     }
 
@@ -80,8 +80,8 @@ final class SmallServer implements AutoCloseable {
         respond(path, 200, "application/json", body);
     }
 
-    List<Received> requested() {
-        return requested;
+    List<Received> requests() {
+        return requests;
     }
 
     private void respond(HttpExchange exchange) throws IOException {
@@ -89,13 +89,13 @@ final class SmallServer implements AutoCloseable {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             String path = exchange.getRequestURI().toString();
             Received request = new Received(exchange.getRequestMethod(), path, exchange.getRequestHeaders(), body);
-            requested.add(request);
-            Given given = responses
-                    .getOrDefault(path, unknown -> new Given(404, Map.of(), "nothing here"))
+            requests.add(request);
+            Response response = responses
+                    .getOrDefault(path, unknown -> new Response(404, Map.of(), "nothing here"))
                     .apply(request);
-            given.headers().forEach(exchange.getResponseHeaders()::set);
-            byte[] bytes = given.body();
-            exchange.sendResponseHeaders(given.code(), bytes.length == 0 ? -1 : bytes.length);
+            response.headers().forEach(exchange.getResponseHeaders()::set);
+            byte[] bytes = response.body();
+            exchange.sendResponseHeaders(response.code(), bytes.length == 0 ? -1 : bytes.length);
             exchange.getResponseBody().write(bytes);
         }
     }

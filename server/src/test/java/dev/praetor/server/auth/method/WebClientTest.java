@@ -53,7 +53,7 @@ final class WebClientTest {
             try (Socket socket = listener.accept()) {
                 readHead(socket);
                 socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
-            } catch (IOException removed) {
+            } catch (IOException disconnected) {
                 // The client closed the connection.
             }
         });
@@ -119,7 +119,7 @@ final class WebClientTest {
         });
         try (Socket silent = listener.accept()) {
             readHead(silent);
-            timers.advance(WebClient.TIME);
+            timers.advance(WebClient.TIMEOUT);
 
             assertThat(outcome.join()).hasMessage("Get \"" + url() + "\": no response within 30s");
         }

@@ -87,18 +87,18 @@ final class FakeAclServer implements Router {
                 if (token == null) {
                     yield Reply.failed(new RpcException("rpc error making call: ACL not found"));
                 }
-                if (!own(token).containsAll(Objects.requireNonNull(read.policyIds()))) {
+                if (!policyIdsOf(token).containsAll(Objects.requireNonNull(read.policyIds()))) {
                     yield Reply.failed(new RpcException("rpc error making call: Permission denied"));
                 }
-                yield responded(new ACLPolicyBatchResponse(of(read.policyIds(), policies), QueryMetaCodec.ZERO));
+                yield success(new ACLPolicyBatchResponse(lookUp(read.policyIds(), policies), QueryMetaCodec.ZERO));
             }
             case ACLRoleBatchGetRequest read ->
-                responded(new ACLRoleBatchResponse(of(read.roleIds(), roles), QueryMetaCodec.ZERO));
+                success(new ACLRoleBatchResponse(lookUp(read.roleIds(), roles), QueryMetaCodec.ZERO));
             default -> throw new AssertionError(request);
         };
     }
 
-    private Set<String> own(ACLToken token) {
+    private Set<String> policyIdsOf(ACLToken token) {
         Set<String> ids = new HashSet<>(ids(token.policies()));
         ids(token.roles())
                 .forEach(role ->
@@ -114,17 +114,16 @@ final class FakeAclServer implements Router {
         ACLToken token = tokens.get(read.tokenId());
         return token == null
                 ? Reply.failed(new RpcException("rpc error making call: token does not exist: ACL not found"))
-                : responded(
-                        new ACLTokenResponse(token, false, "dc1", ExpandedTokenInfoCodec.ZERO, QueryMetaCodec.ZERO));
+                : success(new ACLTokenResponse(token, false, "dc1", ExpandedTokenInfoCodec.ZERO, QueryMetaCodec.ZERO));
     }
 
-    private static <T> List<T> of(@Nullable List<String> ids, Map<String, T> all) {
+    private static <T> List<T> lookUp(@Nullable List<String> ids, Map<String, T> all) {
         return ids == null
                 ? List.of()
                 : ids.stream().filter(all::containsKey).map(all::get).toList();
     }
 
-    private static Reply<RpcResponse<Object>> responded(Object value) {
+    private static Reply<RpcResponse<Object>> success(Object value) {
         return Reply.of(new RpcResponse<>(value, Encodings.NONE));
     }
 }

@@ -23,26 +23,26 @@ class RemoteMemoryTest {
         RemoteTokenResolver remote = new RemoteTokenResolver(
                 new RemoteSettings(false, "extend-cache", AclTtls.DEFAULT),
                 new AclCalls(primary, "dc2", "dc1", Runnable::run),
-                () -> AclLookup.NOTHING,
+                () -> AclLookup.EMPTY,
                 RemoteObserver.NONE,
                 clock);
-        SecondaryTokenResolver permissions = new SecondaryTokenResolver(() -> false, TokenResolver.OFF, remote, clock);
+        SecondaryTokenResolver resolver = new SecondaryTokenResolver(() -> false, TokenResolver.OFF, remote, clock);
         String token = "x".repeat(4097);
         String error = "ACL not found: the token has 4097 characters, the limit is 4096";
         List<String> errors = new ArrayList<>();
 
-        for (Reply<Permissions> reply : List.of(remote.of(token), permissions.resolveAsync(token))) {
+        for (Reply<Permissions> reply : List.of(remote.of(token), resolver.resolveAsync(token))) {
             reply.whenDone(outcome ->
                     errors.add(((Outcome.Failure<Permissions>) outcome).cause().getMessage()));
         }
 
         assertThat(errors).containsExactly(error, error);
-        assertThatThrownBy(() -> permissions.of(token)).hasMessage(error);
+        assertThatThrownBy(() -> resolver.of(token)).hasMessage(error);
         assertThat(primary.calls).isEmpty();
     }
 
     @Test
-    void evictsTheLeastRecentlyUsedEntryWhenTheBytesRunOut() {
+    void evictsTheLeastRecentlyUsedEntryWhenFull() {
         AclCache<String> cache = new AclCache<>(String::length, 10_000);
         cache.put("a", "x".repeat(4_000), 0);
         cache.put("a", "x".repeat(4_000), 0);

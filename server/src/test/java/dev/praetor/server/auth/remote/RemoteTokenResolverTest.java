@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class RemoteTokenResolverTest {
 
-    private static final String GONE = "rpc error getting client: failed to get conn: dial tcp: connection refused";
+    private static final String CONNECTION_ERROR =
+            "rpc error getting client: failed to get conn: dial tcp: connection refused";
 
     private final ManualClock clock = new ManualClock();
     private final FakeAclServer server = new FakeAclServer();
@@ -36,12 +37,12 @@ class RemoteTokenResolverTest {
         return new RemoteTokenResolver(
                 new RemoteSettings(false, downPolicy, AclTtls.DEFAULT),
                 new AclCalls(server, "dc1", "dc1", Runnable::run),
-                () -> AclLookup.NOTHING,
-                new Seen(seen),
+                () -> AclLookup.EMPTY,
+                new RecordingObserver(seen),
                 clock);
     }
 
-    private record Seen(List<String> seen) implements RemoteObserver {
+    private record RecordingObserver(List<String> seen) implements RemoteObserver {
         @Override
         public void resolved(long startNanos) {}
 
@@ -67,45 +68,45 @@ class RemoteTokenResolverTest {
     }
 
     /** Describes the token's permissions, or returns the error. */
-    private String call(String secret) {
-        return text(resolver.of(secret)).getFirst();
+    private String resolve(String secret) {
+        return describe(resolver.of(secret)).getFirst();
     }
 
-    private static List<String> text(Reply<Permissions> reply) {
+    private static List<String> describe(Reply<Permissions> reply) {
         List<String> strings = new ArrayList<>();
         reply.whenDone(outcome -> strings.add(
                 switch (outcome) {
-                    case Outcome.Success<Permissions>(Permissions own) -> text(own);
+                    case Outcome.Success<Permissions>(Permissions permissions) -> describe(permissions);
                     case Outcome.Failure<Permissions>(Throwable cause) -> String.valueOf(cause.getMessage());
                 }));
         return strings;
     }
 
-    private static String text(Permissions own) {
-        return own.accessorId()
-                + (own.allows(Resource.SERVICE, Access.WRITE, "web") ? " web" : "")
-                + (own.allows(Resource.NODE, Access.READ, "n") ? " n" : "")
-                + (own.allows(Resource.ACL, Access.READ, "") ? " acl" : "");
+    private static String describe(Permissions permissions) {
+        return permissions.accessorId()
+                + (permissions.allows(Resource.SERVICE, Access.WRITE, "web") ? " web" : "")
+                + (permissions.allows(Resource.NODE, Access.READ, "n") ? " n" : "")
+                + (permissions.allows(Resource.ACL, Access.READ, "") ? " acl" : "");
     }
 
     @Test
     void resolvesTokenAndRolePolicies() {
-        assertThat(call("s")).isEqualTo("accessor of s web");
-        assertThat(call("t")).isEqualTo("accessor of t n");
+        assertThat(resolve("s")).isEqualTo("accessor of s web");
+        assertThat(resolve("t")).isEqualTo("accessor of t n");
         assertThat(server.calls)
                 .containsExactly("TokenRead", "PolicyResolve", "TokenRead", "RoleResolve", "PolicyResolve");
     }
 
     @Test
     void cachesResponsesForTheConfiguredTtls() {
-        call("t");
+        resolve("t");
         server.calls.clear();
-        call("t");
+        resolve("t");
         assertThat(server.calls).as("roles are not cached").containsExactly("RoleResolve");
         server.calls.clear();
         clock.advance(Duration.ofSeconds(31));
         server.policy("q", "");
-        assertThat(call("t")).isEqualTo("accessor of t");
+        assertThat(resolve("t")).isEqualTo("accessor of t");
         assertThat(server.calls).containsExactly("TokenRead", "RoleResolve", "PolicyResolve");
         assertThat(seen).containsExactly("miss", "hit", "miss");
     }
@@ -118,27 +119,27 @@ class RemoteTokenResolverTest {
                         .accessorId("00000000-0000-0000-0000-000000000002")
                         .policies(FakeAclServer.links("p"))
                         .build());
-        assertThat(call("")).isEqualTo(" web");
-        assertThat(call("anonymous")).isEqualTo(" web");
+        assertThat(resolve("")).isEqualTo(" web");
+        assertThat(resolve("anonymous")).isEqualTo(" web");
     }
 
     @Test
     void rejectsUnknownExpiredAndDeletedTokens() {
-        assertThat(call("none")).isEqualTo("ACL not found");
-        assertThat(call("deny")).isEqualTo("Cannot resolve root ACL");
+        assertThat(resolve("none")).isEqualTo("ACL not found");
+        assertThat(resolve("deny")).isEqualTo("Cannot resolve root ACL");
         server.tokens.put(
                 "old",
                 server.token("old")
                         .expirationTime(Instant.ofEpochMilli(clock.wallMillis()).plusSeconds(5))
                         .build());
-        assertThat(call("old")).isEqualTo("accessor of old");
+        assertThat(resolve("old")).isEqualTo("accessor of old");
         clock.advance(Duration.ofSeconds(5));
-        assertThat(call("old")).isEqualTo("ACL not found");
-        call("s");
+        assertThat(resolve("old")).isEqualTo("ACL not found");
+        resolve("s");
         server.tokens.remove("s");
-        assertThat(call("s")).as("still cached").isEqualTo("accessor of s web");
+        assertThat(resolve("s")).as("still cached").isEqualTo("accessor of s web");
         clock.advance(Duration.ofSeconds(31));
-        assertThat(call("s")).isEqualTo("ACL not found");
+        assertThat(resolve("s")).isEqualTo("ACL not found");
     }
 
     @ParameterizedTest
@@ -150,34 +151,34 @@ class RemoteTokenResolverTest {
     })
     void appliesTheDownPolicyWhenNoServerResponds(String policy, String known, String unknown) {
         resolver = resolver(policy);
-        call("s");
-        server.failure = GONE;
-        assertThat(call("s")).as("within the TTL").isEqualTo("accessor of s web");
+        resolve("s");
+        server.failure = CONNECTION_ERROR;
+        assertThat(resolve("s")).as("within the TTL").isEqualTo("accessor of s web");
         clock.advance(Duration.ofSeconds(31));
-        assertThat(call("s")).isEqualTo(known);
+        assertThat(resolve("s")).isEqualTo(known);
         clock.advance(Duration.ofDays(1));
-        assertThat(call("s")).isEqualTo(known);
-        assertThat(call("t")).isEqualTo(unknown);
-        assertThat(call("")).isEqualTo(unknown);
+        assertThat(resolve("s")).isEqualTo(known);
+        assertThat(resolve("t")).isEqualTo(unknown);
+        assertThat(resolve("")).isEqualTo(unknown);
         server.failure = null;
         clock.advance(Duration.ofSeconds(31));
-        assertThat(call("t")).isEqualTo("accessor of t n");
+        assertThat(resolve("t")).isEqualTo("accessor of t n");
     }
 
     @Test
     void asyncCacheRefreshesInTheBackground() {
         resolver = resolver("async-cache");
-        call("s");
+        resolve("s");
         server.policy("p", "");
         clock.advance(Duration.ofSeconds(31));
         server.holding = true;
-        assertThat(call("s")).isEqualTo("accessor of s web");
-        assertThat(call("s")).isEqualTo("accessor of s web");
+        assertThat(resolve("s")).isEqualTo("accessor of s web");
+        assertThat(resolve("s")).isEqualTo("accessor of s web");
         assertThat(server.held)
                 .as("one request for the token and one for its policies")
                 .hasSize(2);
         server.held.forEach(Runnable::run);
-        assertThat(call("s")).isEqualTo("accessor of s");
+        assertThat(resolve("s")).isEqualTo("accessor of s");
     }
 
     @Test
@@ -185,13 +186,13 @@ class RemoteTokenResolverTest {
         server.holding = true;
         List<List<String>> responses = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
-            responses.add(text(resolver.of("s")));
+            responses.add(describe(resolver.of("s")));
         }
-        Reply<Permissions> leaving = resolver.of("s");
-        leaving.whenDone(outcome -> {
+        Reply<Permissions> cancelled = resolver.of("s");
+        cancelled.whenDone(outcome -> {
             throw new AssertionError("it left");
         });
-        leaving.cancel();
+        cancelled.cancel();
         assertThat(server.calls).containsExactly("TokenRead");
         server.holding = false;
         server.held.forEach(Runnable::run);
@@ -202,32 +203,32 @@ class RemoteTokenResolverTest {
     /** The cached token is still fresh when its cached policies expire. */
     @Test
     void refetchesATokenWhoseLinksChanged() {
-        call("s");
+        resolve("s");
         server.tokens.put(
                 "s", server.token("s").policies(FakeAclServer.links("q")).build());
         clock.advance(Duration.ofSeconds(30));
         server.calls.clear();
-        assertThat(call("s")).isEqualTo("accessor of s n");
+        assertThat(resolve("s")).isEqualTo("accessor of s n");
         assertThat(server.calls).containsExactly("PolicyResolve", "TokenRead", "PolicyResolve");
     }
 
     @Test
     void temporarilyAllowsAllWhenServersHaveAclsDisabled() {
         server.failure = "rpc error making call: ACL support disabled";
-        assertThat(call("s")).isEqualTo("primary-dc-down");
-        assertThat(call("s")).isEqualTo(" web n acl");
+        assertThat(resolve("s")).isEqualTo("primary-dc-down");
+        assertThat(resolve("s")).isEqualTo(" web n acl");
         clock.advance(Duration.ofSeconds(30));
         server.failure = null;
-        assertThat(call("s")).isEqualTo("accessor of s web");
+        assertThat(resolve("s")).isEqualTo("accessor of s web");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Permission denied", "rpc error making call: Permission denied: of another datacenter"})
     void limitsRetriesWhenPoliciesAreDenied(String rejection) {
-        call("s");
+        resolve("s");
         clock.advance(Duration.ofSeconds(30));
         server.failure = rejection;
-        assertThat(call("s")).isEqualTo("Permission denied");
+        assertThat(resolve("s")).isEqualTo("Permission denied");
         assertThat(server.calls).hasSizeLessThan(12);
     }
 }

@@ -61,48 +61,48 @@ class SecondaryTokenResolverTest {
                 "s", primary.token("s").policies(FakeAclServer.links("p")).build());
     }
 
-    private String call(String secret) {
+    private String resolve(String secret) {
         Reply<Permissions> reply = resolver.resolveAsync(secret);
         assertThat(reply).isNotNull();
         List<String> strings = new ArrayList<>();
         reply.whenDone(outcome -> strings.add(
                 switch (outcome) {
-                    case Outcome.Success<Permissions>(Permissions own) -> text(own);
+                    case Outcome.Success<Permissions>(Permissions permissions) -> describe(permissions);
                     case Outcome.Failure<Permissions>(Throwable cause) -> String.valueOf(cause.getMessage());
                 }));
         return strings.getFirst();
     }
 
-    private static String text(Permissions own) {
-        return own.accessorId() + (own.allows(Resource.SERVICE, Access.WRITE, "web") ? " web" : "");
+    private static String describe(Permissions permissions) {
+        return permissions.accessorId() + (permissions.allows(Resource.SERVICE, Access.WRITE, "web") ? " web" : "");
     }
 
-    private void copy(String rules) {
+    private void replicatePolicy(String rules) {
         replicatedPolicies.put("p", new ACLPolicyBuilder().id("p").rules(rules).build());
     }
 
     @Test
     void fetchesPoliciesFromThePrimaryUntilTheyAreReplicated() {
-        assertThat(call("s")).isEqualTo("accessor of s web");
+        assertThat(resolve("s")).isEqualTo("accessor of s web");
         assertThat(primary.calls).containsExactly("TokenRead", "PolicyResolve");
         primary.calls.clear();
-        copy("");
-        assertThat(call("s")).as("a replicated policy applies immediately").isEqualTo("accessor of s");
+        replicatePolicy("");
+        assertThat(resolve("s")).as("a replicated policy applies immediately").isEqualTo("accessor of s");
         clock.advance(Duration.ofSeconds(31));
-        call("s");
+        resolve("s");
         assertThat(primary.calls).containsExactly("TokenRead");
     }
 
     @Test
     void cachedTokenSurvivesAnOutageAndADeletedPolicy() {
-        copy("service \"web\" { policy = \"write\" }");
-        call("s");
+        replicatePolicy("service \"web\" { policy = \"write\" }");
+        resolve("s");
         primary.failure = "No path to datacenter";
         clock.advance(Duration.ofDays(1));
-        assertThat(call("s")).isEqualTo("accessor of s web");
+        assertThat(resolve("s")).isEqualTo("accessor of s web");
         replicatedPolicies.clear();
-        assertThat(call("s")).isEqualTo("accessor of s");
-        assertThat(call("never seen")).isEqualTo("primary-dc-down");
+        assertThat(resolve("s")).isEqualTo("accessor of s");
+        assertThat(resolve("never seen")).isEqualTo("primary-dc-down");
     }
 
     @Test
@@ -111,7 +111,7 @@ class SecondaryTokenResolverTest {
         assertThatThrownBy(() -> resolver.of("s")).isInstanceOf(TryAgainException.class);
         primary.holding = false;
         primary.held.forEach(Runnable::run);
-        assertThat(text(resolver.of("s"))).isEqualTo("accessor of s web");
+        assertThat(describe(resolver.of("s"))).isEqualTo("accessor of s web");
         assertThatThrownBy(() -> resolver.of("none"))
                 .isInstanceOf(RpcException.class)
                 .hasMessage("ACL not found");

@@ -47,8 +47,8 @@ class CoordinateTest {
         server.close();
     }
 
-    private static Coord at(double place) {
-        return new Coord(List.of(place, 0.0, 0.0, 0.0, 0.0, 0.0, 0.0, 0.0), 1, 0, 0);
+    private static Coord at(double position) {
+        return new Coord(List.of(position, 0.0, 0.0, 0.0, 0.0, 0.0, 0.0, 0.0), 1, 0, 0);
     }
 
     private void register(String... nodes) {
@@ -68,8 +68,8 @@ class CoordinateTest {
         return new CoordinateUpdateRequest("", node, segment, coord, TestServer.NO_TOKEN);
     }
 
-    private void report(String node, String segment, double place) {
-        server.call(CoordinateMethods.UPDATE, update(node, segment, at(place)));
+    private void report(String node, String segment, double position) {
+        server.call(CoordinateMethods.UPDATE, update(node, segment, at(position)));
     }
 
     private IndexedCoordinates all(QueryOptions options) {
@@ -105,7 +105,7 @@ class CoordinateTest {
         report("a", "", 2);
         assertThat(storedNodes()).isEmpty();
 
-        server.pass(PERIOD);
+        server.advance(PERIOD);
 
         assertThat(all(TestServer.DEFAULT).coordinates()).containsExactly(new Coordinate("a", "", "", at(2)));
         assertThat(server.call(CoordinateMethods.NODE, new NodeSpecificRequest("", "A", "", false, TestServer.DEFAULT))
@@ -117,11 +117,11 @@ class CoordinateTest {
     void skipsUnchangedCoordinates() {
         register("a");
         report("a", "", 1);
-        server.pass(PERIOD);
+        server.advance(PERIOD);
         long applied = server.node.consensus().snapshot().index();
 
         report("a", "", 1);
-        server.pass(PERIOD);
+        server.advance(PERIOD);
 
         assertThat(server.node.consensus().snapshot().index()).isEqualTo(applied);
     }
@@ -130,11 +130,11 @@ class CoordinateTest {
     void revertingCancelsAPendingUpdate() {
         register("a");
         report("a", "", 1);
-        server.pass(PERIOD);
+        server.advance(PERIOD);
 
         report("a", "", 2);
         report("a", "", 1);
-        server.pass(PERIOD);
+        server.advance(PERIOD);
 
         assertThat(all(TestServer.DEFAULT).coordinates()).containsExactly(new Coordinate("a", "", "", at(1)));
     }
@@ -147,13 +147,13 @@ class CoordinateTest {
         }
         register(nodes);
         // Wait until the leader has written its datacenter's federation state.
-        server.pass(Duration.ofSeconds(5));
+        server.advance(Duration.ofSeconds(5));
         long applied = server.node.consensus().snapshot().index();
         for (String node : nodes) {
             report(node, "", 1);
         }
 
-        server.pass(PERIOD);
+        server.advance(PERIOD);
 
         assertThat(storedNodes()).hasSize(640);
         assertThat(server.node.consensus().snapshot().index()).isEqualTo(applied + 5);
@@ -172,16 +172,16 @@ class CoordinateTest {
     void changeWakesBlockingQueries() {
         register("a");
         report("a", "", 1);
-        server.pass(PERIOD);
+        server.advance(PERIOD);
         long index = all(TestServer.DEFAULT).meta().index();
         TestServer.Call<IndexedCoordinates> waiting =
                 server.start(CoordinateMethods.LIST_NODES, request("", TestServer.blocking(index)));
         report("a", "", 1);
-        server.pass(PERIOD);
+        server.advance(PERIOD);
         assertThat(waiting.isDone()).isFalse();
 
         report("a", "", 2);
-        server.pass(PERIOD);
+        server.advance(PERIOD);
 
         assertThat(waiting.value().meta().index()).isGreaterThan(index);
     }
@@ -192,7 +192,7 @@ class CoordinateTest {
         report("e", "", 0);
         report("d", "", 1);
         report("b", "", 2);
-        server.pass(PERIOD);
+        server.advance(PERIOD);
 
         assertThat(near("")).containsExactly("a", "b", "c", "d", "e");
         assertThat(near("e")).containsExactly("e", "d", "b", "a", "c");
@@ -205,11 +205,11 @@ class CoordinateTest {
     void ignoresASourceInAnotherDatacenter() {
         register("a", "b");
         report("b", "", 0);
-        server.pass(PERIOD);
-        QuerySource elsewhere = new QuerySource("dc2", "", "b", "", false, "");
+        server.advance(PERIOD);
+        QuerySource remoteSource = new QuerySource("dc2", "", "b", "", false, "");
 
         IndexedNodes response = server.call(
-                CatalogMethods.LIST_NODES, new DCSpecificRequest("", null, elsewhere, "", TestServer.DEFAULT));
+                CatalogMethods.LIST_NODES, new DCSpecificRequest("", null, remoteSource, "", TestServer.DEFAULT));
 
         assertThat(Objects.requireNonNull(response.nodes()).getFirst().node()).isEqualTo("a");
     }
@@ -219,7 +219,7 @@ class CoordinateTest {
         register("a", "b", "c");
         report("c", "", 0);
         report("b", "", 1);
-        server.pass(PERIOD);
+        server.advance(PERIOD);
 
         List<CheckServiceNode> instances = server.call(
                         HealthMethods.SERVICE_NODES,
@@ -246,7 +246,7 @@ class CoordinateTest {
         report("s2", "alpha", 5);
         report("s3", "beta", 0.1);
         report("s4", "", 0.3);
-        server.pass(PERIOD);
+        server.advance(PERIOD);
 
         assertThat(near("b1")).containsExactly("b1", "s1", "s4", "b2", "s2", "s3");
         assertThat(near("b2")).containsExactly("b2", "s1", "s4", "b1", "s2", "s3");
@@ -260,30 +260,30 @@ class CoordinateTest {
     void matchesAReferenceSort(long seed) {
         Random random = new Random(seed);
         List<String> names = new ArrayList<>();
-        Map<String, Coord> places = new HashMap<>();
+        Map<String, Coord> positions = new HashMap<>();
         for (int number = 0; number < 60; number++) {
             String name = "n%02d".formatted(number);
             names.add(name);
             register(name);
             if (random.nextInt(4) > 0) {
-                Coord place = at(random.nextInt(12));
-                places.put(name, place);
-                server.call(CoordinateMethods.UPDATE, update(name, "", place));
+                Coord position = at(random.nextInt(12));
+                positions.put(name, position);
+                server.call(CoordinateMethods.UPDATE, update(name, "", position));
             }
         }
-        server.pass(PERIOD);
+        server.advance(PERIOD);
         for (String from : names) {
             List<String> expected = new ArrayList<>(names);
-            if (places.containsKey(from)) {
-                expected.sort(
-                        Comparator.comparingDouble(name -> Coordinates.distance(places.get(from), places.get(name))));
+            if (positions.containsKey(from)) {
+                expected.sort(Comparator.comparingDouble(
+                        name -> Coordinates.distance(positions.get(from), positions.get(name))));
             }
             assertThat(near(from)).as("seed %d from %s", seed, from).isEqualTo(expected);
         }
     }
 
     @Test
-    void loneServerIsAtTheOrigin() {
+    void singleServerIsAtTheOrigin() {
         assertThat(server.call(CoordinateMethods.LIST_DATACENTERS, Nothing.INSTANCE))
                 .singleElement()
                 .satisfies(map -> {

@@ -32,9 +32,10 @@ class EntryWritesTest {
         server.close();
     }
 
-    private static ServiceIntentionsConfigEntry with(@Nullable ServiceIntentionsConfigEntry present, String source) {
-        return IntentionEntryEdits.adding(
-                present,
+    private static ServiceIntentionsConfigEntry withSource(
+            @Nullable ServiceIntentionsConfigEntry existing, String source) {
+        return IntentionEntryEdits.withSource(
+                existing,
                 "db",
                 new SourceIntentionBuilder().name(source).action("allow").build());
     }
@@ -43,13 +44,13 @@ class EntryWritesTest {
     void preservesConcurrentChanges() {
         Deque<String> others = new ArrayDeque<>(List.of("b", "c"));
         List<Outcome<Void>> outcomes = new ArrayList<>();
-        writes.change("db", false, Permissions.UNLIMITED, present -> {
+        writes.change("db", false, Permissions.UNLIMITED, existing -> {
                     String other = others.poll();
                     if (other != null) {
-                        writes.change("db", false, Permissions.UNLIMITED, now -> with(now, other))
+                        writes.change("db", false, Permissions.UNLIMITED, latest -> withSource(latest, other))
                                 .whenDone(outcomes::add);
                     }
-                    return with(present, "a");
+                    return withSource(existing, "a");
                 })
                 .whenDone(outcomes::add);
         assertThat(outcomes).hasSize(3).hasOnlyElementsOfType(Outcome.Success.class);

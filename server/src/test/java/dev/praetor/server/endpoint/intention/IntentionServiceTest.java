@@ -65,11 +65,11 @@ class IntentionServiceTest {
         IndexedIntentions found =
                 server.call(IntentionMethods.LIST, new IntentionListRequest("", false, TestServer.DEFAULT));
         return Objects.requireNonNull(found.intentions()).stream()
-                .map(IntentionServiceTest::text)
+                .map(IntentionServiceTest::describe)
                 .toList();
     }
 
-    private static String text(Intention intention) {
+    private static String describe(Intention intention) {
         String peer = intention.sourcePeer().isEmpty() ? "" : intention.sourcePeer() + ":";
         return peer + intention.sourceName() + " " + intention.action() + " " + intention.destinationName();
     }
@@ -151,7 +151,7 @@ class IntentionServiceTest {
     void updateByIdKeepsTheCreationTime() {
         String id = apply("create", between("web", "db").action("allow"));
         Instant created = get(id).createdAt();
-        server.pass(Duration.ofSeconds(3));
+        server.advance(Duration.ofSeconds(3));
         assertThat(apply("update", between("api", "db").id(id).action("deny"))).isEqualTo(id);
         assertThat(get(id))
                 .returns("api", Intention::sourceName)
@@ -204,7 +204,7 @@ class IntentionServiceTest {
             matches.add(
                     match == null
                             ? null
-                            : match.stream().map(IntentionServiceTest::text).toList());
+                            : match.stream().map(IntentionServiceTest::describe).toList());
         }
         return matches;
     }

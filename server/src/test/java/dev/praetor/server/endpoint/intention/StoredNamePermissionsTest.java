@@ -99,7 +99,7 @@ class StoredNamePermissionsTest {
                 "service-splitter",
                 "service-intentions"
             })
-    void otherLetterCaseDoesNotReachADeniedEntry(String kind) {
+    void changingCaseDoesNotBypassEntryAcls(String kind) {
         call(ConfigMethods.APPLY, ROOT, "'Entry': {'Kind': 'proxy-defaults', 'Config': {'protocol': 'http'}}")
                 .value();
         call(ConfigMethods.APPLY, ROOT, entry(kind, "db")).value();
@@ -125,7 +125,7 @@ class StoredNamePermissionsTest {
     }
 
     @Test
-    void checkAndSetOfALimitedTokenComparesTheCallersIndex() {
+    void casWithALimitedTokenUsesTheCallersIndex() {
         String web = "'Entry': {'Kind': 'service-defaults', 'Name': 'web', 'Protocol': '%s', 'ModifyIndex': %d}";
         assertThat(call(ConfigMethods.APPLY, allButDb, "'Op': 'upsert-cas', " + web.formatted("tcp", 0))
                         .value())
@@ -146,7 +146,7 @@ class StoredNamePermissionsTest {
     }
 
     @Test
-    void otherLetterCaseDoesNotReachDeniedIntentions() {
+    void changingCaseDoesNotBypassIntentionAcls() {
         call(IntentionMethods.APPLY, ROOT, intention("create", "billing", "db")).value();
 
         for (String write : List.of(
@@ -178,7 +178,7 @@ class StoredNamePermissionsTest {
     }
 
     @Test
-    void otherLetterCaseDoesNotRouteToADeniedService() {
+    void changingCaseDoesNotRouteToADeniedService() {
         call(ConfigMethods.APPLY, ROOT, entry("service-defaults", "db")).value();
         String redirect = "'Entry': {'Kind': 'service-resolver', 'Name': 'web', 'Redirect': {'Service': '%s'}}";
 
@@ -192,12 +192,12 @@ class StoredNamePermissionsTest {
     @Test
     void blockingQueriesDoNotReturnADeniedEntryThatAppearsLater() {
         call(ConfigMethods.APPLY, ROOT, entry("service-defaults", "web")).value();
-        String waiting = "'MinQueryIndex': "
+        String blockingOption = "'MinQueryIndex': "
                 + get(ROOT, "service-defaults", "web").value().meta().index() + ", ";
         TestServer.Call<?> read =
-                call(ConfigMethods.GET, allButDb, waiting + "'Kind': 'service-intentions', 'Name': 'DB'");
+                call(ConfigMethods.GET, allButDb, blockingOption + "'Kind': 'service-intentions', 'Name': 'DB'");
         TestServer.Call<?> matched =
-                call(IntentionMethods.MATCH, allButDb, waiting + match("destination", List.of("DB")));
+                call(IntentionMethods.MATCH, allButDb, blockingOption + match("destination", List.of("DB")));
         assertThat(read.isDone()).isFalse();
         assertThat(matched.isDone()).isFalse();
 

@@ -51,7 +51,7 @@ class ExplainHealthTest {
         return new HealthCheckBuilder().checkId(id).name(id).status(status);
     }
 
-    private static HealthCheckBuilder ofService(String status, String output) {
+    private static HealthCheckBuilder serviceCheck(String status, String output) {
         return check("web", status)
                 .serviceId("web-1")
                 .type("http")
@@ -68,15 +68,15 @@ class ExplainHealthTest {
 
     @Test
     void sinceTracksStatusChangesOnly() {
-        server.pass(Duration.ofMinutes(1));
-        register("n1", ofService("passing", "200"), check("disk", "passing"));
+        server.advance(Duration.ofMinutes(1));
+        register("n1", serviceCheck("passing", "200"), check("disk", "passing"));
         assertThat(explain("web", "", "")).isEmpty();
-        server.pass(Duration.ofMinutes(1));
-        register("n1", ofService("critical", "503"));
-        server.pass(Duration.ofMinutes(1));
-        register("n1", ofService("critical", "504"), check("disk", "warning"));
-        server.pass(Duration.ofDays(2));
-        register("n2", ofService("passing", ""));
+        server.advance(Duration.ofMinutes(1));
+        register("n1", serviceCheck("critical", "503"));
+        server.advance(Duration.ofMinutes(1));
+        register("n1", serviceCheck("critical", "504"), check("disk", "warning"));
+        server.advance(Duration.ofDays(2));
+        register("n2", serviceCheck("passing", ""));
 
         assertThat(explain("web", "", ""))
                 .extracting(
@@ -101,14 +101,16 @@ class ExplainHealthTest {
         _service_maintenance:a b | maintenance | true | `praetor maint -disable -service='a b' -token=
         web | | false | /v1/catalog/register
         """)
-    void suggestsARemedy(String id, String type, boolean answered, String part) {
+    void suggestsARemedy(String id, String type, boolean responded, String expectedFragment) {
         HealthCheck check = check(id, "critical")
                 .node("n1")
                 .type(type == null ? "" : type)
                 .serviceId("a b")
                 .interval("10s")
                 .build();
-        assertThat(CheckRemedies.of(check, answered)).contains(part).endsWith(".");
+        assertThat(CheckRemedies.of(check, responded))
+                .contains(expectedFragment)
+                .endsWith(".");
     }
 
     @Test

@@ -95,7 +95,7 @@ class PreparedQueryServiceTest {
         return server.call(QueryMethods.EXECUTE, request);
     }
 
-    private List<String> found(ServiceQueryBuilder service) {
+    private List<String> matchingNodes(ServiceQueryBuilder service) {
         String id = create("found", service);
         List<String> nodes = nodes(execute(request(id).build()));
         apply(PreparedQueryRequest.DELETE, new PreparedQueryBuilder().id(id).build());
@@ -111,15 +111,15 @@ class PreparedQueryServiceTest {
 
     @Test
     void filtersInstances() {
-        assertThat(found(web())).containsExactlyInAnyOrder("n1", "n2");
-        assertThat(found(web().onlyPassing(true))).containsExactly("n1");
-        assertThat(found(web().ignoreCheckIds(List.of("c")))).hasSize(3);
-        assertThat(found(web().tags(List.of("V1", "stable")))).containsExactly("n1");
-        assertThat(found(web().tags(List.of("v1", "v2")))).isEmpty();
-        assertThat(found(web().tags(List.of("!V1")))).containsExactly("n2");
-        assertThat(found(web().nodeMeta(Map.of("node", "n2")))).containsExactly("n2");
-        assertThat(found(web().serviceMeta(Map.of("service", "n1")))).containsExactly("n1");
-        assertThat(found(web().connect(true))).isEmpty();
+        assertThat(matchingNodes(web())).containsExactlyInAnyOrder("n1", "n2");
+        assertThat(matchingNodes(web().onlyPassing(true))).containsExactly("n1");
+        assertThat(matchingNodes(web().ignoreCheckIds(List.of("c")))).hasSize(3);
+        assertThat(matchingNodes(web().tags(List.of("V1", "stable")))).containsExactly("n1");
+        assertThat(matchingNodes(web().tags(List.of("v1", "v2")))).isEmpty();
+        assertThat(matchingNodes(web().tags(List.of("!V1")))).containsExactly("n2");
+        assertThat(matchingNodes(web().nodeMeta(Map.of("node", "n2")))).containsExactly("n2");
+        assertThat(matchingNodes(web().serviceMeta(Map.of("service", "n1")))).containsExactly("n1");
+        assertThat(matchingNodes(web().connect(true))).isEmpty();
     }
 
     @Test
@@ -163,11 +163,11 @@ class PreparedQueryServiceTest {
 
     @Test
     void failsOverWithoutLocalInstances() {
-        ServiceQueryBuilder nothing = new ServiceQueryBuilder()
+        ServiceQueryBuilder noInstances = new ServiceQueryBuilder()
                 .service("none")
                 .failover(new QueryFailoverOptions(
                         0, null, List.of(new QueryFailoverTarget("p1", ""), new QueryFailoverTarget("p2", ""))));
-        create("q", nothing);
+        create("q", noInstances);
         PreparedQueryExecuteResponse response = execute(request("q").build());
         assertThat(response.nodes()).isEmpty();
         assertThat(response.failovers()).isEqualTo(2);

@@ -81,7 +81,7 @@ final class StaggeredAttemptsTest {
     }
 
     @Test
-    void stopsWhenTheClientLeaves() {
+    void stopsWhenCancelled() {
         run(3).cancel();
         timers.advance(Duration.ofMinutes(1));
 

@@ -40,8 +40,8 @@ class RemovalTest {
 
     /** A client agent on the node {@code web1}. */
     private void client(boolean praetor) {
-        Member plain = FakeGossip.client("web1", ID);
-        gossip.alive(praetor ? ServerTags.member("web1", plain.address(), PraetorTag.addTo(plain.tags())) : plain);
+        Member member = FakeGossip.client("web1", ID);
+        gossip.alive(praetor ? ServerTags.member("web1", member.address(), PraetorTag.addTo(member.tags())) : member);
     }
 
     private void register(String node, String... ids) {
@@ -76,7 +76,7 @@ class RemovalTest {
         return removals == null ? List.of() : removals;
     }
 
-    private void done(PendingRemoval removal) {
+    private void confirm(PendingRemoval removal) {
         server.call(
                 CatalogMethods.REMOVAL_DONE,
                 new RemovalDoneRequest("", "web1", removal.serviceId(), removal.index(), TestServer.NO_TOKEN));
@@ -92,12 +92,12 @@ class RemovalTest {
         assertThat(CatalogReads.service(state(), "web1", "web-1")).isNull();
         assertThat(CatalogReads.service(state(), "web1", "web-2")).isNotNull();
         assertThat(gossip.events()).contains("praetor:removal web1");
-        server.pass(Duration.ofSeconds(3));
+        server.advance(Duration.ofSeconds(3));
         assertThat(pending()).singleElement().satisfies(removal -> {
             assertThat(removal.serviceId()).isEqualTo("web-1");
             assertThat(removal.age()).isEqualTo(Duration.ofSeconds(3));
         });
-        done(pending().getFirst());
+        confirm(pending().getFirst());
         assertThat(pending()).isEmpty();
     }
 
@@ -109,7 +109,7 @@ class RemovalTest {
         PendingRemoval first = pending().getFirst();
         register("web1", "web-1");
         remove("web1", "web-1", false);
-        done(first);
+        confirm(first);
         assertThat(pending()).hasSize(1);
     }
 
@@ -118,9 +118,9 @@ class RemovalTest {
         client(true);
         register("web1", "web-1");
         remove("web1", "web-1", false);
-        server.pass(Duration.ofHours(23));
+        server.advance(Duration.ofHours(23));
         assertThat(pending()).hasSize(1);
-        server.pass(Duration.ofHours(2));
+        server.advance(Duration.ofHours(2));
         assertThat(pending()).isEmpty();
     }
 
@@ -128,9 +128,9 @@ class RemovalTest {
     void liveConsulAgentRequiresForce() {
         client(false);
         register("web1", "web-1", "a'b; c");
-        RemoveReply refused = remove("web1", "web-1", false);
-        assertThat(refused.removed()).isFalse();
-        assertThat(refused.refusal())
+        RemoveReply rejected = remove("web1", "web-1", false);
+        assertThat(rejected.removed()).isFalse();
+        assertThat(rejected.refusal())
                 .contains("runs a Consul agent", "consul services deregister -id=web-1 ", "\"Force\": true");
         assertThat(CatalogReads.service(state(), "web1", "web-1")).isNotNull();
         assertThat(remove("web1", "a'b; c", false).refusal()).contains("-id='a'\\''b; c' ");

@@ -7,15 +7,15 @@ public final class ArchiveException extends IOException {
 
     private static final long serialVersionUID = 1;
 
-    private final String stream;
+    private final String streamError;
 
     public ArchiveException(String message) {
         this(message, "");
     }
 
-    private ArchiveException(String message, String stream) {
+    private ArchiveException(String message, String streamError) {
         super(message);
-        this.stream = stream;
+        this.streamError = streamError;
     }
 
     /** Creates an exception for truncated or corrupt compressed data. */
@@ -24,13 +24,13 @@ public final class ArchiveException extends IOException {
     }
 
     /** Returns a copy with a context prefix. */
-    ArchiveException within(String prefix) {
-        return new ArchiveException(prefix + text(), stream);
+    ArchiveException withPrefix(String prefix) {
+        return new ArchiveException(prefix + text(), streamError);
     }
 
     /** Returns the decompression error, which Consul's commands print a second time, or an empty string. */
-    public String stream() {
-        return stream;
+    public String streamError() {
+        return streamError;
     }
 
     /** The message, which is never null. */

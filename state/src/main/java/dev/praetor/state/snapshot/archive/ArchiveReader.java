@@ -31,7 +31,7 @@ public final class ArchiveReader {
     private final StateConsumer consumer;
     private final Checksums sums = new Checksums(List.of(META, STATE));
     private final ByteArrayOutputStream metaText = new ByteArrayOutputStream();
-    private final ByteArrayOutputStream list = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream checksumList = new ByteArrayOutputStream();
     private SnapshotMeta meta = NO_META;
     private long stateSize = -1;
 
@@ -69,8 +69,8 @@ public final class ArchiveReader {
             ArchiveReader reader = new ArchiveReader(consumer);
             try {
                 reader.readTar(decompressed);
-            } catch (ArchiveException damaged) {
-                throw damaged.within("failed to read snapshot file: ");
+            } catch (ArchiveException corrupt) {
+                throw corrupt.withPrefix("failed to read snapshot file: ");
             }
             requireEnd(decompressed);
             return new Contents(reader.meta, reader.stateSize);
@@ -80,8 +80,8 @@ public final class ArchiveReader {
     private static Gunzip open(InputStream archive) throws IOException {
         try {
             return new Gunzip(archive);
-        } catch (ArchiveException damaged) {
-            throw damaged.within("failed to decompress snapshot: ");
+        } catch (ArchiveException corrupt) {
+            throw corrupt.withPrefix("failed to decompress snapshot: ");
         }
     }
 
@@ -102,22 +102,22 @@ public final class ArchiveReader {
             switch (member.name()) {
                 case META -> readMeta(tar.content());
                 case STATE -> readState(member.name(), tar.content());
-                case SUMS -> copy(tar.content(), list, "hashes");
+                case SUMS -> copy(tar.content(), checksumList, "hashes");
                 default -> throw unexpected(member.name());
             }
         }
         try {
-            sums.verify(list.toByteArray());
-        } catch (ArchiveException damaged) {
-            throw damaged.within("failed checking integrity of snapshot: ");
+            sums.verify(checksumList.toByteArray());
+        } catch (ArchiveException corrupt) {
+            throw corrupt.withPrefix("failed checking integrity of snapshot: ");
         }
     }
 
     private static TarReader.@Nullable Member next(TarReader tar) throws IOException {
         try {
             return tar.next();
-        } catch (ArchiveException damaged) {
-            throw damaged.within("failed reading snapshot: ");
+        } catch (ArchiveException corrupt) {
+            throw corrupt.withPrefix("failed reading snapshot: ");
         }
     }
 
@@ -142,9 +142,9 @@ public final class ArchiveReader {
         CountedInput counted = new CountedInput(new DigestInputStream(content, sums.of(STATE)));
         try {
             consumer.accept(counted);
-            counted.readRest();
-        } catch (ArchiveException damaged) {
-            throw damaged.within("failed to read or write snapshot data: ");
+            counted.drain();
+        } catch (ArchiveException corrupt) {
+            throw corrupt.withPrefix("failed to read or write snapshot data: ");
         }
         stateSize = counted.count();
     }
@@ -153,8 +153,8 @@ public final class ArchiveReader {
         try {
             byte[] bytes = content.readNBytes(MAX_TEXT_LENGTH + 1 - Math.min(target.size(), MAX_TEXT_LENGTH));
             target.write(bytes, 0, bytes.length);
-        } catch (ArchiveException damaged) {
-            throw damaged.within("failed to read snapshot " + what + ": ");
+        } catch (ArchiveException corrupt) {
+            throw corrupt.withPrefix("failed to read snapshot " + what + ": ");
         }
         if (target.size() > MAX_TEXT_LENGTH) {
             throw new ArchiveException("snapshot " + what + " exceeds the limit of " + MAX_TEXT_LENGTH + " bytes");

@@ -38,7 +38,7 @@ public final class ArchiveWriter {
 
     /** Measures the size of a state by writing it once. */
     public static long size(StateSource state) throws IOException {
-        Counted counted = new Counted(OutputStream.nullOutputStream(), null);
+        CountingOutputStream counted = new CountingOutputStream(OutputStream.nullOutputStream(), null);
         state.write(counted);
         return counted.count;
     }
@@ -62,20 +62,20 @@ public final class ArchiveWriter {
         byte[] line = Arrays.copyOf(json, json.length + 1);
         line[json.length] = '\n';
         sums.of(ArchiveReader.META).update(line);
-        file(ArchiveReader.META, line);
-        header(ArchiveReader.STATE, meta.size());
-        Counted counted = new Counted(out, sums.of(ArchiveReader.STATE));
+        writeFile(ArchiveReader.META, line);
+        writeHeader(ArchiveReader.STATE, meta.size());
+        CountingOutputStream counted = new CountingOutputStream(out, sums.of(ArchiveReader.STATE));
         state.write(counted);
         if (counted.count != meta.size()) {
             throw new IOException("the state has " + counted.count + " bytes, expected " + meta.size());
         }
         pad(meta.size());
-        file(ArchiveReader.SUMS, sums.list());
+        writeFile(ArchiveReader.SUMS, sums.list());
         out.write(new byte[2 * BLOCK]);
     }
 
-    private void file(String name, byte[] content) throws IOException {
-        header(name, content.length);
+    private void writeFile(String name, byte[] content) throws IOException {
+        writeHeader(name, content.length);
         out.write(content);
         pad(content.length);
     }
@@ -84,7 +84,7 @@ public final class ArchiveWriter {
         out.write(new byte[(int) (-size & (BLOCK - 1))]);
     }
 
-    private void header(String name, long size) throws IOException {
+    private void writeHeader(String name, long size) throws IOException {
         byte[] block = new byte[BLOCK];
         put(block, 0, name);
         put(block, 100, "0000600");
@@ -93,7 +93,7 @@ public final class ArchiveWriter {
         if (size <= MAX_OCTAL_LENGTH) {
             put(block, 124, octal(size, 11));
         } else {
-            binary(block, size);
+            putBinarySize(block, size);
         }
         put(block, 136, octal(time.getEpochSecond(), 11));
         put(block, 148, "        ");
@@ -120,7 +120,7 @@ public final class ArchiveWriter {
     }
 
     /** Encodes a size of 8 GiB or more in GNU tar's base-256 format. */
-    private static void binary(byte[] block, long size) {
+    private static void putBinarySize(byte[] block, long size) {
         block[124] = (byte) 0x80;
         for (int position = 0; position < Long.BYTES; position++) {
             block[135 - position] = (byte) (size >>> (Byte.SIZE * position));
@@ -128,12 +128,12 @@ public final class ArchiveWriter {
     }
 
     /** Counts and hashes the bytes written. */
-    private static final class Counted extends FilterOutputStream {
+    private static final class CountingOutputStream extends FilterOutputStream {
 
         private final @Nullable MessageDigest sum;
         private long count;
 
-        Counted(OutputStream out, @Nullable MessageDigest sum) {
+        CountingOutputStream(OutputStream out, @Nullable MessageDigest sum) {
             super(out);
             this.sum = sum;
         }

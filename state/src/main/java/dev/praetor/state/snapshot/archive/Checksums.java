@@ -66,15 +66,15 @@ final class Checksums {
         files.forEach((name, sum) -> sums.put(name, sum.digest()));
         Set<String> seen = new LinkedHashSet<>();
         for (String line : lines(list)) {
-            Listed listed = Listed.parse(line);
-            byte[] sum = sums.get(listed.name());
+            Line parsed = Line.parse(line);
+            byte[] sum = sums.get(parsed.name());
             if (sum == null) {
-                throw new ArchiveException("list missing hash for " + GoQuote.quote(listed.name()));
+                throw new ArchiveException("list missing hash for " + GoQuote.quote(parsed.name()));
             }
-            if (!MessageDigest.isEqual(sum, listed.sum())) {
-                throw new ArchiveException("hash check failed for " + GoQuote.quote(listed.name()));
+            if (!MessageDigest.isEqual(sum, parsed.sum())) {
+                throw new ArchiveException("hash check failed for " + GoQuote.quote(parsed.name()));
             }
-            seen.add(listed.name());
+            seen.add(parsed.name());
         }
         for (String name : sums.keySet()) {
             if (!seen.contains(name)) {
@@ -86,25 +86,25 @@ final class Checksums {
     private static List<String> lines(byte[] list) throws ArchiveException {
         List<String> lines = new ArrayList<>();
         int start = 0;
-        for (int at = 0; at <= list.length; at++) {
-            boolean end = at == list.length;
-            if (end ? at > start : list[at] == '\n') {
-                int stop = at > start && list[at - 1] == '\r' ? at - 1 : at;
+        for (int i = 0; i <= list.length; i++) {
+            boolean end = i == list.length;
+            if (end ? i > start : list[i] == '\n') {
+                int stop = i > start && list[i - 1] == '\r' ? i - 1 : i;
                 if (stop - start >= MAX_LINE_LENGTH) {
                     throw new ArchiveException("bufio.Scanner: token too long");
                 }
                 lines.add(new String(list, start, stop - start, StandardCharsets.UTF_8));
-                start = at + 1;
+                start = i + 1;
             }
         }
         return lines;
     }
 
     /** A line parsed like Go's {@code Sscanf} with {@code %x %s}, including its errors. */
-    private record Listed(byte[] sum, String name) {
+    private record Line(byte[] sum, String name) {
 
         @SuppressWarnings("OrphanedFormatString") // Go's message, verbatim
-        static Listed parse(String line) throws ArchiveException {
+        static Line parse(String line) throws ArchiveException {
             String rest = line.stripLeading();
             if (rest.isEmpty()) {
                 throw new ArchiveException("EOF");
@@ -127,7 +127,7 @@ final class Checksums {
             if (name.isEmpty()) {
                 throw new ArchiveException("EOF");
             }
-            return new Listed(HexFormat.of().parseHex(rest.substring(0, digits)), name.split("\\s", 2)[0]);
+            return new Line(HexFormat.of().parseHex(rest.substring(0, digits)), name.split("\\s", 2)[0]);
         }
     }
 }

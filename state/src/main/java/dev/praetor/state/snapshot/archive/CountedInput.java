@@ -18,7 +18,7 @@ final class CountedInput extends FilterInputStream {
     }
 
     /** Reads and discards the remaining bytes. */
-    void readRest() throws IOException {
+    void drain() throws IOException {
         byte[] chunk = new byte[64 << 10];
         while (read(chunk, 0, chunk.length) >= 0) {
             // Reading updates the count and the checksum.

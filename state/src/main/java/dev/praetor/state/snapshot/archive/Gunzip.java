@@ -19,15 +19,15 @@ final class Gunzip extends InputStream {
     private static final int COMMENT = 16;
     private static final int MAX_TEXT_LENGTH = 512;
     private static final String INVALID_HEADER = "gzip: invalid header";
-    private static final String CUT_OFF = "unexpected EOF";
+    private static final String TRUNCATED = "unexpected EOF";
 
     private final InputStream in;
     private final Inflater inflater = new Inflater(true);
-    private final CRC32 sum = new CRC32();
+    private final CRC32 crc = new CRC32();
     private final byte[] input = new byte[64 << 10];
-    private int at;
+    private int inputOffset;
     private int end;
-    private boolean over;
+    private boolean finished;
 
     /**
      * Reads the first header.
@@ -36,7 +36,7 @@ final class Gunzip extends InputStream {
      */
     Gunzip(InputStream in) throws IOException {
         this.in = in;
-        if (!header()) {
+        if (!readHeader()) {
             throw new ArchiveException("EOF");
         }
     }
@@ -52,20 +52,20 @@ final class Gunzip extends InputStream {
         if (length == 0) {
             return 0;
         }
-        while (!over) {
+        while (!finished) {
             int count = inflate(target, offset, length);
             if (count > 0) {
-                sum.update(target, offset, count);
+                crc.update(target, offset, count);
                 return count;
             }
             if (inflater.finished()) {
                 endMember();
             } else if (inflater.needsInput()) {
                 if (!fill()) {
-                    throw ArchiveException.ofStream(CUT_OFF);
+                    throw ArchiveException.ofStream(TRUNCATED);
                 }
-                inflater.setInput(input, at, end - at);
-                at = end;
+                inflater.setInput(input, inputOffset, end - inputOffset);
+                inputOffset = end;
             } else {
                 throw corrupt();
             }
@@ -76,7 +76,7 @@ final class Gunzip extends InputStream {
     private int inflate(byte[] target, int offset, int length) throws IOException {
         try {
             return inflater.inflate(target, offset, length);
-        } catch (DataFormatException damaged) {
+        } catch (DataFormatException malformed) {
             throw corrupt();
         }
     }
@@ -87,84 +87,84 @@ final class Gunzip extends InputStream {
 
     /** Verifies a member's CRC and length, then starts the next member if there is one. */
     private void endMember() throws IOException {
-        at = end - inflater.getRemaining();
-        long expectedSum = little(Integer.BYTES);
-        long expectedLength = little(Integer.BYTES);
-        if (expectedSum != sum.getValue() || expectedLength != (inflater.getBytesWritten() & 0xffff_ffffL)) {
+        inputOffset = end - inflater.getRemaining();
+        long expectedCrc = readLittleEndian(Integer.BYTES);
+        long expectedLength = readLittleEndian(Integer.BYTES);
+        if (expectedCrc != crc.getValue() || expectedLength != (inflater.getBytesWritten() & 0xffff_ffffL)) {
             throw new ArchiveException("gzip: invalid checksum");
         }
-        over = !header();
+        finished = !readHeader();
     }
 
     /** Reads the header of a member; false when the stream ends before it. */
-    private boolean header() throws IOException {
+    private boolean readHeader() throws IOException {
         inflater.reset();
-        sum.reset();
+        crc.reset();
         if (!fill()) {
             return false;
         }
         byte[] fixed = new byte[10];
         for (int position = 0; position < fixed.length; position++) {
-            fixed[position] = (byte) take();
+            fixed[position] = (byte) readByte();
         }
         if (fixed[0] != 0x1f || fixed[1] != (byte) 0x8b || fixed[2] != 8) {
             throw new ArchiveException(INVALID_HEADER);
         }
-        CRC32 headerSum = new CRC32();
-        headerSum.update(fixed);
+        CRC32 headerCrc = new CRC32();
+        headerCrc.update(fixed);
         int flags = fixed[3];
         if ((flags & EXTRA) != 0) {
-            int length = summed(headerSum) | summed(headerSum) << 8;
+            int length = readHeaderByte(headerCrc) | readHeaderByte(headerCrc) << 8;
             for (int position = 0; position < length; position++) {
-                summed(headerSum);
+                readHeaderByte(headerCrc);
             }
         }
         if ((flags & NAME) != 0) {
-            text(headerSum);
+            skipString(headerCrc);
         }
         if ((flags & COMMENT) != 0) {
-            text(headerSum);
+            skipString(headerCrc);
         }
-        if ((flags & HEADER_CRC) != 0 && little(Short.BYTES) != (headerSum.getValue() & 0xffff)) {
+        if ((flags & HEADER_CRC) != 0 && readLittleEndian(Short.BYTES) != (headerCrc.getValue() & 0xffff)) {
             throw new ArchiveException(INVALID_HEADER);
         }
         return true;
     }
 
-    private void text(CRC32 headerSum) throws IOException {
-        for (int length = 0; summed(headerSum) != 0; length++) {
+    private void skipString(CRC32 headerCrc) throws IOException {
+        for (int length = 0; readHeaderByte(headerCrc) != 0; length++) {
             if (length == MAX_TEXT_LENGTH) {
                 throw new ArchiveException(INVALID_HEADER);
             }
         }
     }
 
-    private int summed(CRC32 headerSum) throws IOException {
-        int value = take();
-        headerSum.update(value);
+    private int readHeaderByte(CRC32 headerCrc) throws IOException {
+        int value = readByte();
+        headerCrc.update(value);
         return value;
     }
 
-    private long little(int size) throws IOException {
+    private long readLittleEndian(int size) throws IOException {
         long value = 0;
         for (int position = 0; position < size; position++) {
-            value |= (long) take() << (Byte.SIZE * position);
+            value |= (long) readByte() << (Byte.SIZE * position);
         }
         return value;
     }
 
-    private int take() throws IOException {
+    private int readByte() throws IOException {
         if (!fill()) {
-            throw new ArchiveException(CUT_OFF);
+            throw new ArchiveException(TRUNCATED);
         }
-        return input[at++] & 0xff;
+        return input[inputOffset++] & 0xff;
     }
 
     private boolean fill() throws IOException {
-        if (at < end) {
+        if (inputOffset < end) {
             return true;
         }
-        at = 0;
+        inputOffset = 0;
         end = Math.max(0, in.read(input));
         return end > 0;
     }

@@ -15,24 +15,27 @@ record PaxRecords(@Nullable String path, long size) {
     static PaxRecords read(byte[] bytes) throws ArchiveException {
         String path = null;
         long size = -1;
-        int at = 0;
-        while (at < bytes.length) {
-            int space = at;
+        int offset = 0;
+        while (offset < bytes.length) {
+            int space = offset;
             while (space < bytes.length && bytes[space] != ' ') {
                 space++;
             }
-            long length = number(bytes, at, space);
-            if (length <= space - at + 1 || length > bytes.length - at || bytes[at + (int) length - 1] != '\n') {
+            long length = number(bytes, offset, space);
+            if (length <= space - offset + 1
+                    || length > bytes.length - offset
+                    || bytes[offset + (int) length - 1] != '\n') {
                 throw invalid();
             }
-            String record = new String(bytes, space + 1, at + (int) length - 1 - (space + 1), StandardCharsets.UTF_8);
+            String record =
+                    new String(bytes, space + 1, offset + (int) length - 1 - (space + 1), StandardCharsets.UTF_8);
             if (record.startsWith("path=")) {
                 path = record.substring("path=".length());
             } else if (record.startsWith("size=")) {
                 byte[] digits = record.substring("size=".length()).getBytes(StandardCharsets.UTF_8);
                 size = number(digits, 0, digits.length);
             }
-            at += (int) length;
+            offset += (int) length;
         }
         return new PaxRecords(path, size);
     }
@@ -42,11 +45,11 @@ record PaxRecords(@Nullable String path, long size) {
             throw invalid();
         }
         long value = 0;
-        for (int at = from; at < to; at++) {
-            if (bytes[at] < '0' || bytes[at] > '9') {
+        for (int offset = from; offset < to; offset++) {
+            if (bytes[offset] < '0' || bytes[offset] > '9') {
                 throw invalid();
             }
-            value = value * 10 + (bytes[at] - '0');
+            value = value * 10 + (bytes[offset] - '0');
         }
         return value;
     }

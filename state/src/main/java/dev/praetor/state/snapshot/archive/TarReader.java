@@ -15,11 +15,11 @@ final class TarReader {
     private static final int BLOCK = 512;
     private static final int MAX_EXTENSION_LENGTH = 1 << 20;
     private static final String INVALID = "archive/tar: invalid tar header";
-    private static final String CUT_OFF = "unexpected EOF";
+    private static final String TRUNCATED = "unexpected EOF";
 
     private final InputStream in;
     private final Content content = new Content();
-    private long left;
+    private long remaining;
     private long padding;
 
     TarReader(InputStream in) {
@@ -44,12 +44,12 @@ final class TarReader {
         String name = null;
         long size = -1;
         while (true) {
-            byte[] header = pass() ? header() : null;
+            byte[] header = skipMember() ? header() : null;
             if (header == null) {
                 return null;
             }
-            left = number(header, 124, 12);
-            padding = -left & (BLOCK - 1);
+            remaining = number(header, 124, 12);
+            padding = -remaining & (BLOCK - 1);
             byte type = header[156];
             switch (type) {
                 case 'x' -> {
@@ -61,11 +61,11 @@ final class TarReader {
                 case 'K' -> extension();
                 default -> {
                     if (size >= 0) {
-                        left = size;
-                        padding = -left & (BLOCK - 1);
+                        remaining = size;
+                        padding = -remaining & (BLOCK - 1);
                     }
-                    if (isWithoutContent(type)) {
-                        left = 0;
+                    if (isHeaderOnly(type)) {
+                        remaining = 0;
                         padding = 0;
                     }
                     return new Member(name == null ? name(header) : name);
@@ -75,7 +75,7 @@ final class TarReader {
     }
 
     /** Links, devices, directories and pipes. */
-    private static boolean isWithoutContent(byte type) {
+    private static boolean isHeaderOnly(byte type) {
         return type >= '1' && type <= '6';
     }
 
@@ -85,7 +85,7 @@ final class TarReader {
             return null;
         }
         if (block.length < BLOCK) {
-            throw new ArchiveException(CUT_OFF);
+            throw new ArchiveException(TRUNCATED);
         }
         if (isZero(block)) {
             byte[] second = in.readNBytes(BLOCK);
@@ -93,14 +93,14 @@ final class TarReader {
                 return null;
             }
             if (second.length < BLOCK) {
-                throw new ArchiveException(CUT_OFF);
+                throw new ArchiveException(TRUNCATED);
             }
             if (!isZero(second)) {
                 throw new ArchiveException(INVALID);
             }
             return null;
         }
-        requireSum(block);
+        verifyChecksum(block);
         return block;
     }
 
@@ -114,7 +114,7 @@ final class TarReader {
     }
 
     /** Accepts a checksum over unsigned bytes, or over signed bytes as some old programs wrote it. */
-    private static void requireSum(byte[] block) throws ArchiveException {
+    private static void verifyChecksum(byte[] block) throws ArchiveException {
         long unsigned = 0;
         long signed = 0;
         for (int position = 0; position < BLOCK; position++) {
@@ -177,18 +177,18 @@ final class TarReader {
     }
 
     private byte[] extension() throws IOException {
-        if (left > MAX_EXTENSION_LENGTH) {
+        if (remaining > MAX_EXTENSION_LENGTH) {
             throw new ArchiveException(INVALID);
         }
-        return content.readNBytes((int) left);
+        return content.readNBytes((int) remaining);
     }
 
     /** Skips the rest of the current member. Returns false if the stream ends within its padding. */
-    private boolean pass() throws IOException {
+    private boolean skipMember() throws IOException {
         content.transferTo(OutputStream.nullOutputStream());
-        boolean whole = in.readNBytes((int) padding).length == padding;
+        boolean complete = in.readNBytes((int) padding).length == padding;
         padding = 0;
-        return whole;
+        return complete;
     }
 
     /** The remaining content of the current member. */
@@ -202,14 +202,14 @@ final class TarReader {
 
         @Override
         public int read(byte[] target, int offset, int length) throws IOException {
-            if (left == 0) {
+            if (remaining == 0) {
                 return -1;
             }
-            int count = in.read(target, offset, (int) Math.min(left, length));
+            int count = in.read(target, offset, (int) Math.min(remaining, length));
             if (count < 0) {
-                throw new ArchiveException(CUT_OFF);
+                throw new ArchiveException(TRUNCATED);
             }
-            left -= count;
+            remaining -= count;
             return count;
         }
     }

@@ -39,11 +39,11 @@ public enum RecordType {
     private static final @Nullable RecordType[] BY_NUMBER = byNumber();
 
     private final int number;
-    private final String shownName;
+    private final String displayName;
 
-    RecordType(int number, String shownName) {
+    RecordType(int number, String displayName) {
         this.number = number;
-        this.shownName = shownName;
+        this.displayName = displayName;
     }
 
     private static @Nullable RecordType[] byNumber() {
@@ -60,8 +60,8 @@ public enum RecordType {
     }
 
     /** The name that {@code snapshot inspect} and {@code snapshot decode} give it. */
-    public String shownName() {
-        return shownName;
+    public String displayName() {
+        return displayName;
     }
 
     /**

@@ -1,13 +1,13 @@
 package dev.praetor.state.snapshot.archive;
 
 import static dev.praetor.state.snapshot.archive.Variants.ascii;
-import static dev.praetor.state.snapshot.archive.Variants.cut;
 import static dev.praetor.state.snapshot.archive.Variants.end;
 import static dev.praetor.state.snapshot.archive.Variants.gzip;
 import static dev.praetor.state.snapshot.archive.Variants.join;
 import static dev.praetor.state.snapshot.archive.Variants.member;
 import static dev.praetor.state.snapshot.archive.Variants.sum;
 import static dev.praetor.state.snapshot.archive.Variants.sums;
+import static dev.praetor.state.snapshot.archive.Variants.truncate;
 import static dev.praetor.state.snapshot.archive.Variants.vector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -55,7 +55,7 @@ class ArchiveReaderTest {
         for (byte[] tar : new byte[][] {
             join(list, state, meta, end()),
             join(meta, state, list),
-            cut(join(meta, state, list), meta.length + state.length + list.length - 1),
+            truncate(join(meta, state, list), meta.length + state.length + list.length - 1),
             join(meta, state, list, new byte[512]),
             join(list, meta, state, list, end()),
             join(member("x", ascii("18 path=meta.json\n"), 'x'), member("other", META), state, list, end()),
@@ -66,40 +66,42 @@ class ArchiveReaderTest {
             assertThat(read(gzip(tar)).stateSize()).isEqualTo(5);
         }
         assertThat(read(join(GOOD, gzip(new byte[0]))).stateSize()).isEqualTo(5);
-        assertThat(read(join(gzip(cut(TAR, 700)), gzip(java.util.Arrays.copyOfRange(TAR, 700, TAR.length))))
+        assertThat(read(join(gzip(truncate(TAR, 700)), gzip(java.util.Arrays.copyOfRange(TAR, 700, TAR.length))))
                         .stateSize())
                 .isEqualTo(5);
     }
 
     @Test
     void rejectsCorruptGzip() {
-        rejected(new byte[0], DECOMPRESS + "EOF");
-        rejected(cut(GOOD, 1), DECOMPRESS + "unexpected EOF");
-        rejected(cut(GOOD, 5), DECOMPRESS + "unexpected EOF");
-        rejected(ascii("notanarch"), DECOMPRESS + "unexpected EOF");
-        rejected(ascii("not an archive"), DECOMPRESS + "gzip: invalid header");
-        rejected(TAR, DECOMPRESS + "gzip: invalid header");
-        rejected(changed(GOOD, 2, 7), DECOMPRESS + "gzip: invalid header");
-        rejected(join(changed(cut(GOOD, 10), 3, 4), new byte[] {-1, -1, 0, 0}), DECOMPRESS + "unexpected EOF");
-        rejected(cut(GOOD, 10), READING + "unexpected EOF");
-        rejected(cut(GOOD, 12), READING + "unexpected EOF");
-        rejected(cut(GOOD, GOOD.length - 8), "unexpected EOF");
-        rejected(cut(GOOD, GOOD.length - 3), "unexpected EOF");
-        rejected(changed(GOOD, GOOD.length - 6, 1), "gzip: invalid checksum");
-        rejected(changed(GOOD, GOOD.length - 2, 1), "gzip: invalid checksum");
-        rejected(join(GOOD, ascii("abc")), "unexpected EOF");
-        rejected(join(GOOD, ascii("x".repeat(20))), "gzip: invalid header");
-        rejected(join(GOOD, new byte[20]), "gzip: invalid header");
-        rejected(join(GOOD, gzip(ascii("abc"))), "3 unread uncompressed bytes remain");
-        rejected(join(GOOD, GOOD), TAR.length + " unread uncompressed bytes remain");
-        rejected(vector("damaged-truncated.snap"), FILE + "failed to read or write snapshot data: unexpected EOF");
-        rejected(vector("damaged-flipped-byte.snap"), INTEGRITY + "hash check failed for \"state.bin\"");
-        rejected(vector("damaged-missing-state.snap"), INTEGRITY + "hash check failed for \"state.bin\"");
+        assertRejected(new byte[0], DECOMPRESS + "EOF");
+        assertRejected(truncate(GOOD, 1), DECOMPRESS + "unexpected EOF");
+        assertRejected(truncate(GOOD, 5), DECOMPRESS + "unexpected EOF");
+        assertRejected(ascii("notanarch"), DECOMPRESS + "unexpected EOF");
+        assertRejected(ascii("not an archive"), DECOMPRESS + "gzip: invalid header");
+        assertRejected(TAR, DECOMPRESS + "gzip: invalid header");
+        assertRejected(flipBits(GOOD, 2, 7), DECOMPRESS + "gzip: invalid header");
+        assertRejected(
+                join(flipBits(truncate(GOOD, 10), 3, 4), new byte[] {-1, -1, 0, 0}), DECOMPRESS + "unexpected EOF");
+        assertRejected(truncate(GOOD, 10), READING + "unexpected EOF");
+        assertRejected(truncate(GOOD, 12), READING + "unexpected EOF");
+        assertRejected(truncate(GOOD, GOOD.length - 8), "unexpected EOF");
+        assertRejected(truncate(GOOD, GOOD.length - 3), "unexpected EOF");
+        assertRejected(flipBits(GOOD, GOOD.length - 6, 1), "gzip: invalid checksum");
+        assertRejected(flipBits(GOOD, GOOD.length - 2, 1), "gzip: invalid checksum");
+        assertRejected(join(GOOD, ascii("abc")), "unexpected EOF");
+        assertRejected(join(GOOD, ascii("x".repeat(20))), "gzip: invalid header");
+        assertRejected(join(GOOD, new byte[20]), "gzip: invalid header");
+        assertRejected(join(GOOD, gzip(ascii("abc"))), "3 unread uncompressed bytes remain");
+        assertRejected(join(GOOD, GOOD), TAR.length + " unread uncompressed bytes remain");
+        assertRejected(
+                vector("damaged-truncated.snap"), FILE + "failed to read or write snapshot data: unexpected EOF");
+        assertRejected(vector("damaged-flipped-byte.snap"), INTEGRITY + "hash check failed for \"state.bin\"");
+        assertRejected(vector("damaged-missing-state.snap"), INTEGRITY + "hash check failed for \"state.bin\"");
     }
 
-    private static byte[] changed(byte[] content, int at, int bits) {
+    private static byte[] flipBits(byte[] content, int offset, int bits) {
         byte[] changed = content.clone();
-        changed[at] ^= (byte) bits;
+        changed[offset] ^= (byte) bits;
         return changed;
     }
 
@@ -108,39 +110,43 @@ class ArchiveReaderTest {
         byte[] meta = member("meta.json", META);
         byte[] state = member("state.bin", STATE);
         byte[] list = member("SHA256SUMS", sums(META, STATE));
-        refusedTar(new byte[0], INTEGRITY + "file missing for \"meta.json\"");
+        assertTarRejected(new byte[0], INTEGRITY + "file missing for \"meta.json\"");
         // Truncated within a member and within its padding, as observed on a real Consul.
-        refusedTar(cut(meta, 512), FILE + "failed to read snapshot metadata: unexpected EOF");
-        refusedTar(cut(meta, 513), FILE + "failed to read snapshot metadata: unexpected EOF");
-        refusedTar(cut(meta, 1023), INTEGRITY + "file missing for \"meta.json\"");
-        refusedTar(join(meta, cut(state, 514)), FILE + "failed to read or write snapshot data: unexpected EOF");
-        refusedTar(join(meta, state, cut(list, 512)), FILE + "failed to read snapshot hashes: unexpected EOF");
-        refusedTar(new byte[512], INTEGRITY + "file missing for \"meta.json\"");
-        refusedTar(new byte[1024], INTEGRITY + "file missing for \"meta.json\"");
-        refusedTar(ascii("q".repeat(100)), READING + "unexpected EOF");
-        refusedTar(ascii("q".repeat(512)), INVALID_TAR);
-        refusedTar(ascii("q".repeat(1024)), INVALID_TAR);
-        refusedTar(join(meta, state, list, new byte[512], ascii("q".repeat(512))), INVALID_TAR);
-        refusedTar(join(meta, changed(state, 148, 1), list, end()), INVALID_TAR);
-        refusedTar(join(meta, state, list, new byte[1536]), "512 unread uncompressed bytes remain");
-        refusedTar(join(meta, state, list, end(), new byte[100]), "100 unread uncompressed bytes remain");
-        refusedTar(
+        assertTarRejected(truncate(meta, 512), FILE + "failed to read snapshot metadata: unexpected EOF");
+        assertTarRejected(truncate(meta, 513), FILE + "failed to read snapshot metadata: unexpected EOF");
+        assertTarRejected(truncate(meta, 1023), INTEGRITY + "file missing for \"meta.json\"");
+        assertTarRejected(
+                join(meta, truncate(state, 514)), FILE + "failed to read or write snapshot data: unexpected EOF");
+        assertTarRejected(
+                join(meta, state, truncate(list, 512)), FILE + "failed to read snapshot hashes: unexpected EOF");
+        assertTarRejected(new byte[512], INTEGRITY + "file missing for \"meta.json\"");
+        assertTarRejected(new byte[1024], INTEGRITY + "file missing for \"meta.json\"");
+        assertTarRejected(ascii("q".repeat(100)), READING + "unexpected EOF");
+        assertTarRejected(ascii("q".repeat(512)), INVALID_TAR);
+        assertTarRejected(ascii("q".repeat(1024)), INVALID_TAR);
+        assertTarRejected(join(meta, state, list, new byte[512], ascii("q".repeat(512))), INVALID_TAR);
+        assertTarRejected(join(meta, flipBits(state, 148, 1), list, end()), INVALID_TAR);
+        assertTarRejected(join(meta, state, list, new byte[1536]), "512 unread uncompressed bytes remain");
+        assertTarRejected(join(meta, state, list, end(), new byte[100]), "100 unread uncompressed bytes remain");
+        assertTarRejected(
                 join(meta, state, list, member("note.txt", ascii("x")), end()),
                 FILE + "unexpected file \"note.txt\" in snapshot");
-        refusedTar(join(meta, member("x/", new byte[0], '5'), end()), FILE + "unexpected file \"x/\" in snapshot");
-        refusedTar(join(meta, member("g", ascii("x"), 'g'), end()), FILE + "unexpected file \"g\" in snapshot");
-        refusedTar(join(member("./meta.json", META), end()), FILE + "unexpected file \"./meta.json\" in snapshot");
-        refusedTar(join(meta, state, end()), INTEGRITY + "file missing for \"meta.json\"");
-        refusedTar(join(meta, list, end()), INTEGRITY + "hash check failed for \"state.bin\"");
-        refusedTar(join(state, list, end()), INTEGRITY + "hash check failed for \"meta.json\"");
-        refusedTar(join(meta, meta, state, list, end()), INTEGRITY + "hash check failed for \"meta.json\"");
-        refusedTar(
+        assertTarRejected(
+                join(meta, member("x/", new byte[0], '5'), end()), FILE + "unexpected file \"x/\" in snapshot");
+        assertTarRejected(join(meta, member("g", ascii("x"), 'g'), end()), FILE + "unexpected file \"g\" in snapshot");
+        assertTarRejected(
+                join(member("./meta.json", META), end()), FILE + "unexpected file \"./meta.json\" in snapshot");
+        assertTarRejected(join(meta, state, end()), INTEGRITY + "file missing for \"meta.json\"");
+        assertTarRejected(join(meta, list, end()), INTEGRITY + "hash check failed for \"state.bin\"");
+        assertTarRejected(join(state, list, end()), INTEGRITY + "hash check failed for \"meta.json\"");
+        assertTarRejected(join(meta, meta, state, list, end()), INTEGRITY + "hash check failed for \"meta.json\"");
+        assertTarRejected(
                 join(meta, member("state.bin", new byte[0], '2'), list, end()),
                 INTEGRITY + "hash check failed for \"state.bin\"");
     }
 
-    private static void refusedTar(byte[] tar, String text) {
-        rejected(gzip(tar), text);
+    private static void assertTarRejected(byte[] tar, String message) {
+        assertRejected(gzip(tar), message);
     }
 
     @Test
@@ -159,7 +165,7 @@ class ArchiveReaderTest {
                 "json: cannot unmarshal number into Go struct field Server.Configuration.Servers.ID of type"
                         + " raft.ServerID");
         cases.put("{\"Peers\":\"***\"}", "illegal base64 data at input byte 0");
-        cases.forEach((meta, text) -> rejected(Variants.archive(ascii(meta), STATE), METADATA + text));
+        cases.forEach((meta, message) -> assertRejected(Variants.archive(ascii(meta), STATE), METADATA + message));
     }
 
     @Test
@@ -202,7 +208,7 @@ class ArchiveReaderTest {
         cases.put(list.replace("  ", ""), "expected space in input to match format");
         cases.put("zz  meta.json\n", "no hex data for %x string");
         cases.put("a".repeat(70_000) + "  meta.json\n", "bufio.Scanner: token too long");
-        cases.forEach((bad, text) -> rejected(withList(bad), INTEGRITY + text));
+        cases.forEach((bad, message) -> assertRejected(withList(bad), INTEGRITY + message));
     }
 
     private static byte[] withList(String list) {
@@ -218,38 +224,38 @@ class ArchiveReaderTest {
         byte[] archive = vector("full-1.10.11.snap");
         byte[] tar = Variants.gunzip(archive);
         for (int round = 0; round < Integer.getInteger("praetor.rounds", 300); round++) {
-            byte[] bad = random.nextBoolean() ? damaged(archive, random) : gzip(damaged(tar, random));
+            byte[] bad = random.nextBoolean() ? corrupt(archive, random) : gzip(corrupt(tar, random));
             ByteArrayOutputStream state = new ByteArrayOutputStream();
             try {
                 ArchiveReader.read(new ByteArrayInputStream(bad), in -> in.transferTo(state));
                 assertThat(sum(state.toByteArray())).as("round %d", round).isEqualTo(sum(Variants.stateOf(archive)));
-            } catch (ArchiveException refused) {
-                assertThat(refused.text()).isNotEmpty();
+            } catch (ArchiveException rejection) {
+                assertThat(rejection.text()).isNotEmpty();
             } catch (IOException other) {
                 throw new AssertionError("round " + round, other);
             }
         }
     }
 
-    private static byte[] damaged(byte[] good, Random random) {
+    private static byte[] corrupt(byte[] good, Random random) {
         byte[] bad = good.clone();
         switch (random.nextInt(3)) {
             case 0 -> bad[random.nextInt(bad.length)] ^= (byte) (1 << random.nextInt(8));
-            case 1 -> bad = cut(bad, random.nextInt(bad.length));
+            case 1 -> bad = truncate(bad, random.nextInt(bad.length));
             default -> {
-                int at = random.nextInt(bad.length);
-                for (int place = at; place < Math.min(bad.length, at + 20); place++) {
-                    bad[place] = (byte) random.nextInt();
+                int offset = random.nextInt(bad.length);
+                for (int i = offset; i < Math.min(bad.length, offset + 20); i++) {
+                    bad[i] = (byte) random.nextInt();
                 }
             }
         }
         return bad;
     }
 
-    private static void rejected(byte[] archive, String text) {
+    private static void assertRejected(byte[] archive, String message) {
         assertThatThrownBy(() -> read(archive))
                 .isInstanceOf(ArchiveException.class)
-                .hasMessage(text);
+                .hasMessage(message);
     }
 
     private static ArchiveReader.Contents read(byte[] archive) throws IOException {

@@ -82,9 +82,9 @@ public final class Variants {
         return new byte[1024];
     }
 
-    private static void put(byte[] header, int at, String text) {
+    private static void put(byte[] header, int offset, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
-        System.arraycopy(bytes, 0, header, at, bytes.length);
+        System.arraycopy(bytes, 0, header, offset, bytes.length);
     }
 
     /** Builds a complete archive with checksums. */
@@ -135,7 +135,7 @@ public final class Variants {
         return state.toByteArray();
     }
 
-    static byte[] cut(byte[] content, int length) {
+    static byte[] truncate(byte[] content, int length) {
         return Arrays.copyOf(content, length);
     }
 }

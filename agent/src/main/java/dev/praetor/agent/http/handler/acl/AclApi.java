@@ -38,7 +38,7 @@ record AclApi(Api api, CommonParameters common, AclGuard guard) {
 
     /** Wraps a handler so that it rejects requests when ACLs are disabled. */
     Handler endpoint(Handler handler) {
-        return guard.unlessOff(request -> {
+        return guard.requireAclsEnabled(request -> {
             common.rejectEnterprise(request);
             return handler.handle(request);
         });
@@ -48,7 +48,7 @@ record AclApi(Api api, CommonParameters common, AclGuard guard) {
         return api.router().call(method, args, common.caller(request)).map(response -> response.value());
     }
 
-    WriteRequest writer(Request request) {
+    WriteRequest writeRequest(Request request) {
         return new WriteRequest(common.token(request));
     }
 
@@ -75,10 +75,10 @@ record AclApi(Api api, CommonParameters common, AclGuard guard) {
     /**
      * Returns a list response.
      *
-     * @param headers the query metadata
+     * @param meta the query metadata
      */
-    static <T> Response list(@Nullable List<T> objects, Codec<T> codec, QueryMeta headers) {
-        return Response.json(JsonLists.encode(objects, codec)).with(QueryMetaHeaders.headers(headers));
+    static <T> Response list(@Nullable List<T> objects, Codec<T> codec, QueryMeta meta) {
+        return Response.json(JsonLists.encode(objects, codec)).with(QueryMetaHeaders.headers(meta));
     }
 
     /**
@@ -87,11 +87,11 @@ record AclApi(Api api, CommonParameters common, AclGuard guard) {
      * @param kind the object type, for the error message
      * @throws HttpError 404 if the object is {@code null}
      */
-    static <T> Response one(@Nullable T object, Codec<T> codec, QueryMeta headers, String kind) {
+    static <T> Response single(@Nullable T object, Codec<T> codec, QueryMeta meta, String kind) {
         if (object == null) {
             throw new HttpError(404, "Requested " + kind + " does not exist: ACL not found");
         }
-        return json(object, codec).with(QueryMetaHeaders.headers(headers));
+        return json(object, codec).with(QueryMetaHeaders.headers(meta));
     }
 
     /** Writes an object and responds with the stored version. */
@@ -114,10 +114,10 @@ record AclApi(Api api, CommonParameters common, AclGuard guard) {
     }
 
     /** Returns the ID in the path of an update. An ID in the body must match it. */
-    static String sameId(String ofPath, String ofBody, String message) {
-        if (!ofBody.isEmpty() && !ofBody.equals(ofPath)) {
+    static String requireSameId(String pathId, String bodyId, String message) {
+        if (!bodyId.isEmpty() && !bodyId.equals(pathId)) {
             throw new HttpError(400, message);
         }
-        return ofPath;
+        return pathId;
     }
 }

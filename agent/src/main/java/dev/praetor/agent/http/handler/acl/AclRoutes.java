@@ -50,12 +50,12 @@ public final class AclRoutes {
      */
     public static void register(Routes routes, Api api, AclGuard guard) {
         AclApi acl = new AclApi(api, guard);
-        AclRoutes own = new AclRoutes(acl);
-        routes.route("/v1/acl/bootstrap", List.of("PUT"), acl.endpoint(own::bootstrap))
-                .route("/v1/acl/login", List.of("POST"), acl.endpoint(own::login))
-                .route("/v1/acl/logout", List.of("POST"), acl.endpoint(own::logout))
-                .route("/v1/acl/replication", List.of("GET"), acl.endpoint(own::replication))
-                .route("/v1/internal/acl/authorize", List.of("POST"), acl.endpoint(own::authorize));
+        AclRoutes endpoints = new AclRoutes(acl);
+        routes.route("/v1/acl/bootstrap", List.of("PUT"), acl.endpoint(endpoints::bootstrap))
+                .route("/v1/acl/login", List.of("POST"), acl.endpoint(endpoints::login))
+                .route("/v1/acl/logout", List.of("POST"), acl.endpoint(endpoints::logout))
+                .route("/v1/acl/replication", List.of("GET"), acl.endpoint(endpoints::replication))
+                .route("/v1/internal/acl/authorize", List.of("POST"), acl.endpoint(endpoints::authorize));
         new TokenEndpoints(acl).register(routes);
         new PolicyEndpoints(acl).register(routes);
         new RoleEndpoints(acl).register(routes);
@@ -86,17 +86,17 @@ public final class AclRoutes {
     }
 
     private Reply<Response> login(Request request) {
-        ACLLoginParams with = AclApi.body(request, ACLLoginParamsCodec.INSTANCE, AclApi.BODY);
-        ACLLoginRequest call = new ACLLoginRequest(with, acl.common().datacenter(request), new WriteRequest(""));
+        ACLLoginParams params = AclApi.body(request, ACLLoginParamsCodec.INSTANCE, AclApi.BODY);
+        ACLLoginRequest call = new ACLLoginRequest(params, acl.common().datacenter(request), new WriteRequest(""));
         return acl.call(AclMethods.LOGIN, call, request).map(token -> AclApi.json(token, ACLTokenCodec.INSTANCE));
     }
 
     private Reply<Response> logout(Request request) {
-        WriteRequest writer = acl.writer(request);
-        if (writer.token().isEmpty()) {
+        WriteRequest writeRequest = acl.writeRequest(request);
+        if (writeRequest.token().isEmpty()) {
             throw new HttpError(401, "Supplied token does not exist");
         }
-        ACLLogoutRequest call = new ACLLogoutRequest(acl.common().datacenter(request), writer);
+        ACLLogoutRequest call = new ACLLogoutRequest(acl.common().datacenter(request), writeRequest);
         return acl.call(AclMethods.LOGOUT, call, request).map(_ -> Responses.TRUE);
     }
 

@@ -23,7 +23,7 @@ record AuthMethodEndpoints(AclApi acl) {
     void register(Routes routes) {
         routes.listing("/v1/acl/auth-methods", List.of("GET"), acl.endpoint(this::list))
                 .route("/v1/acl/auth-method", List.of("PUT"), acl.endpoint(request -> set(request, "")))
-                .route("/v1/acl/auth-method/", List.of("GET", "PUT", "DELETE"), acl.endpoint(this::one));
+                .route("/v1/acl/auth-method/", List.of("GET", "PUT", "DELETE"), acl.endpoint(this::handleItem));
     }
 
     private Reply<Response> list(Request request) {
@@ -35,7 +35,7 @@ record AuthMethodEndpoints(AclApi acl) {
                         AclApi.list(response.authMethods(), ACLAuthMethodListStubCodec.INSTANCE, response.meta())));
     }
 
-    private Reply<Response> one(Request request) {
+    private Reply<Response> handleItem(Request request) {
         String name = request.requiredArgument("Missing auth method name");
         return switch (request.method()) {
             case "GET" -> read(request, name);
@@ -49,7 +49,7 @@ record AuthMethodEndpoints(AclApi acl) {
         ACLAuthMethodGetRequest call =
                 new ACLAuthMethodGetRequest(name, acl.common().datacenter(request), options);
         return QueryMetaHeaders.onFailure(acl.call(AclMethods.AUTH_METHOD_READ, call, request)
-                .map(response -> AclApi.one(
+                .map(response -> AclApi.single(
                         response.authMethod(), ACLAuthMethodCodec.INSTANCE, response.meta(), "auth method")));
     }
 
@@ -58,19 +58,19 @@ record AuthMethodEndpoints(AclApi acl) {
      */
     private Reply<Response> set(Request request, String name) {
         ACLAuthMethod body = AclApi.body(request, ACLAuthMethodCodec.INSTANCE, "AuthMethod decoding failed: ");
-        String written = name.isEmpty()
+        String effectiveName = name.isEmpty()
                 ? body.name()
-                : AclApi.sameId(name, body.name(), "AuthMethod Name in URL and payload do not match");
+                : AclApi.requireSameId(name, body.name(), "AuthMethod Name in URL and payload do not match");
         ACLAuthMethodSetRequest call = new ACLAuthMethodSetRequest(
-                ACLAuthMethodBuilder.from(body).name(written).build(),
+                ACLAuthMethodBuilder.from(body).name(effectiveName).build(),
                 acl.common().datacenter(request),
-                acl.writer(request));
+                acl.writeRequest(request));
         return acl.write(AclMethods.AUTH_METHOD_SET, call, request, ACLAuthMethodCodec.INSTANCE);
     }
 
     private Reply<Response> delete(Request request, String name) {
         ACLAuthMethodDeleteRequest call =
-                new ACLAuthMethodDeleteRequest(name, acl.common().datacenter(request), acl.writer(request));
+                new ACLAuthMethodDeleteRequest(name, acl.common().datacenter(request), acl.writeRequest(request));
         return acl.delete(AclMethods.AUTH_METHOD_DELETE, call, request, "auth method");
     }
 }

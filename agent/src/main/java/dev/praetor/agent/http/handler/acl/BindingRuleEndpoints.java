@@ -22,7 +22,7 @@ record BindingRuleEndpoints(AclApi acl) {
     void register(Routes routes) {
         routes.listing("/v1/acl/binding-rules", List.of("GET"), acl.endpoint(this::list))
                 .route("/v1/acl/binding-rule", List.of("PUT"), acl.endpoint(request -> set(request, "")))
-                .route("/v1/acl/binding-rule/", List.of("GET", "PUT", "DELETE"), acl.endpoint(this::one));
+                .route("/v1/acl/binding-rule/", List.of("GET", "PUT", "DELETE"), acl.endpoint(this::handleItem));
     }
 
     private Reply<Response> list(Request request) {
@@ -33,7 +33,7 @@ record BindingRuleEndpoints(AclApi acl) {
                 .map(response -> AclApi.list(response.bindingRules(), ACLBindingRuleCodec.INSTANCE, response.meta())));
     }
 
-    private Reply<Response> one(Request request) {
+    private Reply<Response> handleItem(Request request) {
         String id = request.requiredArgument("Missing binding rule ID");
         return switch (request.method()) {
             case "GET" -> read(request, id);
@@ -47,7 +47,7 @@ record BindingRuleEndpoints(AclApi acl) {
         ACLBindingRuleGetRequest call =
                 new ACLBindingRuleGetRequest(id, acl.common().datacenter(request), options);
         return QueryMetaHeaders.onFailure(acl.call(AclMethods.BINDING_RULE_READ, call, request)
-                .map(response -> AclApi.one(
+                .map(response -> AclApi.single(
                         response.bindingRule(), ACLBindingRuleCodec.INSTANCE, response.meta(), "binding rule")));
     }
 
@@ -56,15 +56,17 @@ record BindingRuleEndpoints(AclApi acl) {
      */
     private Reply<Response> set(Request request, String id) {
         ACLBindingRule body = AclApi.body(request, ACLBindingRuleCodec.INSTANCE, "BindingRule decoding failed: ");
-        AclApi.sameId(id, body.id(), "BindingRule ID in URL and payload do not match");
+        AclApi.requireSameId(id, body.id(), "BindingRule ID in URL and payload do not match");
         ACLBindingRuleSetRequest call = new ACLBindingRuleSetRequest(
-                ACLBindingRuleBuilder.from(body).id(id).build(), acl.common().datacenter(request), acl.writer(request));
+                ACLBindingRuleBuilder.from(body).id(id).build(),
+                acl.common().datacenter(request),
+                acl.writeRequest(request));
         return acl.write(AclMethods.BINDING_RULE_SET, call, request, ACLBindingRuleCodec.INSTANCE);
     }
 
     private Reply<Response> delete(Request request, String id) {
         ACLBindingRuleDeleteRequest call =
-                new ACLBindingRuleDeleteRequest(id, acl.common().datacenter(request), acl.writer(request));
+                new ACLBindingRuleDeleteRequest(id, acl.common().datacenter(request), acl.writeRequest(request));
         return acl.delete(AclMethods.BINDING_RULE_DELETE, call, request, "binding rule");
     }
 }

@@ -32,7 +32,7 @@ record PolicyEndpoints(AclApi acl) {
                         "/v1/acl/policy/name/",
                         List.of("GET"),
                         acl.endpoint(request -> read(request, "", request.requiredArgument("Missing policy Name"))))
-                .route("/v1/acl/policy/", List.of("GET", "PUT", "DELETE"), acl.endpoint(this::one));
+                .route("/v1/acl/policy/", List.of("GET", "PUT", "DELETE"), acl.endpoint(this::handleItem));
     }
 
     private Reply<Response> list(Request request) {
@@ -42,13 +42,13 @@ record PolicyEndpoints(AclApi acl) {
                 .map(response -> AclApi.list(response.policies(), ACLPolicyListStubCodec.INSTANCE, response.meta())));
     }
 
-    private Reply<Response> one(Request request) {
+    private Reply<Response> handleItem(Request request) {
         String id = request.requiredArgument("Missing policy ID");
         return switch (request.method()) {
             case "GET" -> read(request, id, "");
             case "PUT" -> {
                 ACLPolicy body = AclApi.body(request, ACLPolicyCodec.INSTANCE, DECODING);
-                AclApi.sameId(id, body.id(), "Policy ID in URL and payload do not match");
+                AclApi.requireSameId(id, body.id(), "Policy ID in URL and payload do not match");
                 yield write(request, ACLPolicyBuilder.from(body).id(id).build());
             }
             default -> delete(request, id);
@@ -60,7 +60,7 @@ record PolicyEndpoints(AclApi acl) {
         ACLPolicyGetRequest call =
                 new ACLPolicyGetRequest(id, name, acl.common().datacenter(request), options);
         return QueryMetaHeaders.onFailure(acl.call(AclMethods.POLICY_READ, call, request)
-                .map(response -> AclApi.one(response.policy(), ACLPolicyCodec.INSTANCE, response.meta(), "policy")));
+                .map(response -> AclApi.single(response.policy(), ACLPolicyCodec.INSTANCE, response.meta(), "policy")));
     }
 
     private Reply<Response> create(Request request) {
@@ -73,7 +73,7 @@ record PolicyEndpoints(AclApi acl) {
 
     private Reply<Response> write(Request request, ACLPolicy policy) {
         ACLPolicySetRequest call =
-                new ACLPolicySetRequest(policy, acl.common().datacenter(request), acl.writer(request));
+                new ACLPolicySetRequest(policy, acl.common().datacenter(request), acl.writeRequest(request));
         return acl.write(AclMethods.POLICY_SET, call, request, ACLPolicyCodec.INSTANCE)
                 .map(response -> response.with(warnings(policy)));
     }
@@ -86,7 +86,7 @@ record PolicyEndpoints(AclApi acl) {
 
     private Reply<Response> delete(Request request, String id) {
         ACLPolicyDeleteRequest call =
-                new ACLPolicyDeleteRequest(id, acl.common().datacenter(request), acl.writer(request));
+                new ACLPolicyDeleteRequest(id, acl.common().datacenter(request), acl.writeRequest(request));
         return acl.delete(AclMethods.POLICY_DELETE, call, request, "policy");
     }
 }

@@ -26,7 +26,7 @@ record RoleEndpoints(AclApi acl) {
                         "/v1/acl/role/name/",
                         List.of("GET"),
                         acl.endpoint(request -> read(request, "", request.requiredArgument("Missing role Name"))))
-                .route("/v1/acl/role/", List.of("GET", "PUT", "DELETE"), acl.endpoint(this::one));
+                .route("/v1/acl/role/", List.of("GET", "PUT", "DELETE"), acl.endpoint(this::handleItem));
     }
 
     private Reply<Response> list(Request request) {
@@ -37,7 +37,7 @@ record RoleEndpoints(AclApi acl) {
                 .map(response -> AclApi.list(response.roles(), ACLRoleCodec.INSTANCE, response.meta())));
     }
 
-    private Reply<Response> one(Request request) {
+    private Reply<Response> handleItem(Request request) {
         String id = request.requiredArgument("Missing role ID");
         return switch (request.method()) {
             case "GET" -> read(request, id, "");
@@ -50,7 +50,7 @@ record RoleEndpoints(AclApi acl) {
         QueryOptions options = acl.common().options(request);
         ACLRoleGetRequest call = new ACLRoleGetRequest(id, name, acl.common().datacenter(request), options);
         return QueryMetaHeaders.onFailure(acl.call(AclMethods.ROLE_READ, call, request)
-                .map(response -> AclApi.one(response.role(), ACLRoleCodec.INSTANCE, response.meta(), "role")));
+                .map(response -> AclApi.single(response.role(), ACLRoleCodec.INSTANCE, response.meta(), "role")));
     }
 
     /**
@@ -58,14 +58,15 @@ record RoleEndpoints(AclApi acl) {
      */
     private Reply<Response> set(Request request, String id) {
         ACLRole body = AclApi.body(request, ACLRoleCodec.INSTANCE, "Role decoding failed: ");
-        AclApi.sameId(id, body.id(), "Role ID in URL and payload do not match");
+        AclApi.requireSameId(id, body.id(), "Role ID in URL and payload do not match");
         ACLRoleSetRequest call = new ACLRoleSetRequest(
-                ACLRoleBuilder.from(body).id(id).build(), acl.common().datacenter(request), acl.writer(request));
+                ACLRoleBuilder.from(body).id(id).build(), acl.common().datacenter(request), acl.writeRequest(request));
         return acl.write(AclMethods.ROLE_SET, call, request, ACLRoleCodec.INSTANCE);
     }
 
     private Reply<Response> delete(Request request, String id) {
-        ACLRoleDeleteRequest call = new ACLRoleDeleteRequest(id, acl.common().datacenter(request), acl.writer(request));
+        ACLRoleDeleteRequest call =
+                new ACLRoleDeleteRequest(id, acl.common().datacenter(request), acl.writeRequest(request));
         return acl.delete(AclMethods.ROLE_DELETE, call, request, "role");
     }
 }

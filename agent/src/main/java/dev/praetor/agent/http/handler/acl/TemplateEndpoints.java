@@ -30,19 +30,19 @@ record TemplateEndpoints(AclApi acl) {
     private static final String MISSING = "Missing templated policy Name";
 
     void register(Routes routes) {
-        routes.route("/v1/acl/templated-policies", List.of("GET"), behindGuard(_ -> list()))
-                .route("/v1/acl/templated-policy/name/", List.of("GET"), behindGuard(TemplateEndpoints::read))
-                .route("/v1/acl/templated-policy/preview/", List.of("POST"), behindGuard(TemplateEndpoints::preview));
+        routes.route("/v1/acl/templated-policies", List.of("GET"), guarded(_ -> list()))
+                .route("/v1/acl/templated-policy/name/", List.of("GET"), guarded(TemplateEndpoints::read))
+                .route("/v1/acl/templated-policy/preview/", List.of("POST"), guarded(TemplateEndpoints::preview));
     }
 
     /** Checks the token first, as Consul does. */
-    private Handler behindGuard(Answer response) {
-        return acl.endpoint(acl.guard().aclRead(request -> Reply.of(response.to(request))));
+    private Handler guarded(Responder responder) {
+        return acl.endpoint(acl.guard().aclRead(request -> Reply.of(responder.respond(request))));
     }
 
-    private interface Answer {
+    private interface Responder {
 
-        Response to(Request request);
+        Response respond(Request request);
     }
 
     private static Response list() {
@@ -70,7 +70,7 @@ record TemplateEndpoints(AclApi acl) {
         }
         ACLTemplatedPolicyVariables variables =
                 AclApi.body(request, ACLTemplatedPolicyVariablesCodec.INSTANCE, AclApi.BODY);
-        String error = SyntheticPolicies.error(template, variables.name());
+        String error = SyntheticPolicies.validationError(template, variables.name());
         if (error != null) {
             throw new HttpError(400, "validation error for templated policy: " + GoQuote.quote(name) + ": " + error);
         }

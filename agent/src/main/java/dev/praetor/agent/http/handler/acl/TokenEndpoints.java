@@ -31,7 +31,7 @@ record TokenEndpoints(AclApi acl) {
         routes.listing("/v1/acl/tokens", List.of("GET"), acl.endpoint(this::list))
                 .route("/v1/acl/token", List.of("PUT"), acl.endpoint(request -> set(request, "")))
                 .route("/v1/acl/token/self", List.of("GET"), acl.endpoint(this::self))
-                .route("/v1/acl/token/", List.of("GET", "PUT", "DELETE"), acl.endpoint(this::one));
+                .route("/v1/acl/token/", List.of("GET", "PUT", "DELETE"), acl.endpoint(this::handleItem));
     }
 
     private Reply<Response> list(Request request) {
@@ -54,10 +54,10 @@ record TokenEndpoints(AclApi acl) {
         return read(request, secret, ACLTokenGetRequest.SECRET, false);
     }
 
-    private Reply<Response> one(Request request) {
+    private Reply<Response> handleItem(Request request) {
         String rest = request.argumentText();
         if (request.method().equals("PUT") && rest.endsWith(CLONE)) {
-            return copy(request, rest.substring(0, rest.length() - CLONE.length()));
+            return cloneToken(request, rest.substring(0, rest.length() - CLONE.length()));
         }
         if (rest.isEmpty()) {
             throw new HttpError(400, "Missing token AccessorID");
@@ -79,18 +79,18 @@ record TokenEndpoints(AclApi acl) {
         ACLTokenGetRequest call =
                 new ACLTokenGetRequest(id, type, expanded, acl.common().datacenter(request), options);
         return QueryMetaHeaders.onFailure(
-                acl.call(AclMethods.TOKEN_READ, call, request).map(response -> shown(response, expanded)));
+                acl.call(AclMethods.TOKEN_READ, call, request).map(response -> toResponse(response, expanded)));
     }
 
-    private static Response shown(ACLTokenResponse answer, boolean expanded) {
-        ACLToken token = answer.token();
+    private static Response toResponse(ACLTokenResponse result, boolean expanded) {
+        ACLToken token = result.token();
         if (token == null) {
             throw new HttpError(404, "ACL not found");
         }
         Response response = expanded
-                ? AclApi.json(new ACLTokenExpanded(token, answer.expanded()), ACLTokenExpandedCodec.INSTANCE)
+                ? AclApi.json(new ACLTokenExpanded(token, result.expanded()), ACLTokenExpandedCodec.INSTANCE)
                 : AclApi.json(token, ACLTokenCodec.INSTANCE);
-        return response.with(QueryMetaHeaders.headers(answer.meta()));
+        return response.with(QueryMetaHeaders.headers(result.meta()));
     }
 
     /**
@@ -101,27 +101,28 @@ record TokenEndpoints(AclApi acl) {
         boolean create = accessor.isEmpty();
         String id = create
                 ? body.accessorId()
-                : AclApi.sameId(accessor, body.accessorId(), "Token Accessor ID in URL and payload do not match");
+                : AclApi.requireSameId(
+                        accessor, body.accessorId(), "Token Accessor ID in URL and payload do not match");
         return write(request, ACLTokenBuilder.from(body).accessorId(id).build(), create);
     }
 
     private Reply<Response> write(Request request, ACLToken token, boolean create) {
         ACLTokenSetRequest call =
-                new ACLTokenSetRequest(token, create, acl.common().datacenter(request), acl.writer(request));
+                new ACLTokenSetRequest(token, create, acl.common().datacenter(request), acl.writeRequest(request));
         return acl.write(AclMethods.TOKEN_SET, call, request, ACLTokenCodec.INSTANCE);
     }
 
-    private Reply<Response> copy(Request request, String accessor) {
+    private Reply<Response> cloneToken(Request request, String accessor) {
         ACLToken body = AclApi.body(request, ACLTokenCodec.INSTANCE, DECODING);
         ACLToken source = ACLTokenBuilder.from(body).accessorId(accessor).build();
         ACLTokenSetRequest call =
-                new ACLTokenSetRequest(source, true, acl.common().datacenter(request), acl.writer(request));
+                new ACLTokenSetRequest(source, true, acl.common().datacenter(request), acl.writeRequest(request));
         return acl.write(AclMethods.TOKEN_CLONE, call, request, ACLTokenCodec.INSTANCE);
     }
 
     private Reply<Response> delete(Request request, String accessor) {
         ACLTokenDeleteRequest call =
-                new ACLTokenDeleteRequest(accessor, acl.common().datacenter(request), acl.writer(request));
+                new ACLTokenDeleteRequest(accessor, acl.common().datacenter(request), acl.writeRequest(request));
         return acl.delete(AclMethods.TOKEN_DELETE, call, request, "token");
     }
 }

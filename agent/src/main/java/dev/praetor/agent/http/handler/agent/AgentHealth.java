@@ -34,8 +34,8 @@ final class AgentHealth {
         return worst;
     }
 
-    static String worse(String one, String other) {
-        return rank(one) >= rank(other) ? one : other;
+    static String worse(String a, String b) {
+        return rank(a) >= rank(b) ? a : b;
     }
 
     private static int rank(String status) {
@@ -77,8 +77,8 @@ final class AgentHealth {
         if (service == null || checks == null) {
             return new ServiceHealth("critical", null, null);
         }
-        List<AgentCheck> shown =
+        List<AgentCheck> agentChecks =
                 checks.stream().map(check -> AgentCheck.of(check.check())).toList();
-        return new ServiceHealth(status(checks), service, shown);
+        return new ServiceHealth(status(checks), service, agentChecks);
     }
 }

@@ -22,21 +22,21 @@ public final class AgentRoutes {
     /** Registers the service and check endpoints. */
     public static void registerLocal(Routes routes, LocalApi api) {
         AclGuard guard = api.guard();
-        routes.listing("/v1/agent/services", GET, guard.by(new ServiceList(api)))
-                .route("/v1/agent/service/", GET, guard.by(new ServiceRead(api)))
-                .route("/v1/agent/service/register", PUT, guard.by(new ServiceRegister(api)))
-                .route("/v1/agent/service/deregister/", PUT, guard.by(new ServiceDeregister(api)))
-                .route("/v1/agent/service/maintenance/", PUT, guard.by(new ServiceMaintenance(api)))
-                .listing("/v1/agent/checks", GET, guard.by(new CheckList(api)))
-                .route("/v1/agent/check/register", PUT, guard.by(new CheckRegister(api)))
-                .route("/v1/agent/check/deregister/", PUT, guard.by(new CheckDeregister(api)))
-                .route("/v1/agent/check/pass/", PUT, guard.by(new CheckStatus(api, "passing")))
-                .route("/v1/agent/check/warn/", PUT, guard.by(new CheckStatus(api, "warning")))
-                .route("/v1/agent/check/fail/", PUT, guard.by(new CheckStatus(api, "critical")))
-                .route("/v1/agent/check/update/", PUT, guard.by(new CheckUpdate(api)))
-                .listing("/v1/agent/health/service/id/", GET, guard.by(new HealthById(api)))
-                .listing("/v1/agent/health/service/name/", GET, guard.by(new HealthByName(api)))
-                .route("/v1/agent/maintenance", PUT, guard.by(new NodeMaintenance(api)));
+        routes.listing("/v1/agent/services", GET, guard.withPermissions(new ServiceList(api)))
+                .route("/v1/agent/service/", GET, guard.withPermissions(new ServiceRead(api)))
+                .route("/v1/agent/service/register", PUT, guard.withPermissions(new ServiceRegister(api)))
+                .route("/v1/agent/service/deregister/", PUT, guard.withPermissions(new ServiceDeregister(api)))
+                .route("/v1/agent/service/maintenance/", PUT, guard.withPermissions(new ServiceMaintenance(api)))
+                .listing("/v1/agent/checks", GET, guard.withPermissions(new CheckList(api)))
+                .route("/v1/agent/check/register", PUT, guard.withPermissions(new CheckRegister(api)))
+                .route("/v1/agent/check/deregister/", PUT, guard.withPermissions(new CheckDeregister(api)))
+                .route("/v1/agent/check/pass/", PUT, guard.withPermissions(new CheckStatus(api, "passing")))
+                .route("/v1/agent/check/warn/", PUT, guard.withPermissions(new CheckStatus(api, "warning")))
+                .route("/v1/agent/check/fail/", PUT, guard.withPermissions(new CheckStatus(api, "critical")))
+                .route("/v1/agent/check/update/", PUT, guard.withPermissions(new CheckUpdate(api)))
+                .listing("/v1/agent/health/service/id/", GET, guard.withPermissions(new HealthById(api)))
+                .listing("/v1/agent/health/service/name/", GET, guard.withPermissions(new HealthByName(api)))
+                .route("/v1/agent/maintenance", PUT, guard.withPermissions(new NodeMaintenance(api)));
     }
 
     /**
@@ -64,7 +64,7 @@ public final class AgentRoutes {
                 .listing(
                         "/v1/agent/members",
                         GET,
-                        guard.by(GossipReadyGate.before(pools, new Members(parameters, agent))))
+                        guard.withPermissions(GossipReadyGate.before(pools, new Members(parameters, agent))))
                 .listing("/v1/agent/metrics", GET, guard.agentRead(new MetricsRead(metrics)))
                 .route(
                         "/v1/agent/metrics/stream",
@@ -81,6 +81,9 @@ public final class AgentRoutes {
                         "/v1/agent/force-leave/",
                         PUT,
                         guard.operatorWrite(new GossipReadyGate(pools, new ForceLeaveHandler(parameters, agent))))
-                .route("/v1/agent/token/", PUT, guard.unlessOff(guard.agentWrite(new TokenUpdate(tokens, blocking))));
+                .route(
+                        "/v1/agent/token/",
+                        PUT,
+                        guard.requireAclsEnabled(guard.agentWrite(new TokenUpdate(tokens, blocking))));
     }
 }

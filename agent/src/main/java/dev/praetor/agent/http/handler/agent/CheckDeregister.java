@@ -22,7 +22,7 @@ public final class CheckDeregister implements LocalHandler {
         api.parameters().rejectEnterprise(request);
         String id = request.argumentText();
         return permissions -> {
-            LocalWrites.check(permissions, api.check(id).check());
+            LocalWrites.requireCheckWrite(permissions, api.check(id).check());
             Reply<Done> removal = api.registrar().deregisterCheck(id);
             if (removal == null) {
                 throw LocalApi.unknownCheck(id);

@@ -61,7 +61,8 @@ public final class CheckList implements LocalHandler {
         try {
             return Filter.compile(request.parameters().text("filter"), HealthCheckSelectors.ALL);
         } catch (FilterException rejected) {
-            throw new HttpError(500, rejected.isSyntax() ? FilterException.PREFIX + rejected.text() : rejected.text());
+            throw new HttpError(
+                    500, rejected.isSyntax() ? FilterException.PREFIX + rejected.message() : rejected.message());
         }
     }
 

@@ -66,10 +66,10 @@ public final class CheckRegister implements LocalHandler {
             }
             service = local.service().service();
         }
-        LocalWrites.check(permissions, service, api.node().name());
+        LocalWrites.requireCheckWrite(permissions, service, api.node().name());
         LocalCheck replaced = snapshot.check(definition.effectiveId());
         if (replaced != null) {
-            LocalWrites.check(permissions, replaced.check());
+            LocalWrites.requireCheckWrite(permissions, replaced.check());
         }
     }
 }

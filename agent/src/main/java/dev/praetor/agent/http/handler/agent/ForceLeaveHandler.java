@@ -37,16 +37,16 @@ public final class ForceLeaveHandler implements Handler {
         String name = request.argumentText();
         String pool = wan ? "(WAN) " : "";
         LOG.atInfo().addKeyValue("node", name).log("{}Force leaving node", pool);
-        ForceLeave forced = new ForceLeave(agent.pools(), agent.node().datacenter());
-        Reply<Boolean> left = wan ? forced.inWanPool(name, prune) : forced.inBothPools(name, prune);
+        ForceLeave forceLeave = new ForceLeave(agent.pools(), agent.node().datacenter());
+        Reply<Boolean> left = wan ? forceLeave.inWanPool(name, prune) : forceLeave.inBothPools(name, prune);
         return left.map(found -> {
             if (found) {
                 return Response.empty();
             }
             // Consul omits the name from this message for the WAN pool.
-            String text = "agent: No node found with name '" + (wan ? "" : name) + "'";
-            LOG.atWarn().addKeyValue("node", name).addKeyValue("error", text).log("{}Failed to remove node", pool);
-            throw new HttpError(500, text);
+            String message = "agent: No node found with name '" + (wan ? "" : name) + "'";
+            LOG.atWarn().addKeyValue("node", name).addKeyValue("error", message).log("{}Failed to remove node", pool);
+            throw new HttpError(500, message);
         });
     }
 }

@@ -17,27 +17,27 @@ final class HashWait {
 
     private final LocalApi api;
     private final String id;
-    private final LocalService known;
-    private final Duration time;
+    private final LocalService knownService;
+    private final Duration maxWait;
     private final PendingReply<Done> reply = new PendingReply<>(this::release);
     private Timers.@Nullable Timeout timeout;
     private LocalState.@Nullable Subscription subscription;
     private boolean ended;
 
     /**
-     * @param known the version of the service that the client has
+     * @param knownService the version of the service that the client has
      */
-    HashWait(LocalApi api, String id, LocalService known, Duration time) {
+    HashWait(LocalApi api, String id, LocalService knownService, Duration maxWait) {
         this.api = api;
         this.id = id;
-        this.known = known;
-        this.time = time;
+        this.knownService = knownService;
+        this.maxWait = maxWait;
     }
 
     Reply<Done> begin() {
         synchronized (this) {
             subscription = api.state().listen(change -> checkForChange());
-            timeout = api.timers().schedule(time, this::end);
+            timeout = api.timers().schedule(maxWait, this::end);
         }
         checkForChange();
         return reply;
@@ -45,7 +45,7 @@ final class HashWait {
 
     @SuppressWarnings("ReferenceEquality") // an unchanged service keeps its identity
     private void checkForChange() {
-        if (api.state().snapshot().service(id) != known) {
+        if (api.state().snapshot().service(id) != knownService) {
             end();
         }
     }
@@ -56,21 +56,21 @@ final class HashWait {
     }
 
     private void release() {
-        Timers.Timeout waiting;
-        LocalState.Subscription listening;
+        Timers.Timeout timer;
+        LocalState.Subscription activeSubscription;
         synchronized (this) {
             if (ended) {
                 return;
             }
             ended = true;
-            waiting = timeout;
-            listening = subscription;
+            timer = timeout;
+            activeSubscription = subscription;
         }
-        if (waiting != null) {
-            waiting.cancel();
+        if (timer != null) {
+            timer.cancel();
         }
-        if (listening != null) {
-            listening.close();
+        if (activeSubscription != null) {
+            activeSubscription.close();
         }
     }
 }

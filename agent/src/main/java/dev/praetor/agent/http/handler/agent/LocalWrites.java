@@ -21,41 +21,42 @@ final class LocalWrites {
     private LocalWrites() {}
 
     /** Requires write permission on a service. */
-    static void service(Permissions permissions, String name) {
+    static void requireServiceWrite(Permissions permissions, String name) {
         permissions.require(Resource.SERVICE, Access.WRITE, name);
     }
 
     /** Registering a service also needs permission on the service and the checks that it replaces, and on a proxy's destination. */
-    static void registration(Permissions permissions, LocalSnapshot snapshot, ServiceDefinition definition) {
-        service(permissions, definition.name());
+    static void requireRegistrationWrite(
+            Permissions permissions, LocalSnapshot snapshot, ServiceDefinition definition) {
+        requireServiceWrite(permissions, definition.name());
         LocalService replaced = snapshot.service(definition.effectiveId());
         if (replaced != null) {
-            service(permissions, replaced.service().service());
+            requireServiceWrite(permissions, replaced.service().service());
         }
         if (definition.kind().equals(PROXY) && definition.proxy() != null) {
-            service(permissions, definition.proxy().destinationServiceName());
+            requireServiceWrite(permissions, definition.proxy().destinationServiceName());
         }
         for (String checkId : Conversions.serviceCheckIds(definition)) {
             LocalCheck existing = snapshot.check(checkId);
             if (existing != null) {
-                check(permissions, existing.check());
+                requireCheckWrite(permissions, existing.check());
             }
         }
     }
 
     /** Requires write permission on the check's service, or on the node for a node check. */
-    static void check(Permissions permissions, HealthCheck check) {
-        check(permissions, check.serviceName(), check.node());
+    static void requireCheckWrite(Permissions permissions, HealthCheck check) {
+        requireCheckWrite(permissions, check.serviceName(), check.node());
     }
 
     /**
      * @param service empty for a node check
      */
-    static void check(Permissions permissions, String service, String node) {
+    static void requireCheckWrite(Permissions permissions, String service, String node) {
         if (service.isEmpty()) {
             permissions.require(Resource.NODE, Access.WRITE, node);
         } else {
-            service(permissions, service);
+            requireServiceWrite(permissions, service);
         }
     }
 }

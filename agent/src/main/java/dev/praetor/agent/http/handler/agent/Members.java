@@ -54,12 +54,12 @@ public final class Members implements LocalHandler {
                 .toList();
         Filter<MemberView> filter = CommonParameters.filter(request, MemberSelectors.ALL);
         int clusters = RaftClusters.conflicting(all).size();
-        List<MemberView> shown = visible.stream()
+        List<MemberView> views = visible.stream()
                 .map(clusters == 0 ? MemberView::of : MemberView::withCluster)
                 .filter(filter)
                 .toList();
         JsonWriter out = new JsonWriter();
-        out.list(pool == null && !agent.server() ? null : shown, MemberViewCodec.INSTANCE);
+        out.list(pool == null && !agent.server() ? null : views, MemberViewCodec.INSTANCE);
         Response response =
                 QueryMetaHeaders.filtered(Response.json(out.toByteArray()), permissions, visible.size() < all.size());
         return clusters == 0 ? response : response.with("X-Praetor-Raft-Clusters", Integer.toString(clusters));

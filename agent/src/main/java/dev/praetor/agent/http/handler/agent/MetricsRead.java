@@ -14,9 +14,9 @@ import java.util.List;
  */
 public final class MetricsRead implements Handler {
 
-    private static final String OFF = "Prometheus is not enabled since its retention time is not positive";
+    private static final String DISABLED_REASON = "Prometheus is not enabled since its retention time is not positive";
     /** Consul returns an empty body here. Scrapers skip this comment, and it tells a human what to do. */
-    private static final byte[] REMEDY =
+    private static final byte[] DISABLED_HINT =
             "# Prometheus metrics are disabled: set telemetry.prometheus_retention_time, for example to \"60s\", and restart the agent.\n"
                     .getBytes(StandardCharsets.UTF_8);
 
@@ -35,7 +35,7 @@ public final class MetricsRead implements Handler {
         }
         byte[] text = metrics.prometheus();
         if (text == null) {
-            return Reply.of(Response.json(REMEDY).with("X-Consul-Reason", OFF));
+            return Reply.of(Response.json(DISABLED_HINT).with("X-Consul-Reason", DISABLED_REASON));
         }
         return Reply.of(new Response(200, TEXT, List.of(), text));
     }

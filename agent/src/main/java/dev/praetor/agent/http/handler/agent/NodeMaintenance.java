@@ -20,11 +20,11 @@ public final class NodeMaintenance implements LocalHandler {
 
     @Override
     public Function<Permissions, Reply<Response>> handle(Request request) {
-        MaintenanceParameters expected = MaintenanceParameters.of(request);
+        MaintenanceParameters maintenance = MaintenanceParameters.of(request);
         return permissions -> {
             permissions.require(Resource.NODE, Access.WRITE, api.node().name());
             return LocalApi.emptyAfter(
-                    api.registrar().nodeMaintenance(expected.enable(), expected.reason(), api.token(request)));
+                    api.registrar().nodeMaintenance(maintenance.enable(), maintenance.reason(), api.token(request)));
         };
     }
 }

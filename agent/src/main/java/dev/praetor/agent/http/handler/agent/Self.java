@@ -73,7 +73,8 @@ public final class Self implements Handler {
         if (ports.getKey() <= 0 && ports.getValue() <= 0) {
             return;
         }
-        SortedMap<String, Object> both = new TreeMap<>(Map.of("Plaintext", ports.getKey(), "TLS", ports.getValue()));
+        SortedMap<String, Object> byProtocol =
+                new TreeMap<>(Map.of("Plaintext", ports.getKey(), "TLS", ports.getValue()));
         out.key("xDS");
         out.beginObject();
         out.key("SupportedProxies");
@@ -81,7 +82,7 @@ public final class Self implements Handler {
         out.key("Port");
         out.int32(ports.getValue() > 0 ? ports.getValue() : ports.getKey());
         out.key("Ports");
-        out.any(both);
+        out.any(byProtocol);
         out.endObject();
     }
 }

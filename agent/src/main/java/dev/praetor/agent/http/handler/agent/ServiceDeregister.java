@@ -22,7 +22,8 @@ public final class ServiceDeregister implements LocalHandler {
         api.parameters().rejectEnterprise(request);
         String id = request.argumentText();
         return permissions -> {
-            LocalWrites.service(permissions, api.service(id).service().service());
+            LocalWrites.requireServiceWrite(
+                    permissions, api.service(id).service().service());
             Reply<Done> removal = api.registrar().deregisterService(id);
             if (removal == null) {
                 throw LocalApi.unknownService(id);

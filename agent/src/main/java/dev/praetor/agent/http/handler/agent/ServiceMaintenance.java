@@ -20,12 +20,13 @@ public final class ServiceMaintenance implements LocalHandler {
     @Override
     public Function<Permissions, Reply<Response>> handle(Request request) {
         String id = request.requiredArgument("Missing service ID");
-        MaintenanceParameters expected = MaintenanceParameters.of(request);
+        MaintenanceParameters maintenance = MaintenanceParameters.of(request);
         api.parameters().rejectEnterprise(request);
         return permissions -> {
-            LocalWrites.service(permissions, api.service(id).service().service());
-            Reply<Done> change =
-                    api.registrar().serviceMaintenance(id, expected.enable(), expected.reason(), api.token(request));
+            LocalWrites.requireServiceWrite(
+                    permissions, api.service(id).service().service());
+            Reply<Done> change = api.registrar()
+                    .serviceMaintenance(id, maintenance.enable(), maintenance.reason(), api.token(request));
             if (change == null) {
                 throw LocalApi.unknownService(id);
             }

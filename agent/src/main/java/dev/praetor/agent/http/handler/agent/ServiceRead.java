@@ -31,15 +31,15 @@ public final class ServiceRead implements LocalHandler {
         String id = request.argumentText();
         return permissions -> {
             LocalService service = find(id, permissions);
-            AgentService shown = AgentServices.hashed(service, api.node().datacenter());
-            if (!shown.contentHash().equals(request.parameters().text("hash"))) {
-                return Reply.of(response(shown));
+            AgentService current = AgentServices.hashed(service, api.node().datacenter());
+            if (!current.contentHash().equals(request.parameters().text("hash"))) {
+                return Reply.of(response(current));
             }
             return new HashWait(api, id, service, wait)
                     .begin()
                     .then(nothing -> api.guard().permissions(request))
-                    .map(now -> response(
-                            AgentServices.hashed(find(id, now), api.node().datacenter())));
+                    .map(latestPermissions -> response(AgentServices.hashed(
+                            find(id, latestPermissions), api.node().datacenter())));
         };
     }
 

@@ -31,23 +31,23 @@ public final class ServiceRegister implements LocalHandler {
     public Function<Permissions, Reply<Response>> handle(Request request) {
         api.parameters().rejectEnterprise(request);
         ServiceDefinition definition = Bodies.read(request, ServiceDefinitionCodec.INSTANCE, JsonMode.STRICT);
-        reject(ServiceRules.firstViolation(definition));
+        rejectIfViolated(ServiceRules.firstViolation(definition));
         return permissions -> {
-            reject(ServiceRules.violation(definition));
-            LocalWrites.registration(permissions, api.state().snapshot(), definition);
+            rejectIfViolated(ServiceRules.violation(definition));
+            LocalWrites.requireRegistrationWrite(permissions, api.state().snapshot(), definition);
             if (definition.sidecar() == null) {
                 return register(request, definition);
             }
             ServiceDefinition sidecar = Objects.requireNonNull(Sidecars.of(definition));
-            reject(ServiceRules.sidecarViolation(sidecar));
-            Reply<Permissions> ofSidecar = sidecar.token().isEmpty()
+            rejectIfViolated(ServiceRules.sidecarViolation(sidecar));
+            Reply<Permissions> sidecarPermissions = sidecar.token().isEmpty()
                     ? Reply.of(permissions)
                     : api.guard().withToken(_ -> sidecar.token()).permissions(request);
-            return ofSidecar.then(granted -> {
+            return sidecarPermissions.then(granted -> {
                 LocalSnapshot snapshot = api.state().snapshot();
                 // Resolving the sidecar's token may have taken long enough for another caller to register this ID.
-                LocalWrites.registration(permissions, snapshot, definition);
-                LocalWrites.registration(granted, snapshot, sidecar);
+                LocalWrites.requireRegistrationWrite(permissions, snapshot, definition);
+                LocalWrites.requireRegistrationWrite(granted, snapshot, sidecar);
                 return register(request, definition);
             });
         };
@@ -62,7 +62,7 @@ public final class ServiceRegister implements LocalHandler {
         }
     }
 
-    private static void reject(@Nullable String violation) {
+    private static void rejectIfViolated(@Nullable String violation) {
         if (violation != null) {
             throw new HttpError(400, violation);
         }

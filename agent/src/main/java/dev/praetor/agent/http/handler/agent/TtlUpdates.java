@@ -18,7 +18,7 @@ final class TtlUpdates {
         api.parameters().rejectEnterprise(request);
         String id = request.argumentText();
         return permissions -> {
-            LocalWrites.check(permissions, api.check(id).check());
+            LocalWrites.requireCheckWrite(permissions, api.check(id).check());
             Reply<Done> update = api.registrar().updateTtl(id, status, output);
             if (update == null) {
                 throw new HttpError(500, "CheckID \"" + id + "\" does not have associated TTL");

@@ -42,20 +42,21 @@ final class CatalogDatacenters implements Handler {
         try {
             options = common.consistency(request);
         } catch (HttpError error) {
-            return call(request, plain())
-                    .map(list -> rejected(error, shown(request, list.body().bytes())));
+            return call(request, defaultOptions())
+                    .map(list -> rejected(
+                            error, indentIfRequested(request, list.body().bytes())));
         }
-        return call(request, options.useCache() ? options : plain());
+        return call(request, options.useCache() ? options : defaultOptions());
     }
 
-    private static QueryOptions plain() {
+    private static QueryOptions defaultOptions() {
         return new QueryOptionsBuilder().build();
     }
 
     private Reply<Response> call(Request request, QueryOptions options) {
         QueryOptions requested =
                 QueryOptionsBuilder.from(options).token(common.token(request)).build();
-        return CachedReads.response(
+        return CachedReads.serve(
                 api,
                 REQUEST,
                 requested,
@@ -68,7 +69,7 @@ final class CatalogDatacenters implements Handler {
     }
 
     /** Indents the list if requested. The server does this only for successful responses. */
-    private byte[] shown(Request request, byte[] list) {
+    private byte[] indentIfRequested(Request request, byte[] list) {
         boolean pretty = api.settings().alwaysPretty() || request.parameters().has("pretty");
         return pretty ? JsonWriter.indent(list, "    ") : list;
     }

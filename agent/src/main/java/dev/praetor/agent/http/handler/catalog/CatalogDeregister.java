@@ -42,7 +42,7 @@ final class CatalogDeregister implements Handler {
         try {
             return JsonBody.strict(request, DeregisterRequestCodec.INSTANCE, JsonBody.DECODE_FAILED);
         } catch (HttpError error) {
-            throw EnterpriseFields.named(error);
+            throw EnterpriseFields.explain(error);
         }
     }
 }

@@ -42,7 +42,7 @@ final class CatalogGatewayServices implements Handler {
                 .build();
         return QueryMetaHeaders.onFailure(api.router()
                 .call(CatalogMethods.SERVICE_NODES, call, common.caller(request))
-                .map(response -> Responses.NO_LIST.with(
+                .map(response -> Responses.EMPTY_LIST.with(
                         QueryMetaHeaders.headers(response.value().meta(), options))));
     }
 }

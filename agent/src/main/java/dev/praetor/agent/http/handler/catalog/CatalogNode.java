@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code GET /v1/catalog/node/<node>}: a node by name or ID with its services by ID, or null (http-api.md row 75). */
 final class CatalogNode {
 
-    private enum Form {
+    private enum EncodingKey {
         NODE
     }
 
@@ -34,7 +34,7 @@ final class CatalogNode {
     private static Response response(RpcResponse<IndexedNodeServices> response, QueryOptions options) {
         return Response.json(
                         response.encodings(),
-                        Form.NODE,
+                        EncodingKey.NODE,
                         () -> encode(response.value().nodeServices()))
                 .with(QueryMetaHeaders.headers(response.value().meta(), options));
     }

@@ -19,7 +19,7 @@ import java.util.List;
 /** {@code GET /v1/catalog/node-services/<node>}: a node by name or ID with its services as a list (http-api.md row 76). */
 final class CatalogNodeServices {
 
-    private enum Form {
+    private enum EncodingKey {
         NODE_SERVICES
     }
 
@@ -32,7 +32,7 @@ final class CatalogNodeServices {
     private static Response response(RpcResponse<IndexedNodeServiceList> response, QueryOptions options) {
         return Response.json(
                         response.encodings(),
-                        Form.NODE_SERVICES,
+                        EncodingKey.NODE_SERVICES,
                         () -> JsonWriter.encode(
                                 withTags(response.value().nodeServices()), NodeServiceListCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(response.value().meta(), options));

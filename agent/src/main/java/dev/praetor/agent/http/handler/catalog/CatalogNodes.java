@@ -25,7 +25,7 @@ final class CatalogNodes implements Handler {
         this.common = api.parameters();
     }
 
-    private enum Form {
+    private enum EncodingKey {
         NODES
     }
 
@@ -43,7 +43,7 @@ final class CatalogNodes implements Handler {
     private static Response response(RpcResponse<IndexedNodes> response, QueryOptions options) {
         return Response.json(
                         response.encodings(),
-                        Form.NODES,
+                        EncodingKey.NODES,
                         () -> JsonLists.encode(response.value().nodes(), NodeCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(response.value().meta(), options));
     }

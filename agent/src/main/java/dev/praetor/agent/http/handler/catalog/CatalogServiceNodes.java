@@ -35,7 +35,7 @@ final class CatalogServiceNodes implements Handler {
         this.connect = connect;
     }
 
-    private enum Form {
+    private enum EncodingKey {
         SERVICE_NODES
     }
 
@@ -58,26 +58,29 @@ final class CatalogServiceNodes implements Handler {
                 .mergeCentralConfig(request.parameters().has("merge-central-config"))
                 .options(options)
                 .build();
-        CacheRequest<ServiceSpecificRequest, IndexedServiceNodes> question = CacheRequest.refreshed(
+        CacheRequest<ServiceSpecificRequest, IndexedServiceNodes> cacheRequest = CacheRequest.refreshed(
                 CatalogMethods.SERVICE_NODES,
-                with -> ServiceSpecificRequestBuilder.from(call).options(with).build(),
+                queryOptions -> ServiceSpecificRequestBuilder.from(call)
+                        .options(queryOptions)
+                        .build(),
                 nodes -> nodes.meta().index(),
                 service);
-        return QueryMetaHeaders.onFailure(CachedReads.response(
-                api, question, options, common.caller(request), response -> response(response, peer, options)));
+        return QueryMetaHeaders.onFailure(CachedReads.serve(
+                api, cacheRequest, options, common.caller(request), response -> response(response, peer, options)));
     }
 
     private static Response response(RpcResponse<IndexedServiceNodes> response, String peer, QueryOptions options) {
         List<ServiceNode> nodes = PeerRows.filter(response.value().serviceNodes(), peer, ServiceNode::peerName);
         return Response.json(
                         peer.isEmpty() ? response.encodings() : Encodings.NONE,
-                        Form.SERVICE_NODES,
-                        () -> JsonLists.encode(nodes, ServiceNodeCodec.INSTANCE, CatalogServiceNodes::shown))
+                        EncodingKey.SERVICE_NODES,
+                        () -> JsonLists.encode(
+                                nodes, ServiceNodeCodec.INSTANCE, CatalogServiceNodes::withEmptyDefaults))
                 .with(QueryMetaHeaders.headers(response.value().meta(), options));
     }
 
     /** Replaces null tags and metadata with empty ones. */
-    private static ServiceNode shown(ServiceNode node) {
+    private static ServiceNode withEmptyDefaults(ServiceNode node) {
         if (node.serviceTags() != null && node.serviceMeta() != null) {
             return node;
         }

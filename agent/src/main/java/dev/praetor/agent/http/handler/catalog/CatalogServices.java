@@ -30,7 +30,7 @@ final class CatalogServices implements Handler {
         this.common = api.parameters();
     }
 
-    private enum Form {
+    private enum EncodingKey {
         SERVICES
     }
 
@@ -40,19 +40,20 @@ final class CatalogServices implements Handler {
         QueryOptions options = common.options(request);
         DCSpecificRequest call = new DCSpecificRequest(
                 common.datacenter(request), CommonParameters.nodeMeta(request), common.source(request), "", options);
-        CacheRequest<DCSpecificRequest, IndexedServices> question = CacheRequest.refreshed(
+        CacheRequest<DCSpecificRequest, IndexedServices> cacheRequest = CacheRequest.refreshed(
                 CatalogMethods.LIST_SERVICES,
-                with -> new DCSpecificRequest(call.datacenter(), call.nodeMetaFilters(), call.source(), "", with),
+                queryOptions -> new DCSpecificRequest(
+                        call.datacenter(), call.nodeMetaFilters(), call.source(), "", queryOptions),
                 services -> services.meta().index(),
                 "");
-        return QueryMetaHeaders.onFailure(CachedReads.response(
-                api, question, options, common.caller(request), response -> response(response, options)));
+        return QueryMetaHeaders.onFailure(CachedReads.serve(
+                api, cacheRequest, options, common.caller(request), response -> response(response, options)));
     }
 
     private static Response response(RpcResponse<IndexedServices> response, QueryOptions options) {
         return Response.json(
                         response.encodings(),
-                        Form.SERVICES,
+                        EncodingKey.SERVICES,
                         () -> encode(response.value().services()))
                 .with(QueryMetaHeaders.headers(response.value().meta(), options));
     }

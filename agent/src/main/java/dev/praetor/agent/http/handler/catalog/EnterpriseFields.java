@@ -8,7 +8,7 @@ final class EnterpriseFields {
 
     private EnterpriseFields() {}
 
-    static HttpError named(HttpError error) {
+    static HttpError explain(HttpError error) {
         String message = error.getMessage();
         if (message == null || !message.endsWith(NAMESPACE)) {
             return error;

@@ -68,7 +68,7 @@ final class DiscoveryChainRead implements Handler {
                 with -> DiscoveryChainRequestBuilder.from(call).options(with).build(),
                 response -> response.meta().index(),
                 service);
-        return QueryMetaHeaders.onFailure(CachedReads.response(
+        return QueryMetaHeaders.onFailure(CachedReads.serve(
                 api, cacheable, options, common.caller(request), response -> response(response, options)));
     }
 

@@ -45,14 +45,14 @@ final class EntryDelete implements Handler {
             throw new HttpError(400, String.valueOf(unknown.getMessage()));
         }
         byte[] cas = Objects.requireNonNullElse(request.parameters().firstBytes("cas"), new byte[0]);
-        boolean compares = cas.length > 0;
+        boolean isCas = cas.length > 0;
         ConfigEntryRequest call = new ConfigEntryRequest(
                 common.datacenter(request),
-                compares ? ConfigEntryRequest.DELETE_CAS : ConfigEntryRequest.DELETE,
-                compares ? entry.stored(0, new RaftIndex(0, Unsigned64.parseOrFail(cas))) : entry,
+                isCas ? ConfigEntryRequest.DELETE_CAS : ConfigEntryRequest.DELETE,
+                isCas ? entry.withHashAndIndex(0, new RaftIndex(0, Unsigned64.parseOrFail(cas))) : entry,
                 new WriteRequest(common.token(request)));
         return api.router()
                 .call(ConfigMethods.DELETE, call, common.caller(request))
-                .map(response -> compares ? Responses.of(response.value().deleted()) : Response.json(EMPTY_OBJECT));
+                .map(response -> isCas ? Responses.of(response.value().deleted()) : Response.json(EMPTY_OBJECT));
     }
 }

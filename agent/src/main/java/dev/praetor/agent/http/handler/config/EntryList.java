@@ -18,7 +18,7 @@ import dev.praetor.protocol.RpcResponse;
 /** {@code GET /v1/config/<kind>}: the entries of a kind, by name (http-api.md row 137). */
 final class EntryList implements Handler {
 
-    private enum Form {
+    private enum EncodingKey {
         ENTRIES
     }
 
@@ -45,7 +45,7 @@ final class EntryList implements Handler {
         IndexedConfigEntries found = response.value();
         return Response.json(
                         response.encodings(),
-                        Form.ENTRIES,
+                        EncodingKey.ENTRIES,
                         () -> JsonLists.encode(found.entries(), AnyEntryCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(found.meta()));
     }

@@ -21,7 +21,7 @@ import java.util.Objects;
 /** {@code GET /v1/config/<kind>/<name>}: one entry (http-api.md row 138). */
 final class EntryRead implements Handler {
 
-    private enum Form {
+    private enum EncodingKey {
         ENTRY
     }
 
@@ -45,14 +45,15 @@ final class EntryRead implements Handler {
                 .map(response -> response(response, call));
     }
 
-    private static Response response(RpcResponse<ConfigEntryResponse> answer, ConfigEntryQuery call) {
-        ConfigEntryResponse found = answer.value();
+    private static Response response(RpcResponse<ConfigEntryResponse> result, ConfigEntryQuery call) {
+        ConfigEntryResponse found = result.value();
         ConfigEntry entry = found.entry();
         Response response = entry == null
                 ? Response.text(
                         404,
                         "Config entry not found for " + GoQuote.quote(call.kind()) + " / " + GoQuote.quote(call.name()))
-                : Response.json(answer.encodings(), Form.ENTRY, () -> JsonWriter.encode(entry, AnyEntryCodec.INSTANCE));
+                : Response.json(
+                        result.encodings(), EncodingKey.ENTRY, () -> JsonWriter.encode(entry, AnyEntryCodec.INSTANCE));
         return response.with(QueryMetaHeaders.headers(found.meta()));
     }
 }

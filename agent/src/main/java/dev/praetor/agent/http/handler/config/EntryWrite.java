@@ -38,11 +38,11 @@ final class EntryWrite implements Handler {
         common.rejectEnterprise(request);
         ConfigEntry entry = entry(request);
         byte[] cas = Objects.requireNonNullElse(request.parameters().firstBytes("cas"), new byte[0]);
-        boolean compares = cas.length > 0;
+        boolean isCas = cas.length > 0;
         ConfigEntryRequest call = new ConfigEntryRequest(
                 common.datacenter(request),
-                compares ? ConfigEntryRequest.UPSERT_CAS : ConfigEntryRequest.UPSERT,
-                compares ? entry.stored(0, new RaftIndex(0, Unsigned64.parseOrFail(cas))) : entry,
+                isCas ? ConfigEntryRequest.UPSERT_CAS : ConfigEntryRequest.UPSERT,
+                isCas ? entry.withHashAndIndex(0, new RaftIndex(0, Unsigned64.parseOrFail(cas))) : entry,
                 new WriteRequest(common.token(request)));
         return api.router()
                 .call(ConfigMethods.APPLY, call, common.caller(request))

@@ -42,12 +42,12 @@ final class CoordinateNode implements Handler {
 
     private static Response response(Request request, IndexedCoordinates found, String node) {
         String segment = request.parameters().text("segment");
-        List<Coordinate> shown = CoordinateNodes.in(segment, found.coordinates());
-        if (shown.isEmpty()) {
+        List<Coordinate> coordinates = CoordinateNodes.inSegment(segment, found.coordinates());
+        if (coordinates.isEmpty()) {
             return QueryMetaHeaders.missing(request, found.meta());
         }
         return Response.json(JsonLists.encode(
-                        shown,
+                        coordinates,
                         CoordinateCodec.INSTANCE,
                         coordinate ->
                                 new Coordinate(node, coordinate.segment(), coordinate.partition(), coordinate.coord())))

@@ -29,7 +29,7 @@ final class CoordinateNodes implements Handler {
     }
 
     /** The key of a cached encoding. An empty segment means all segments. */
-    private record Form(String segment) {}
+    private record EncodingKey(String segment) {}
 
     @Override
     public Reply<Response> handle(Request request) {
@@ -46,13 +46,14 @@ final class CoordinateNodes implements Handler {
     private static Response response(RpcResponse<IndexedCoordinates> response, String segment) {
         return Response.json(
                         response.encodings(),
-                        new Form(segment),
-                        () -> JsonLists.encode(in(segment, response.value().coordinates()), CoordinateCodec.INSTANCE))
+                        new EncodingKey(segment),
+                        () -> JsonLists.encode(
+                                inSegment(segment, response.value().coordinates()), CoordinateCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(response.value().meta()));
     }
 
     /** Returns the coordinates in a segment, or all of them if the segment is empty. */
-    static List<Coordinate> in(String segment, @Nullable List<Coordinate> coordinates) {
+    static List<Coordinate> inSegment(String segment, @Nullable List<Coordinate> coordinates) {
         if (coordinates == null) {
             return List.of();
         }

@@ -42,8 +42,8 @@ final class CoordinateUpdate implements Handler {
 
     /** The query parameter takes precedence over the body. */
     private String datacenter(Request request, CoordinateUpdateRequest body) {
-        boolean named = !request.parameters().text("dc").isEmpty()
+        boolean inQuery = !request.parameters().text("dc").isEmpty()
                 || !request.parameters().text("datacenter").isEmpty();
-        return named || body.datacenter().isEmpty() ? common.datacenter(request) : body.datacenter();
+        return inQuery || body.datacenter().isEmpty() ? common.datacenter(request) : body.datacenter();
     }
 }

@@ -20,6 +20,6 @@ public final class EventEndpoints {
         routes.route(
                 "/v1/event/list",
                 List.of("GET"),
-                guard.by(new EventListing(events, api.settings().queryTimes(), guard)));
+                guard.withPermissions(new EventListing(events, api.settings().queryTimes(), guard)));
     }
 }

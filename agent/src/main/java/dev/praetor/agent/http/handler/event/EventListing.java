@@ -43,7 +43,7 @@ final class EventListing implements LocalHandler {
         return permissions -> events.await(
                         name, visible(permissions), options.minQueryIndex(), times.of(options.maxQueryTime()))
                 .then(found -> guard.permissions(request))
-                .map(now -> response(name, now));
+                .map(latestPermissions -> response(name, latestPermissions));
     }
 
     private static Predicate<String> visible(Permissions permissions) {
@@ -51,7 +51,7 @@ final class EventListing implements LocalHandler {
     }
 
     private Response response(String name, Permissions permissions) {
-        UserEvents.Found found = events.find(name, visible(permissions));
+        UserEvents.QueryResult found = events.find(name, visible(permissions));
         Response response = Response.json(JsonLists.encode(found.events(), UserEventCodec.INSTANCE))
                 .with("X-Consul-Index", Long.toUnsignedString(found.index()));
         return QueryMetaHeaders.filtered(response, permissions, found.hidden());

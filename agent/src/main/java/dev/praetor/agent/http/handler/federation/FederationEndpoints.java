@@ -24,8 +24,8 @@ import java.util.List;
 /** {@code /v1/internal/federation-state} (http-api.md rows 148 to 150). */
 public final class FederationEndpoints {
 
-    private static final String ONE = "/v1/internal/federation-state/";
-    private static final String ALL = "/v1/internal/federation-states";
+    private static final String STATE_PATH = "/v1/internal/federation-state/";
+    private static final String LIST_PATH = "/v1/internal/federation-states";
 
     private final Api api;
     private final CommonParameters common;
@@ -37,21 +37,21 @@ public final class FederationEndpoints {
 
     public static void register(Routes routes, Api api) {
         FederationEndpoints endpoints = new FederationEndpoints(api);
-        routes.named(ONE, "", List.of("GET"), endpoints::one);
-        routes.route(ALL, List.of("GET"), endpoints::all);
-        routes.route(ALL + "/mesh-gateways", List.of("GET"), endpoints::gateways);
+        routes.objectAction(STATE_PATH, "", List.of("GET"), endpoints::get);
+        routes.route(LIST_PATH, List.of("GET"), endpoints::list);
+        routes.route(LIST_PATH + "/mesh-gateways", List.of("GET"), endpoints::gateways);
     }
 
-    private Reply<Response> one(Request request) {
+    private Reply<Response> get(Request request) {
         String name = request.requiredArgument("Missing datacenter name");
         FederationStateQuery query =
                 new FederationStateQuery(name, common.datacenter(request), common.options(request));
         return QueryMetaHeaders.onFailure(api.router()
                 .call(FederationMethods.GET, query, common.caller(request))
-                .map(response -> one(request, response.value())));
+                .map(response -> get(request, response.value())));
     }
 
-    private static Response one(Request request, FederationStateResponse found) {
+    private static Response get(Request request, FederationStateResponse found) {
         return found.state() == null
                 ? QueryMetaHeaders.missing(request, found.meta())
                 : Response.json(JsonWriter.encode(found, FederationStateResponseCodec.INSTANCE))
@@ -63,7 +63,7 @@ public final class FederationEndpoints {
                 common.datacenter(request), null, QuerySourceCodec.ZERO, "", common.options(request));
     }
 
-    private Reply<Response> all(Request request) {
+    private Reply<Response> list(Request request) {
         return QueryMetaHeaders.onFailure(api.router()
                 .call(FederationMethods.LIST, request(request), common.caller(request))
                 .map(response -> Response.json(
@@ -74,11 +74,11 @@ public final class FederationEndpoints {
     private Reply<Response> gateways(Request request) {
         return QueryMetaHeaders.onFailure(api.router()
                 .call(FederationMethods.LIST_MESH_GATEWAYS, request(request), common.caller(request))
-                .map(response -> Response.json(encoded(response.value()))
+                .map(response -> Response.json(encode(response.value()))
                         .with(QueryMetaHeaders.headers(response.value().meta()))));
     }
 
-    private static byte[] encoded(DatacenterIndexedCheckServiceNodes found) {
+    private static byte[] encode(DatacenterIndexedCheckServiceNodes found) {
         JsonWriter out = new JsonWriter();
         out.map(found.datacenterNodes(), Codecs.list(CheckServiceNodeCodec.INSTANCE));
         return out.toByteArray();

@@ -11,7 +11,7 @@ import dev.praetor.protocol.RpcResponse;
 /** Builds responses that list health checks. */
 final class CheckLists {
 
-    private enum Form {
+    private enum EncodingKey {
         CHECKS
     }
 
@@ -20,7 +20,7 @@ final class CheckLists {
     static Response response(RpcResponse<IndexedHealthChecks> response, QueryOptions options) {
         return Response.json(
                         response.encodings(),
-                        Form.CHECKS,
+                        EncodingKey.CHECKS,
                         () -> JsonLists.encode(
                                 response.value().healthChecks(), HealthCheckCodec.INSTANCE, JsonLists::withTags))
                 .with(QueryMetaHeaders.headers(response.value().meta(), options));

@@ -61,7 +61,7 @@ final class HealthService implements Handler {
     /** Distinguishes the cache entries of otherwise equal requests. */
     private record CacheVariant(Kind kind, String service, boolean streaming) {}
 
-    private enum Form {
+    private enum EncodingKey {
         INSTANCES
     }
 
@@ -93,13 +93,15 @@ final class HealthService implements Handler {
         if (mayStream(parameters) && (options.useCache() || options.minQueryIndex() != 0)) {
             checkFilter(options);
         }
-        CacheRequest<ServiceSpecificRequest, IndexedCheckServiceNodes> question = CacheRequest.refreshed(
+        CacheRequest<ServiceSpecificRequest, IndexedCheckServiceNodes> cacheRequest = CacheRequest.refreshed(
                 HealthMethods.SERVICE_NODES,
-                with -> ServiceSpecificRequestBuilder.from(call).options(with).build(),
+                queryOptions -> ServiceSpecificRequestBuilder.from(call)
+                        .options(queryOptions)
+                        .build(),
                 nodes -> nodes.meta().index(),
                 new CacheVariant(kind, service, streaming));
-        return CachedReads.response(
-                api, question, options, common.caller(request), response -> response(response, peer, options));
+        return CachedReads.serve(
+                api, cacheRequest, options, common.caller(request), response -> response(response, peer, options));
     }
 
     /** Whether Consul would use its streaming backend and report that in the headers (semantics.md 1.12). */
@@ -112,7 +114,7 @@ final class HealthService implements Handler {
         try {
             Filter.compile(options.filter(), CheckServiceNodeSelectors.ALL);
         } catch (FilterException rejected) {
-            throw new HttpError(500, rejected.text());
+            throw new HttpError(500, rejected.message());
         }
     }
 
@@ -147,8 +149,8 @@ final class HealthService implements Handler {
         QueryMeta meta = response.value().meta();
         return Response.json(
                         peer.isEmpty() ? response.encodings() : Encodings.NONE,
-                        Form.INSTANCES,
-                        () -> JsonLists.encode(nodes, CheckServiceNodeCodec.INSTANCE, HealthService::shown))
+                        EncodingKey.INSTANCES,
+                        () -> JsonLists.encode(nodes, CheckServiceNodeCodec.INSTANCE, HealthService::withEmptyDefaults))
                 .with(
                         meta.backend() == StreamedHealth.STREAMING
                                 ? QueryMetaHeaders.streaming(meta, options)
@@ -156,7 +158,7 @@ final class HealthService implements Handler {
     }
 
     /** Replaces null lists with empty ones. */
-    private static CheckServiceNode shown(CheckServiceNode instance) {
+    private static CheckServiceNode withEmptyDefaults(CheckServiceNode instance) {
         List<HealthCheck> checks = instance.checks();
         return new CheckServiceNode(
                 instance.node(),

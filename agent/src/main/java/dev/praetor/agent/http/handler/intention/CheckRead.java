@@ -32,11 +32,11 @@ final class CheckRead implements Handler {
         common.rejectEnterprise(request);
         List<String> types = request.parameters().all("source-type");
         String type = types.isEmpty() ? Intention.CONSUL : types.getFirst();
-        SourceAndDestination ends = SourceAndDestination.of(request);
+        SourceAndDestination pair = SourceAndDestination.of(request);
         // Other source types may have slashes in their names. The servers reject those types.
         NamedService source =
-                type.equals(Intention.CONSUL) ? ends.source(false) : new NamedService("", "", "", ends.source());
-        NamedService destination = ends.target();
+                type.equals(Intention.CONSUL) ? pair.source(false) : new NamedService("", "", "", pair.source());
+        NamedService destination = pair.parsedDestination();
         IntentionQueryCheck check = new IntentionQueryCheck(
                 source.namespace(), source.name(), destination.namespace(), destination.name(), "", "", type);
         IntentionQueryRequest call =

@@ -24,10 +24,10 @@ final class ExactDelete implements Handler {
     @Override
     public Reply<Response> handle(Request request) {
         common.rejectEnterprise(request);
-        SourceAndDestination ends = SourceAndDestination.named(request);
+        SourceAndDestination pair = SourceAndDestination.ofNonEmpty(request);
         IntentionBuilder names = new IntentionBuilder()
-                .sourceName(ends.source(false).name())
-                .destinationName(ends.target().name());
+                .sourceName(pair.source(false).name())
+                .destinationName(pair.parsedDestination().name());
         return IntentionCalls.apply(api, common, request, IntentionRequest.DELETE, names.build())
                 .map(_ -> Responses.TRUE);
     }

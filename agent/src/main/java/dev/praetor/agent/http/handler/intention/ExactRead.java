@@ -26,9 +26,9 @@ final class ExactRead implements Handler {
     public Reply<Response> handle(Request request) {
         common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
-        SourceAndDestination ends = SourceAndDestination.of(request);
-        NamedService source = ends.source(true);
-        NamedService destination = ends.target();
+        SourceAndDestination pair = SourceAndDestination.of(request);
+        NamedService source = pair.source(true);
+        NamedService destination = pair.parsedDestination();
         IntentionQueryExact names = new IntentionQueryExactBuilder()
                 .sourcePeer(source.peer())
                 .sourceNamespace(source.namespace())

@@ -29,9 +29,9 @@ final class ExactWrite implements Handler {
     @Override
     public Reply<Response> handle(Request request) {
         common.rejectEnterprise(request);
-        SourceAndDestination ends = SourceAndDestination.named(request);
-        String source = ends.source(false).name();
-        String destination = ends.target().name();
+        SourceAndDestination pair = SourceAndDestination.ofNonEmpty(request);
+        String source = pair.source(false).name();
+        String destination = pair.parsedDestination().name();
         IntentionBody body = JsonBody.strict(request, IntentionBodyCodec.INSTANCE, JsonBody.DECODE_FAILED);
         Intention intention = IntentionBuilder.from(body.toIntention())
                 .id("")

@@ -24,8 +24,8 @@ final class IdDelete implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        Intention named = new IntentionBuilder().id(request.argumentText()).build();
-        return IntentionCalls.apply(api, common, request, IntentionRequest.DELETE, named)
+        Intention intention = new IntentionBuilder().id(request.argumentText()).build();
+        return IntentionCalls.apply(api, common, request, IntentionRequest.DELETE, intention)
                 .map(_ -> Responses.TRUE);
     }
 }

@@ -49,9 +49,9 @@ record IntentionBody(
         requireNoPartition("source", sourcePartition);
     }
 
-    private static void requireNoPartition(String end, String partition) {
+    private static void requireNoPartition(String side, String partition) {
         if (!partition.isEmpty() && !partition.equals(Intention.DEFAULT_NAMESPACE)) {
-            throw new HttpError(400, "Cannot specify a " + end + " partition with this endpoint");
+            throw new HttpError(400, "Cannot specify a " + side + " partition with this endpoint");
         }
     }
 

@@ -36,14 +36,14 @@ final class IntentionCalls {
      * Responds with one intention, without query metadata headers. Returns 404 if it does not exist, or 400 for a
      * malformed ID.
      */
-    static Reply<Response> read(Api api, CommonParameters common, Request request, IntentionQueryRequest question) {
+    static Reply<Response> read(Api api, CommonParameters common, Request request, IntentionQueryRequest query) {
         return api.router()
-                .call(IntentionMethods.GET, question, common.caller(request))
-                .map(response -> one(response.value()))
+                .call(IntentionMethods.GET, query, common.caller(request))
+                .map(response -> firstIntention(response.value()))
                 .otherwise(failure -> Reply.failed(withStatus(failure)));
     }
 
-    private static Response one(IndexedIntentions found) {
+    private static Response firstIntention(IndexedIntentions found) {
         List<Intention> intentions = found.intentions();
         return intentions == null || intentions.isEmpty()
                 ? Response.text(404, "")
@@ -52,13 +52,13 @@ final class IntentionCalls {
 
     /** Derives the status from the message, which is all that an RPC error carries. */
     private static Throwable withStatus(Throwable failure) {
-        String text = String.valueOf(failure.getMessage());
+        String message = String.valueOf(failure.getMessage());
         if (!(failure instanceof RpcException)) {
             return failure;
         }
-        if (text.contains("Intention not found")) {
-            return new HttpError(404, text);
+        if (message.contains("Intention not found")) {
+            return new HttpError(404, message);
         }
-        return text.contains("UUID") ? new HttpError(400, text) : failure;
+        return message.contains("UUID") ? new HttpError(400, message) : failure;
     }
 }

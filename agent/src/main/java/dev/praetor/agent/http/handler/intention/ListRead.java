@@ -18,7 +18,7 @@ import dev.praetor.protocol.RpcResponse;
 /** {@code GET /v1/connect/intentions}: all intentions (http-api.md row 126). */
 final class ListRead implements Handler {
 
-    private enum Form {
+    private enum EncodingKey {
         INTENTIONS
     }
 
@@ -44,7 +44,7 @@ final class ListRead implements Handler {
         IndexedIntentions found = response.value();
         return Response.json(
                         response.encodings(),
-                        Form.INTENTIONS,
+                        EncodingKey.INTENTIONS,
                         () -> JsonLists.encode(found.intentions(), IntentionCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(found.meta()));
     }

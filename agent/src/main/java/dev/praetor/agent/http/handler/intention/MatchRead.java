@@ -39,7 +39,7 @@ final class MatchRead implements Handler {
     }
 
     /** The key of a cached encoding: the names as the request spelled them. */
-    private record Form(List<String> names) {}
+    private record EncodingKey(List<String> names) {}
 
     @Override
     public Reply<Response> handle(Request request) {
@@ -57,13 +57,13 @@ final class MatchRead implements Handler {
         IntentionQueryMatch match = new IntentionQueryMatch(
                 type, names.stream().map(MatchRead::service).toList(), false);
         String datacenter = common.datacenter(request);
-        CacheRequest<IntentionQueryRequest, IndexedIntentionMatches> question = CacheRequest.refreshed(
+        CacheRequest<IntentionQueryRequest, IndexedIntentionMatches> cacheRequest = CacheRequest.refreshed(
                 IntentionMethods.MATCH,
-                with -> new IntentionQueryRequest(datacenter, "", match, null, null, with),
+                queryOptions -> new IntentionQueryRequest(datacenter, "", match, null, null, queryOptions),
                 matches -> matches.meta().index(),
                 "");
-        return QueryMetaHeaders.onFailure(CachedReads.response(
-                api, question, options, common.caller(request), response -> response(response, names, options)));
+        return QueryMetaHeaders.onFailure(CachedReads.serve(
+                api, cacheRequest, options, common.caller(request), response -> response(response, names, options)));
     }
 
     private static String type(List<String> by) {
@@ -88,7 +88,7 @@ final class MatchRead implements Handler {
         if (matches == null || matches.size() != names.size()) {
             throw new HttpError(500, "internal error: match response count didn't match input count");
         }
-        return Response.json(response.encodings(), new Form(names), () -> encode(names, matches))
+        return Response.json(response.encodings(), new EncodingKey(names), () -> encode(names, matches))
                 .with(QueryMetaHeaders.headers(response.value().meta(), options));
     }
 

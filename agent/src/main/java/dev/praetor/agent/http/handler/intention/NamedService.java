@@ -16,31 +16,31 @@ record NamedService(String peer, String partition, String namespace, String name
     /**
      * Parses a service name.
      *
-     * @param place the parameter name, for error messages
-     * @param mayBeElsewhere whether a peer is allowed
+     * @param parameter the parameter name, for error messages
+     * @param allowPeer whether a peer is allowed
      * @throws HttpError 500 if the name is invalid
      */
-    static NamedService of(String place, String text, boolean mayBeElsewhere) {
-        boolean elsewhere = text.startsWith(PEER);
-        if (elsewhere && !mayBeElsewhere) {
-            throw invalid(place, text, "cannot specify a peer here");
+    static NamedService of(String parameter, String text, boolean allowPeer) {
+        boolean hasPeer = text.startsWith(PEER);
+        if (hasPeer && !allowPeer) {
+            throw invalid(parameter, text, "cannot specify a peer here");
         }
         String[] parts = text.split("/", -1);
         if (parts.length > 3) {
-            throw invalid(place, text, "input can contain at most two '/'");
+            throw invalid(parameter, text, "input can contain at most two '/'");
         }
-        if (elsewhere && parts.length == 1) {
-            throw invalid(place, text, "need to specify the service name as well");
+        if (hasPeer && parts.length == 1) {
+            throw invalid(parameter, text, "need to specify the service name as well");
         }
         String name = parts[parts.length - 1];
-        if (elsewhere) {
+        if (hasPeer) {
             return new NamedService(parts[0].substring(PEER.length()), "", parts.length == 3 ? parts[1] : "", name);
         }
         return new NamedService(
                 "", parts.length == 3 ? parts[0] : "", parts.length == 1 ? "" : parts[parts.length - 2], name);
     }
 
-    private static HttpError invalid(String place, String text, String reason) {
-        return new HttpError(500, place + " " + GoQuote.quote(text) + " is invalid: " + reason);
+    private static HttpError invalid(String parameter, String text, String reason) {
+        return new HttpError(500, parameter + " " + GoQuote.quote(text) + " is invalid: " + reason);
     }
 }

@@ -11,28 +11,28 @@ record SourceAndDestination(String source, String destination) {
      * @throws HttpError 500 unless each appears exactly once
      */
     static SourceAndDestination of(Request request) {
-        return new SourceAndDestination(only(request, "source"), only(request, "destination"));
+        return new SourceAndDestination(singleValue(request, "source"), singleValue(request, "destination"));
     }
 
     /** Like {@link #of}, but treats an empty name as missing. */
-    static SourceAndDestination named(Request request) {
-        SourceAndDestination ends = of(request);
-        if (ends.source.isEmpty() || ends.destination.isEmpty()) {
-            throw missing(ends.source.isEmpty() ? "source" : "destination");
+    static SourceAndDestination ofNonEmpty(Request request) {
+        SourceAndDestination pair = of(request);
+        if (pair.source.isEmpty() || pair.destination.isEmpty()) {
+            throw missing(pair.source.isEmpty() ? "source" : "destination");
         }
-        return ends;
+        return pair;
     }
 
     /** Parses the source, which may name a peer only if {@code allowPeer} is set. */
-    NamedService source(boolean mayBeElsewhere) {
-        return NamedService.of("source", source, mayBeElsewhere);
+    NamedService source(boolean allowPeer) {
+        return NamedService.of("source", source, allowPeer);
     }
 
-    NamedService target() {
+    NamedService parsedDestination() {
         return NamedService.of("destination", destination, false);
     }
 
-    private static String only(Request request, String parameter) {
+    private static String singleValue(Request request, String parameter) {
         List<String> values = request.parameters().all(parameter);
         if (values.size() != 1) {
             throw missing(parameter);

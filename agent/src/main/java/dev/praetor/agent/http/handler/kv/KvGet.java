@@ -29,12 +29,12 @@ import java.util.List;
 
 /** {@code GET /v1/kv/<key>}: one key, a prefix ({@code recurse}) or key names ({@code keys}) (http-api.md row 84). */
 final class KvGet implements Handler {
-    private static final byte[] NOTHING = {};
+    private static final byte[] NO_BYTES = {};
     private static final List<Response.Header> RAW_HEADERS = List.of(
             new Response.Header("Content-Security-Policy", "sandbox"),
             new Response.Header("X-Content-Type-Options", "nosniff"));
 
-    private enum Form {
+    private enum EncodingKey {
         ENTRIES,
         KEYS
     }
@@ -91,9 +91,9 @@ final class KvGet implements Handler {
         List<Bytes> keys = response.value().keys();
         QueryMeta meta = response.value().meta();
         if (keys == null || keys.isEmpty()) {
-            return prefix.isEmpty() ? Responses.NO_LIST.with(QueryMetaHeaders.headers(meta)) : miss(meta);
+            return prefix.isEmpty() ? Responses.EMPTY_LIST.with(QueryMetaHeaders.headers(meta)) : notFound(meta);
         }
-        return Response.json(response.encodings(), Form.KEYS, () -> JsonLists.encode(keys, Codecs.RAW_STRING))
+        return Response.json(response.encodings(), EncodingKey.KEYS, () -> JsonLists.encode(keys, Codecs.RAW_STRING))
                 .with(QueryMetaHeaders.headers(meta));
     }
 
@@ -101,7 +101,7 @@ final class KvGet implements Handler {
         List<DirEntry> entries = response.value().entries();
         QueryMeta meta = response.value().meta();
         if (entries == null || entries.isEmpty()) {
-            return miss(meta);
+            return notFound(meta);
         }
         if (entries.size() == 1 && response.encodings().equals(Encodings.NONE)) {
             // Encode now, so that the server knows the length and can compress a large value on a worker.
@@ -109,7 +109,9 @@ final class KvGet implements Handler {
                     .with(QueryMetaHeaders.headers(meta));
         }
         return Response.json(
-                        response.encodings(), Form.ENTRIES, () -> JsonLists.encode(entries, DirEntryCodec.INSTANCE))
+                        response.encodings(),
+                        EncodingKey.ENTRIES,
+                        () -> JsonLists.encode(entries, DirEntryCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(meta));
     }
 
@@ -117,14 +119,14 @@ final class KvGet implements Handler {
         List<DirEntry> entries = response.value().entries();
         QueryMeta meta = response.value().meta();
         if (entries == null || entries.isEmpty()) {
-            return miss(meta);
+            return notFound(meta);
         }
         Bytes value = entries.getFirst().value();
-        Body body = Body.of(value == null ? NOTHING : value.array());
+        Body body = Body.of(value == null ? NO_BYTES : value.array());
         return new Response(200, "text/plain", RAW_HEADERS, body).with(QueryMetaHeaders.headers(meta));
     }
 
-    private static Response miss(QueryMeta meta) {
+    private static Response notFound(QueryMeta meta) {
         return new Response(404, null, QueryMetaHeaders.headers(meta), Body.EMPTY);
     }
 }

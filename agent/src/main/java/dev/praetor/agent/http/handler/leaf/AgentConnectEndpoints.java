@@ -37,7 +37,7 @@ public final class AgentConnectEndpoints {
      */
     public static void register(
             Routes routes, Api api, AclGuard guard, MeshCertificates certificates, IntentionDefault intentionDefault) {
-        routes.route(PATH + "/authorize", List.of("POST"), guard.by(new Authorize(api, intentionDefault)));
+        routes.route(PATH + "/authorize", List.of("POST"), guard.withPermissions(new Authorize(api, intentionDefault)));
         routes.route(PATH + "/ca/roots", List.of("GET"), AclGuard.open(request -> roots(api, request)));
         // The leaf manager checks the permissions, before and after blocking.
         routes.route(PATH + "/ca/leaf/", List.of("GET"), AclGuard.open(request -> leaf(api, certificates, request)));
@@ -57,7 +57,7 @@ public final class AgentConnectEndpoints {
                 with -> new DCSpecificRequest(datacenter, null, QuerySourceCodec.ZERO, "", with),
                 roots -> roots.meta().index(),
                 "");
-        return CachedReads.response(
+        return CachedReads.serve(
                 api,
                 query,
                 options,

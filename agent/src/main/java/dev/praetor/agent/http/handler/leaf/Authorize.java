@@ -57,7 +57,7 @@ final class Authorize implements LocalHandler {
                 .build();
         return permissions -> {
             permissions.require(Resource.SERVICE, Access.WRITE, body.target());
-            return CachedReads.response(
+            return CachedReads.serve(
                     api,
                     intentionsTo(body.target()),
                     options,
@@ -100,8 +100,8 @@ final class Authorize implements LocalHandler {
         }
         for (Intention intention : Objects.requireNonNullElse(matches.getFirst(), List.<Intention>of())) {
             if (intention.sourcePeer().isEmpty()
-                    && Intentions.names(intention.sourceNamespace(), client.namespace())
-                    && Intentions.names(intention.sourceName(), client.service())) {
+                    && Intentions.matches(intention.sourceNamespace(), client.namespace())
+                    && Intentions.matches(intention.sourceName(), client.service())) {
                 return decide(intention);
             }
         }

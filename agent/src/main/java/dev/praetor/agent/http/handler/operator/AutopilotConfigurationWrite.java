@@ -38,7 +38,7 @@ final class AutopilotConfigurationWrite implements Handler {
         long index = cas == null ? 0 : index(cas);
         AutopilotSetConfigRequest call = new AutopilotSetConfigRequest(
                 common.datacenter(request),
-                config.at(new RaftIndex(0, index)),
+                config.withRaftIndex(new RaftIndex(0, index)),
                 cas != null,
                 new WriteRequest(common.token(request)));
         return api.router()

@@ -60,7 +60,7 @@ final class AutopilotHealthJson {
         out.bool(server.healthy());
         out.key("Voter");
         out.bool(server.voter());
-        text(out, "StableSince", GoTime.text(rounded(GoTime.decode(server.stableSince()))));
+        text(out, "StableSince", GoTime.format(rounded(GoTime.decode(server.stableSince()))));
         MissingFeaturesJson.write(server.missingFeatures(), out);
         out.endObject();
     }

@@ -56,7 +56,7 @@ final class AutopilotStateJson {
         out.key("LastIndex");
         out.uint64(state.stats().lastIndex());
         flag(out, "Healthy", state.health().healthy());
-        text(out, "StableSince", GoTime.text(GoTime.decode(state.health().stableSince())));
+        text(out, "StableSince", GoTime.format(GoTime.decode(state.health().stableSince())));
         flag(out, "ReadReplica", false);
         text(out, "Status", state.state());
         out.key("Meta");

@@ -101,12 +101,12 @@ final class Keyring implements Handler {
         }
     }
 
-    private static Response response(Request request, KeyringResponses answer) {
-        List<KeyringResponse> responses = answer.responses() == null ? List.of() : answer.responses();
+    private static Response response(Request request, KeyringResponses result) {
+        List<KeyringResponse> responses = result.responses() == null ? List.of() : result.responses();
         List<String> errors = new ArrayList<>();
         responses.forEach(response -> addErrors(response, errors));
         if (!errors.isEmpty()) {
-            throw new HttpError(500, text(errors));
+            throw new HttpError(500, formatErrors(errors));
         }
         if (request.method().equals("GET")) {
             return Response.json(JsonLists.encode(responses, KeyringResponseCodec.INSTANCE));
@@ -128,7 +128,7 @@ final class Keyring implements Handler {
         }
     }
 
-    private static String text(List<String> errors) {
+    private static String formatErrors(List<String> errors) {
         String count = errors.size() == 1 ? "1 error occurred:" : errors.size() + " errors occurred:";
         return count + "\n\t* " + String.join("\n\t* ", errors) + "\n\n";
     }

@@ -41,7 +41,7 @@ final class UsageRead implements Handler {
 
     private static Response response(Usage usage, QueryOptions options) {
         QueryMeta meta = usage.meta();
-        QueryMeta notified = new QueryMeta(
+        QueryMeta withConsistency = new QueryMeta(
                 meta.index(),
                 meta.lastContact(),
                 meta.knownLeader(),
@@ -49,7 +49,7 @@ final class UsageRead implements Handler {
                 meta.notModified(),
                 meta.backend(),
                 meta.resultsFilteredByAcls());
-        return Response.json(JsonWriter.encode(new Usage(usage.usage(), notified), UsageCodec.INSTANCE))
+        return Response.json(JsonWriter.encode(new Usage(usage.usage(), withConsistency), UsageCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(meta, options));
     }
 

@@ -30,8 +30,8 @@ record ExplainAccess(PraetorCalls calls) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        boolean one = request.method().equals("GET");
-        List<ACLAuthorizationRequest> requests = one ? List.of(request(request.parameters())) : requests(request);
+        boolean single = request.method().equals("GET");
+        List<ACLAuthorizationRequest> requests = single ? List.of(request(request.parameters())) : requests(request);
         check(requests);
         ExplainAccessRequest call = new ExplainAccessRequest(
                 calls.common().datacenter(request),
@@ -39,7 +39,7 @@ record ExplainAccess(PraetorCalls calls) implements Handler {
                 requests,
                 calls.options(request));
         return calls.call(PraetorMethods.EXPLAIN_ACCESS, call, request)
-                .map(responses -> one ? shown(responses.getFirst()) : shown(responses))
+                .map(responses -> single ? toResponse(responses.getFirst()) : toResponse(responses))
                 .otherwise(cause -> Reply.failed(
                         String.valueOf(cause.getMessage()).endsWith(UNKNOWN_TOKEN)
                                 ? new HttpError(404, "Requested token " + UNKNOWN_TOKEN)
@@ -66,11 +66,11 @@ record ExplainAccess(PraetorCalls calls) implements Handler {
         }
     }
 
-    private static Response shown(ExplainedAccess response) {
+    private static Response toResponse(ExplainedAccess response) {
         return Response.json(JsonWriter.encode(response, ExplainedAccessCodec.INSTANCE));
     }
 
-    private static Response shown(List<ExplainedAccess> responses) {
+    private static Response toResponse(List<ExplainedAccess> responses) {
         return Response.json(JsonLists.encode(responses, ExplainedAccessCodec.INSTANCE));
     }
 }

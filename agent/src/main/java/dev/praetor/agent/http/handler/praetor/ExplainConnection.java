@@ -39,7 +39,7 @@ public final class ExplainConnection {
     }
 
     public void register(Routes routes, AclGuard guard) {
-        routes.route("/v1/praetor/connect/explain", List.of("GET"), guard.by(request -> {
+        routes.route("/v1/praetor/connect/explain", List.of("GET"), guard.withPermissions(request -> {
             String source = service(request, "source");
             String destination = service(request, "destination");
             CommonParameters common = api.parameters();

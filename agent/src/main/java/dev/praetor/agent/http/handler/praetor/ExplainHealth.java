@@ -19,20 +19,20 @@ record ExplainHealth(PraetorCalls calls) implements Handler {
     @Override
     public Reply<Response> handle(Request request) {
         Parameters parameters = request.parameters();
-        ExplainHealthRequest question = new ExplainHealthRequest(
+        ExplainHealthRequest query = new ExplainHealthRequest(
                 calls.common().datacenter(request),
                 parameters.text("service"),
                 parameters.text("node"),
                 parameters.text("id"),
                 calls.options(request));
-        if (question.service().isEmpty() == question.node().isEmpty()) {
+        if (query.service().isEmpty() == query.node().isEmpty()) {
             throw new HttpError(400, "Must specify either a service or a node");
         }
         return QueryMetaHeaders.onFailure(
-                calls.call(PraetorMethods.EXPLAIN_HEALTH, question, request).map(ExplainHealth::shown));
+                calls.call(PraetorMethods.EXPLAIN_HEALTH, query, request).map(ExplainHealth::toResponse));
     }
 
-    private static Response shown(IndexedHealthExplanation response) {
+    private static Response toResponse(IndexedHealthExplanation response) {
         return Response.json(JsonWriter.encode(response.explanation(), HealthExplanationCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(response.meta()));
     }

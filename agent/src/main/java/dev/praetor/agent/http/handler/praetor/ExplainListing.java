@@ -20,19 +20,19 @@ record ExplainListing(PraetorCalls calls) implements Handler {
     @Override
     public Reply<Response> handle(Request request) {
         Parameters parameters = request.parameters();
-        ExplainListingRequest question = new ExplainListingRequest(
+        ExplainListingRequest query = new ExplainListingRequest(
                 calls.common().datacenter(request),
                 parameters.text("node"),
                 parameters.text("id"),
                 calls.options(request));
-        if (question.node().isEmpty()) {
+        if (query.node().isEmpty()) {
             throw new HttpError(400, "Missing node name");
         }
-        return QueryMetaHeaders.onFailure(calls.call(PraetorMethods.EXPLAIN_LISTING, question, request)
-                .map(response -> shown(question, response)));
+        return QueryMetaHeaders.onFailure(calls.call(PraetorMethods.EXPLAIN_LISTING, query, request)
+                .map(response -> toResponse(query, response)));
     }
 
-    private static Response shown(ExplainListingRequest request, IndexedListingExplanation response) {
+    private static Response toResponse(ExplainListingRequest request, IndexedListingExplanation response) {
         ListingExplanation listing = response.listing();
         if (listing == null) {
             String instance = request.serviceId().isEmpty() ? "" : " with an instance \"" + request.serviceId() + "\"";

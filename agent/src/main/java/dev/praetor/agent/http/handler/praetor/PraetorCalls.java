@@ -27,18 +27,18 @@ record PraetorCalls(Api api, CommonParameters common) {
                 .build();
     }
 
-    <Q, R> Reply<R> call(Method<Q, R> method, Q question, Request request) {
+    <Q, R> Reply<R> call(Method<Q, R> method, Q args, Request request) {
         return api.router()
-                .call(method, question, common.caller(request))
+                .call(method, args, common.caller(request))
                 .map(RpcResponse::value)
-                .otherwise(cause -> Reply.failed(isUnknownMethod(cause) ? missing(method) : cause));
+                .otherwise(cause -> Reply.failed(isUnknownMethod(cause) ? unsupported(method) : cause));
     }
 
     static boolean isUnknownMethod(Throwable cause) {
         return String.valueOf(cause.getMessage()).contains(UNKNOWN);
     }
 
-    private static HttpError missing(Method<?, ?> method) {
+    private static HttpError unsupported(Method<?, ?> method) {
         return new HttpError(
                 501,
                 "The servers of this datacenter do not support " + method.name() + "; it requires Praetor servers"

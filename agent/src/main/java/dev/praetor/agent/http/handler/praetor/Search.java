@@ -30,9 +30,9 @@ record Search(PraetorCalls calls) implements Handler {
         int limit = limit(parameters.text("limit"));
         String after = parameters.text("after");
         check(text, in, limit, after);
-        SearchRequest question = new SearchRequest(calls.common().datacenter(request), text, in, limit, after, options);
+        SearchRequest query = new SearchRequest(calls.common().datacenter(request), text, in, limit, after, options);
         return QueryMetaHeaders.onFailure(
-                calls.call(PraetorMethods.SEARCH, question, request).map(Search::shown));
+                calls.call(PraetorMethods.SEARCH, query, request).map(Search::toResponse));
     }
 
     private static List<String> kinds(String in) {
@@ -56,7 +56,7 @@ record Search(PraetorCalls calls) implements Handler {
         }
     }
 
-    private static Response shown(IndexedSearchAnswer response) {
+    private static Response toResponse(IndexedSearchAnswer response) {
         return Response.json(JsonWriter.encode(response.answer(), SearchAnswerCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(response.meta()));
     }

@@ -21,7 +21,7 @@ import java.util.List;
 
 /** Helpers shared by the prepared query endpoints. */
 final class Queries {
-    private enum Form {
+    private enum EncodingKey {
         QUERIES
     }
 
@@ -31,7 +31,7 @@ final class Queries {
         List<PreparedQuery> queries = response.value().queries();
         return Response.json(
                         response.encodings(),
-                        Form.QUERIES,
+                        EncodingKey.QUERIES,
                         () -> JsonLists.encode(queries, PreparedQueryCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(response.value().meta(), options));
     }
@@ -39,14 +39,14 @@ final class Queries {
     /**
      * Builds the RPC request that executes or explains a query.
      *
-     * @param ending the path suffix after the ID or name
+     * @param suffix the path suffix after the ID or name
      */
-    static PreparedQueryExecuteRequest execution(
-            Api api, CommonParameters common, Request request, String ending, QueryOptions options) {
-        String named = request.argumentText();
+    static PreparedQueryExecuteRequest executeRequest(
+            Api api, CommonParameters common, Request request, String suffix, QueryOptions options) {
+        String argument = request.argumentText();
         return new PreparedQueryExecuteRequest(
                 common.datacenter(request),
-                named.endsWith(ending) ? named.substring(0, named.length() - ending.length()) : named,
+                argument.endsWith(suffix) ? argument.substring(0, argument.length() - suffix.length()) : argument,
                 limit(request),
                 false,
                 QueryOrigin.source(api, common, request),
@@ -67,7 +67,7 @@ final class Queries {
     }
 
     /** Adds the requested consistency level, which these responses also report in their bodies. */
-    static QueryMeta notified(QueryMeta meta, QueryOptions options) {
+    static QueryMeta withConsistency(QueryMeta meta, QueryOptions options) {
         String level = options.allowStale() ? "stale" : "leader";
         return new QueryMeta(
                 meta.index(),

@@ -26,14 +26,14 @@ final class QueryChange implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        boolean deletes = request.method().equals("DELETE");
-        PreparedQuery given = deletes || request.body().length == 0
+        boolean isDelete = request.method().equals("DELETE");
+        PreparedQuery body = isDelete || request.body().length == 0
                 ? PreparedQueryCodec.ZERO
                 : JsonBody.strict(request, PreparedQueryCodec.INSTANCE, JsonBody.DECODE_FAILED);
         PreparedQueryRequest call = new PreparedQueryRequest(
                 common.datacenter(request),
-                deletes ? PreparedQueryRequest.DELETE : PreparedQueryRequest.UPDATE,
-                PreparedQueryBuilder.from(given).id(request.argumentText()).build(),
+                isDelete ? PreparedQueryRequest.DELETE : PreparedQueryRequest.UPDATE,
+                PreparedQueryBuilder.from(body).id(request.argumentText()).build(),
                 new WriteRequest(common.token(request)));
         return api.router()
                 .call(QueryMethods.APPLY, call, common.caller(request))

@@ -21,12 +21,12 @@ public final class QueryEndpoints {
                 request -> request.method().equals("GET") ? list.handle(request) : create.handle(request));
         Handler read = new QueryRead(api);
         Handler change = new QueryChange(api);
-        routes.named(
+        routes.objectAction(
                 "/v1/query/",
                 "",
                 List.of("GET", "PUT", "DELETE"),
                 request -> request.method().equals("GET") ? read.handle(request) : change.handle(request));
-        routes.named("/v1/query/", EXPLAIN, List.of("GET"), new QueryExplain(api));
-        routes.named("/v1/query/", EXECUTE, List.of("GET"), new QueryExecute(api));
+        routes.objectAction("/v1/query/", EXPLAIN, List.of("GET"), new QueryExplain(api));
+        routes.objectAction("/v1/query/", EXECUTE, List.of("GET"), new QueryExecute(api));
     }
 }

@@ -39,21 +39,21 @@ final class QueryExecute implements Handler {
     public Reply<Response> handle(Request request) {
         QueryOptions options = common.options(request);
         PreparedQueryExecuteRequest requested =
-                Queries.execution(api, common, request, QueryEndpoints.EXECUTE, options);
+                Queries.executeRequest(api, common, request, QueryEndpoints.EXECUTE, options);
         PreparedQueryExecuteRequest call = PreparedQueryExecuteRequestBuilder.from(requested)
                 .connect(connect(request.parameters().text("connect")))
                 .build();
         // The result depends on the token, so tokens do not share cache entries.
-        CacheRequest<PreparedQueryExecuteRequest, PreparedQueryExecuteResponse> question = new CacheRequest<>(
+        CacheRequest<PreparedQueryExecuteRequest, PreparedQueryExecuteResponse> cacheRequest = new CacheRequest<>(
                 QueryMethods.EXECUTE,
-                with -> PreparedQueryExecuteRequestBuilder.from(call)
-                        .options(with)
+                queryOptions -> PreparedQueryExecuteRequestBuilder.from(call)
+                        .options(queryOptions)
                         .build(),
                 _ -> 0,
                 CacheRequest.Kind.SIMPLE,
                 options.token());
-        return QueryMetaHeaders.onFailure(CachedReads.response(
-                api, question, options, common.caller(request), response -> response(response.value(), options)));
+        return QueryMetaHeaders.onFailure(CachedReads.serve(
+                api, cacheRequest, options, common.caller(request), response -> response(response.value(), options)));
     }
 
     private static boolean connect(String text) {
@@ -65,7 +65,7 @@ final class QueryExecute implements Handler {
     }
 
     /** Unlike in other endpoints, an instance without checks has a null check list. */
-    private static List<CheckServiceNode> shown(@Nullable List<CheckServiceNode> instances) {
+    private static List<CheckServiceNode> withNullChecks(@Nullable List<CheckServiceNode> instances) {
         return instances == null
                 ? List.of()
                 : instances.stream()
@@ -77,12 +77,12 @@ final class QueryExecute implements Handler {
     }
 
     private static Response response(PreparedQueryExecuteResponse found, QueryOptions options) {
-        QueryMeta meta = Queries.notified(found.meta(), options);
-        PreparedQueryExecuteResponse shown = PreparedQueryExecuteResponseBuilder.from(found)
-                .nodes(shown(found.nodes()))
+        QueryMeta meta = Queries.withConsistency(found.meta(), options);
+        PreparedQueryExecuteResponse body = PreparedQueryExecuteResponseBuilder.from(found)
+                .nodes(withNullChecks(found.nodes()))
                 .meta(meta)
                 .build();
-        return Response.json(JsonWriter.encode(shown, PreparedQueryExecuteResponseCodec.INSTANCE))
+        return Response.json(JsonWriter.encode(body, PreparedQueryExecuteResponseCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(meta, options));
     }
 }

@@ -28,14 +28,15 @@ final class QueryExplain implements Handler {
     @Override
     public Reply<Response> handle(Request request) {
         QueryOptions options = common.options(request);
-        PreparedQueryExecuteRequest call = Queries.execution(api, common, request, QueryEndpoints.EXPLAIN, options);
+        PreparedQueryExecuteRequest call =
+                Queries.executeRequest(api, common, request, QueryEndpoints.EXPLAIN, options);
         return QueryMetaHeaders.onFailure(api.router()
                 .call(QueryMethods.EXPLAIN, call, common.caller(request))
                 .map(response -> response(response.value(), options)));
     }
 
     private static Response response(PreparedQueryExplainResponse explained, QueryOptions options) {
-        QueryMeta meta = Queries.notified(explained.meta(), options);
+        QueryMeta meta = Queries.withConsistency(explained.meta(), options);
         return Response.json(JsonWriter.encode(
                         new PreparedQueryExplainResponse(explained.query(), meta),
                         PreparedQueryExplainResponseCodec.INSTANCE))

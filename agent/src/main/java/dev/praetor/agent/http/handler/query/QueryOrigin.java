@@ -25,8 +25,8 @@ final class QueryOrigin {
     /** Returns the first address in {@code X-Forwarded-For}, or else the client's address. */
     private static String address(Request request) {
         String forwarded = request.header("X-Forwarded-For");
-        InetAddress named = forwarded == null ? null : GoAddress.parse(forwarded.split(",", 2)[0].strip());
-        InetAddress address = named == null ? request.remoteAddress().getAddress() : named;
+        InetAddress forwardedFor = forwarded == null ? null : GoAddress.parse(forwarded.split(",", 2)[0].strip());
+        InetAddress address = forwardedFor == null ? request.remoteAddress().getAddress() : forwardedFor;
         return address == null ? "" : GoAddress.text(address);
     }
 }

@@ -50,8 +50,11 @@ final class SessionCreate implements Handler {
         if (request.body().length == 0) {
             return defaults;
         }
-        Session given = JsonBody.lenient(request, SessionCodec.INSTANCE, defaults);
-        return SessionBuilder.from(given).id("").raftIndex(defaults.raftIndex()).build();
+        Session decoded = JsonBody.lenient(request, SessionCodec.INSTANCE, defaults);
+        return SessionBuilder.from(decoded)
+                .id("")
+                .raftIndex(defaults.raftIndex())
+                .build();
     }
 
     /**

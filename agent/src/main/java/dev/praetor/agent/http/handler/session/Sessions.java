@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds session responses. */
 final class Sessions {
-    private enum Form {
+    private enum EncodingKey {
         SESSIONS
     }
 
@@ -20,7 +20,7 @@ final class Sessions {
 
     static Response response(RpcResponse<IndexedSessions> response) {
         List<Session> sessions = response.value().sessions();
-        return Response.json(response.encodings(), Form.SESSIONS, () -> encode(sessions))
+        return Response.json(response.encodings(), EncodingKey.SESSIONS, () -> encode(sessions))
                 .with(QueryMetaHeaders.headers(response.value().meta()));
     }
 

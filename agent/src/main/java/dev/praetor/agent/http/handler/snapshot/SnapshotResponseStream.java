@@ -18,7 +18,7 @@ final class SnapshotResponseStream implements Streaming {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.http");
 
-    private static final int PIECE = 64 << 10;
+    private static final int CHUNK_BYTES = 64 << 10;
 
     private final SavedSnapshot.Archive archive;
     private final boolean wrapped;
@@ -39,15 +39,15 @@ final class SnapshotResponseStream implements Streaming {
 
     private void send(Output output) {
         try {
-            Pieces pieces = new Pieces(output);
+            ChunkedOutput chunks = new ChunkedOutput(output);
             if (wrapped) {
-                Stored stored = new Stored(pieces);
-                archive.writeTo(stored);
-                stored.finish();
+                UncompressedGzip gzip = new UncompressedGzip(chunks);
+                archive.writeTo(gzip);
+                gzip.finish();
             } else {
-                archive.writeTo(pieces);
+                archive.writeTo(chunks);
             }
-            pieces.send();
+            chunks.send();
             output.end();
         } catch (ClientGoneException gone) {
             LOG.debug("the client disconnected during the snapshot download");
@@ -63,10 +63,10 @@ final class SnapshotResponseStream implements Streaming {
     }
 
     /** Gzip framing without compression, because the snapshot is already compressed. */
-    private static final class Stored extends GZIPOutputStream {
+    private static final class UncompressedGzip extends GZIPOutputStream {
 
-        Stored(OutputStream out) throws IOException {
-            super(out, PIECE);
+        UncompressedGzip(OutputStream out) throws IOException {
+            super(out, CHUNK_BYTES);
             def.setLevel(Deflater.NO_COMPRESSION);
         }
 
@@ -76,13 +76,13 @@ final class SnapshotResponseStream implements Streaming {
     }
 
     /** Buffers bytes into chunks. Flushing does not send a partial chunk. */
-    private static final class Pieces extends OutputStream {
+    private static final class ChunkedOutput extends OutputStream {
 
         private final Output output;
-        private byte[] piece = new byte[PIECE];
+        private byte[] chunk = new byte[CHUNK_BYTES];
         private int length;
 
-        Pieces(Output output) {
+        ChunkedOutput(Output output) {
             this.output = output;
         }
 
@@ -95,11 +95,11 @@ final class SnapshotResponseStream implements Streaming {
         public void write(byte[] bytes, int offset, int count) throws IOException {
             int done = 0;
             while (done < count) {
-                int part = Math.min(count - done, PIECE - length);
-                System.arraycopy(bytes, offset + done, piece, length, part);
+                int part = Math.min(count - done, CHUNK_BYTES - length);
+                System.arraycopy(bytes, offset + done, chunk, length, part);
                 length += part;
                 done += part;
-                if (length == PIECE) {
+                if (length == CHUNK_BYTES) {
                     send();
                 }
             }
@@ -109,8 +109,8 @@ final class SnapshotResponseStream implements Streaming {
             if (length == 0) {
                 return;
             }
-            byte[] full = length == PIECE ? piece : Arrays.copyOf(piece, length);
-            piece = new byte[PIECE];
+            byte[] full = length == CHUNK_BYTES ? chunk : Arrays.copyOf(chunk, length);
+            chunk = new byte[CHUNK_BYTES];
             length = 0;
             try {
                 if (!output.put(full)) {

@@ -13,41 +13,41 @@ import org.jspecify.annotations.Nullable;
  * The non-empty operations of a transaction.
  *
  * @param list the operations in order; if one names two types, only the first is kept
- * @param onlyReads whether the transaction is read-only
+ * @param readOnly whether the transaction is read-only
  */
-record Operations(List<TxnOp> list, boolean onlyReads) {
+record Operations(List<TxnOp> list, boolean readOnly) {
     /** The KV verbs that write. Consul treats every other verb as a read, even an unknown one. */
     private static final Set<String> KEY_WRITES =
             Set.of("set", "cas", "lock", "unlock", "delete", "delete-cas", "delete-tree");
 
-    static Operations of(List<TxnOp> given, String datacenter) {
-        List<TxnOp> operations = new ArrayList<>(given.size());
-        boolean onlyReads = true;
-        for (TxnOp each : given) {
-            TxnOp operation = first(each, datacenter);
+    static Operations of(List<TxnOp> raw, String datacenter) {
+        List<TxnOp> operations = new ArrayList<>(raw.size());
+        boolean readOnly = true;
+        for (TxnOp each : raw) {
+            TxnOp operation = normalize(each, datacenter);
             if (operation != null) {
                 operations.add(operation);
-                onlyReads &= isRead(operation);
+                readOnly &= isRead(operation);
             }
         }
-        return new Operations(operations, onlyReads);
+        return new Operations(operations, readOnly);
     }
 
-    private static @Nullable TxnOp first(TxnOp given, String datacenter) {
-        if (given.kv() != null) {
-            return new TxnOp(given.kv(), null, null, null, null);
+    private static @Nullable TxnOp normalize(TxnOp raw, String datacenter) {
+        if (raw.kv() != null) {
+            return new TxnOp(raw.kv(), null, null, null, null);
         }
-        if (given.node() != null) {
-            return new TxnOp(null, placed(given.node(), datacenter), null, null, null);
+        if (raw.node() != null) {
+            return new TxnOp(null, withDatacenter(raw.node(), datacenter), null, null, null);
         }
-        if (given.service() != null) {
-            return new TxnOp(null, null, given.service(), null, null);
+        if (raw.service() != null) {
+            return new TxnOp(null, null, raw.service(), null, null);
         }
-        return given.check() == null ? null : new TxnOp(null, null, null, given.check(), null);
+        return raw.check() == null ? null : new TxnOp(null, null, null, raw.check(), null);
     }
 
     /** Defaults a node's datacenter to the agent's. */
-    private static TxnNodeOp placed(TxnNodeOp operation, String datacenter) {
+    private static TxnNodeOp withDatacenter(TxnNodeOp operation, String datacenter) {
         Node node = operation.node();
         if (!node.datacenter().isEmpty()) {
             return operation;

@@ -61,7 +61,7 @@ public final class TransactionEndpoint implements Handler {
                     413, "Transaction contains too many operations (" + decoded.size() + " > " + MAX_OPERATIONS + ")");
         }
         Operations operations = Operations.of(decoded, api.datacenter());
-        return operations.onlyReads() ? read(request, operations) : write(request, operations);
+        return operations.readOnly() ? read(request, operations) : write(request, operations);
     }
 
     private static List<TxnOp> read(Request request) {

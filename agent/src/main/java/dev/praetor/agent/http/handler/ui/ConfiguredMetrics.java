@@ -23,7 +23,7 @@ final class ConfiguredMetrics implements LocalHandler {
 
     private final Supplier<UiConfig> config;
     private final Executor executor;
-    private volatile @Nullable CachedHandler created;
+    private volatile @Nullable CachedHandler cached;
 
     ConfiguredMetrics(Supplier<UiConfig> config, Executor executor) {
         this.config = config;
@@ -33,10 +33,10 @@ final class ConfiguredMetrics implements LocalHandler {
     @Override
     public Function<Permissions, Reply<Response>> handle(Request request) {
         UiConfig current = config.get();
-        CachedHandler last = created;
+        CachedHandler last = cached;
         if (last == null || !last.config().equals(current)) {
             last = new CachedHandler(current, handler(current));
-            created = last;
+            cached = last;
         }
         return last.handler().handle(request);
     }
@@ -55,9 +55,9 @@ final class ConfiguredMetrics implements LocalHandler {
         }
     }
 
-    private static LocalHandler rejecting(int status, String text) {
+    private static LocalHandler rejecting(int status, String message) {
         return request -> {
-            throw new HttpError(status, text);
+            throw new HttpError(status, message);
         };
     }
 }

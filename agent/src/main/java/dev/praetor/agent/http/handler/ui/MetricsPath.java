@@ -51,8 +51,9 @@ final class MetricsPath {
         if (!allowed.isEmpty() && !allowed.contains(path)) {
             return new Verdict.Forbidden();
         }
-        boolean below = base.endsWith("/") ? path.startsWith(base) : path.equals(base) || path.startsWith(base + "/");
-        return below ? new Verdict.Allowed(path) : new Verdict.Invalid();
+        boolean withinBase =
+                base.endsWith("/") ? path.startsWith(base) : path.equals(base) || path.startsWith(base + "/");
+        return withinBase ? new Verdict.Allowed(path) : new Verdict.Invalid();
     }
 
     /** Normalizes a path and removes any trailing slash. */

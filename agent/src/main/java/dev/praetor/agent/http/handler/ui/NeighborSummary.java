@@ -29,8 +29,9 @@ record NeighborSummary(
         String source,
         IntentionDecision intention) {
 
-    static NeighborSummary of(String name, ServiceSummaryAccumulator sum, String source, IntentionDecision intention) {
-        ServiceSummary summary = sum.summary(name);
+    static NeighborSummary of(
+            String name, ServiceSummaryAccumulator accumulator, String source, IntentionDecision intention) {
+        ServiceSummary summary = accumulator.summary(name);
         return new NeighborSummary(
                 summary.kind(),
                 name,

@@ -20,13 +20,13 @@ final class ServiceSummaries {
     /** Returns the summaries, sorted by service name. */
     static List<ServiceSummary> of(List<CheckServiceNode> instances) {
         List<ServiceSummary> summaries = new ArrayList<>();
-        sums(instances).forEach((name, sum) -> summaries.add(sum.summary(name)));
+        accumulate(instances).forEach((name, accumulator) -> summaries.add(accumulator.summary(name)));
         return summaries;
     }
 
     /** Returns the accumulated data of each service. */
-    static SortedMap<String, ServiceSummaryAccumulator> sums(List<CheckServiceNode> instances) {
-        SortedMap<String, ServiceSummaryAccumulator> sums = new TreeMap<>();
+    static SortedMap<String, ServiceSummaryAccumulator> accumulate(List<CheckServiceNode> instances) {
+        SortedMap<String, ServiceSummaryAccumulator> accumulators = new TreeMap<>();
         for (CheckServiceNode instance : instances) {
             Node node = instance.node();
             NodeService service = instance.service();
@@ -34,15 +34,17 @@ final class ServiceSummaries {
                 continue;
             }
             List<HealthCheck> checks = instance.checks() == null ? List.of() : instance.checks();
-            sum(sums, service.service()).add(node, service, checks);
+            accumulatorFor(accumulators, service.service()).add(node, service, checks);
             if (service.kind().equals(ServiceSummaryAccumulator.PROXY)) {
-                sum(sums, service.proxy().destinationServiceName()).addProxy(service, checks);
+                accumulatorFor(accumulators, service.proxy().destinationServiceName())
+                        .addProxy(service, checks);
             }
         }
-        return sums;
+        return accumulators;
     }
 
-    private static ServiceSummaryAccumulator sum(SortedMap<String, ServiceSummaryAccumulator> sums, String service) {
-        return sums.computeIfAbsent(service, none -> new ServiceSummaryAccumulator());
+    private static ServiceSummaryAccumulator accumulatorFor(
+            SortedMap<String, ServiceSummaryAccumulator> accumulators, String service) {
+        return accumulators.computeIfAbsent(service, none -> new ServiceSummaryAccumulator());
     }
 }

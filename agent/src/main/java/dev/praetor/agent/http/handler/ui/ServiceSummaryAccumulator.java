@@ -23,7 +23,7 @@ final class ServiceSummaryAccumulator {
     private final SortedSet<String> nodes = new TreeSet<>();
     private final SortedSet<String> tags = new TreeSet<>();
     private final Set<String> sources = new LinkedHashSet<>();
-    private final Set<Counted> counted = new HashSet<>();
+    private final Set<CheckKey> counted = new HashSet<>();
     private String kind = "";
     private String datacenter = "";
     private boolean isNative;
@@ -34,7 +34,7 @@ final class ServiceSummaryAccumulator {
     private int warning;
     private int critical;
 
-    private record Counted(String node, String checkId) {}
+    private record CheckKey(String node, String checkId) {}
 
     void add(Node node, NodeService service, List<HealthCheck> checks) {
         kind = service.kind();
@@ -69,7 +69,7 @@ final class ServiceSummaryAccumulator {
     }
 
     private void count(HealthCheck check) {
-        if (!counted.add(new Counted(check.node(), check.checkId()))) {
+        if (!counted.add(new CheckKey(check.node(), check.checkId()))) {
             return;
         }
         switch (check.status()) {

@@ -24,14 +24,14 @@ final class Topology {
     private static final String QUERY = "prepared_query";
     private static final String SERVERS = "consul";
 
-    private final SortedMap<String, ServiceSummaryAccumulator> sums;
+    private final SortedMap<String, ServiceSummaryAccumulator> accumulators;
     private final List<NodeService> proxies = new ArrayList<>();
 
     /**
      * @param instances all instances in the catalog
      */
     Topology(List<CheckServiceNode> instances) {
-        sums = ServiceSummaries.sums(instances);
+        accumulators = ServiceSummaries.accumulate(instances);
         for (CheckServiceNode instance : instances) {
             NodeService service = instance.service();
             if (service != null && service.kind().equals(ServiceSummaryAccumulator.PROXY)) {
@@ -41,32 +41,32 @@ final class Topology {
     }
 
     /** Returns the upstreams and downstreams of a service or ingress gateway. */
-    TopologySummary around(String service, boolean gateway) {
-        ServiceSummaryAccumulator own = sums.getOrDefault(service, new ServiceSummaryAccumulator());
+    TopologySummary summarize(String service, boolean gateway) {
+        ServiceSummaryAccumulator target = accumulators.getOrDefault(service, new ServiceSummaryAccumulator());
         SortedSet<String> upstreams = new TreeSet<>();
-        if (!gateway && own.reachesAll()) {
-            sums.forEach((name, sum) -> {
-                if ((isOrdinary(name, sum) || sum.hasProxy()) && !Names.same(name, service)) {
+        if (!gateway && target.reachesAll()) {
+            accumulators.forEach((name, accumulator) -> {
+                if ((isOrdinary(name, accumulator) || accumulator.hasProxy()) && !Names.same(name, service)) {
                     upstreams.add(name);
                 }
             });
         }
         SortedSet<String> downstreams = new TreeSet<>();
-        sums.forEach((name, sum) -> {
-            if (isOrdinary(name, sum) && sum.reachesAll() && !Names.same(name, service)) {
+        accumulators.forEach((name, accumulator) -> {
+            if (isOrdinary(name, accumulator) && accumulator.reachesAll() && !Names.same(name, service)) {
                 downstreams.add(name);
             }
         });
         return new TopologySummary(
                 gateway ? "" : "tcp",
-                !gateway && own.isTransparent(),
+                !gateway && target.isTransparent(),
                 summaries(upstreams, upstreamsOf(service)),
                 summaries(downstreams, downstreamsOf(service)),
                 false);
     }
 
-    private static boolean isOrdinary(String name, ServiceSummaryAccumulator sum) {
-        return sum.hasInstances() && sum.kind().isEmpty() && !name.equals(SERVERS);
+    private static boolean isOrdinary(String name, ServiceSummaryAccumulator accumulator) {
+        return accumulator.hasInstances() && accumulator.kind().isEmpty() && !name.equals(SERVERS);
     }
 
     private SortedSet<String> upstreamsOf(String service) {
@@ -102,12 +102,12 @@ final class Topology {
         SortedSet<String> names = new TreeSet<>(allowed);
         names.addAll(registered);
         List<NeighborSummary> summaries = new ArrayList<>();
-        for (Map.Entry<String, ServiceSummaryAccumulator> known : sums.entrySet()) {
-            String name = known.getKey();
-            if (names.contains(name) && !known.getValue().kind().equals(ServiceSummaryAccumulator.PROXY)) {
+        for (Map.Entry<String, ServiceSummaryAccumulator> entry : accumulators.entrySet()) {
+            String name = entry.getKey();
+            if (names.contains(name) && !entry.getValue().kind().equals(ServiceSummaryAccumulator.PROXY)) {
                 summaries.add(NeighborSummary.of(
                         name,
-                        known.getValue(),
+                        entry.getValue(),
                         registered.contains(name) ? ServiceTopology.REGISTRATION : ServiceTopology.DEFAULT_ALLOW,
                         ALLOWED));
             }

@@ -50,14 +50,14 @@ record TopologySummary(
             @Nullable Map<String, IntentionDecision> decisions,
             String datacenter) {
         // Servers list a native instance twice.
-        SortedMap<String, ServiceSummaryAccumulator> sums = ServiceSummaries.sums(
+        SortedMap<String, ServiceSummaryAccumulator> accumulators = ServiceSummaries.accumulate(
                 instances == null ? List.of() : instances.stream().distinct().toList());
         orEmpty(sources).forEach((name, source) -> {
             if (source.equals(ServiceTopology.ROUTING_CONFIG)) {
-                sums.putIfAbsent(name, ServiceSummaryAccumulator.withoutInstances(datacenter));
+                accumulators.putIfAbsent(name, ServiceSummaryAccumulator.withoutInstances(datacenter));
             }
         });
-        return sums.entrySet().stream()
+        return accumulators.entrySet().stream()
                 .filter(each -> !each.getValue().kind().equals(ServiceSummaryAccumulator.PROXY))
                 .map(each -> NeighborSummary.of(
                         each.getKey(),

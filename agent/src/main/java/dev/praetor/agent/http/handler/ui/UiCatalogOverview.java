@@ -24,7 +24,7 @@ final class UiCatalogOverview implements Handler {
         this.common = api.parameters();
     }
 
-    private enum Form {
+    private enum EncodingKey {
         SUMMARY
     }
 
@@ -37,7 +37,7 @@ final class UiCatalogOverview implements Handler {
                 .call(InternalMethods.CATALOG_OVERVIEW, call, common.caller(request))
                 .map(response -> Response.json(
                         response.encodings(),
-                        Form.SUMMARY,
+                        EncodingKey.SUMMARY,
                         () -> JsonWriter.encode(response.value(), CatalogSummaryCodec.INSTANCE)));
     }
 }

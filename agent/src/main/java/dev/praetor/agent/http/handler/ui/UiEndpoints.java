@@ -24,7 +24,7 @@ public final class UiEndpoints {
      */
     public static void register(Routes routes, Api api, Supplier<UiConfig> ui, Executor blocking, AclGuard guard) {
         // A token in the query is meant for the metrics server.
-        AclGuard ofHeaders = guard.withToken(CommonParameters::headerToken);
+        AclGuard headerGuard = guard.withToken(CommonParameters::headerToken);
         routes.listing(PREFIX + "nodes", GET, new UiNodes(api))
                 .listing(PREFIX + "node/", GET, new UiNode(api))
                 .listing(PREFIX + "services", GET, new UiServices(api))
@@ -34,6 +34,9 @@ public final class UiEndpoints {
                 .listing(PREFIX + "gateway-services-nodes/", GET, guard.serviceRead(new UiGateway(api)))
                 .listing(PREFIX + "gateway-intentions/", GET, guard.serviceRead(new UiGateway(api)))
                 .route("/v1/internal/service-virtual-ip", List.of("PUT"), new ManualVirtualIps(api))
-                .route(PREFIX + "metrics-proxy/", GET, ofHeaders.by(new ConfiguredMetrics(ui, blocking)));
+                .route(
+                        PREFIX + "metrics-proxy/",
+                        GET,
+                        headerGuard.withPermissions(new ConfiguredMetrics(ui, blocking)));
     }
 }

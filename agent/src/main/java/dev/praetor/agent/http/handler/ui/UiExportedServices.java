@@ -39,7 +39,7 @@ final class UiExportedServices implements Handler {
                 options);
         return QueryMetaHeaders.onFailure(api.router()
                 .call(InternalMethods.EXPORTED_SERVICES_FOR_PEER, call, common.caller(request))
-                .map(response -> Responses.NO_LIST.with(
+                .map(response -> Responses.EMPTY_LIST.with(
                         QueryMetaHeaders.headers(response.value().meta()))));
     }
 }

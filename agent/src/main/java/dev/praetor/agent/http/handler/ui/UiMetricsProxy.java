@@ -43,15 +43,15 @@ import org.slf4j.LoggerFactory;
  */
 final class UiMetricsProxy implements LocalHandler {
     private static final Logger log = LoggerFactory.getLogger("agent.ui_metrics_proxy");
-    private static final Duration CONNECT = Duration.ofSeconds(10);
-    private static final Duration TIME = Duration.ofSeconds(60);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
     private static final long MAX_BYTES = 8L << 20;
 
     /** The request headers that are forwarded. */
-    private static final List<String> PASSED = List.of("Accept", "Cookie", "User-Agent");
+    private static final List<String> FORWARDED_HEADERS = List.of("Accept", "Cookie", "User-Agent");
 
     /** Headers that are hop-by-hop or that the agent sets itself. */
-    private static final Set<String> OWN = Set.of(
+    private static final Set<String> DROPPED_HEADERS = Set.of(
             "connection",
             "content-length",
             "date",
@@ -65,7 +65,7 @@ final class UiMetricsProxy implements LocalHandler {
 
     private final URI base;
     private final MetricsPath paths;
-    private final List<UiConfig.Header> added;
+    private final List<UiConfig.Header> addedHeaders;
     private final Executor executor;
     private volatile @Nullable HttpClient client;
 
@@ -79,14 +79,14 @@ final class UiMetricsProxy implements LocalHandler {
         base = URI.create(ui.metricsProxy().baseUrl());
         String path = base.getPath();
         paths = MetricsPath.of(path == null ? "" : path, ui);
-        added = ui.metricsProxy().addHeaders().stream()
-                .filter(UiMetricsProxy::mayBeSet)
+        addedHeaders = ui.metricsProxy().addHeaders().stream()
+                .filter(UiMetricsProxy::isSettable)
                 .toList();
         this.executor = executor;
     }
 
     /** The JDK's client reserves some headers, such as {@code Host}. */
-    private static boolean mayBeSet(UiConfig.Header header) {
+    private static boolean isSettable(UiConfig.Header header) {
         try {
             HttpRequest.newBuilder().setHeader(header.name(), header.value());
             return true;
@@ -102,7 +102,7 @@ final class UiMetricsProxy implements LocalHandler {
         return permissions -> {
             requireAll(permissions, Resource.NODE, "all nodes");
             requireAll(permissions, Resource.SERVICE, "all services");
-            return pass(request);
+            return forward(request);
         };
     }
 
@@ -112,7 +112,7 @@ final class UiMetricsProxy implements LocalHandler {
         }
     }
 
-    private Reply<Response> pass(Request request) {
+    private Reply<Response> forward(Request request) {
         return switch (paths.of(request.argumentText())) {
             case MetricsPath.Verdict.Forbidden() -> Reply.of(new Response(403, null, List.of(), new byte[0]));
             case MetricsPath.Verdict.Invalid() -> throw new HttpError(400, "Invalid path.");
@@ -142,13 +142,13 @@ final class UiMetricsProxy implements LocalHandler {
             return Reply.of(failed(e));
         }
         log.atDebug().addKeyValue("to", RedactedUrl.of(target.toString())).log("proxying request");
-        CompletableFuture<HttpResponse<byte[]>> requested = client.sendAsync(
+        CompletableFuture<HttpResponse<byte[]>> pending = client.sendAsync(
                 request(target, request),
                 HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_BYTES));
-        PendingReply<Response> reply = new PendingReply<>(() -> requested.cancel(true));
-        CompletableFuture<Response> answered =
-                requested.handle((response, error) -> error == null ? response(response) : failed(error));
-        answered.thenAccept(reply::succeed).exceptionally(error -> {
+        PendingReply<Response> reply = new PendingReply<>(() -> pending.cancel(true));
+        CompletableFuture<Response> completed =
+                pending.handle((response, error) -> error == null ? response(response) : failed(error));
+        completed.thenAccept(reply::succeed).exceptionally(error -> {
             reply.fail(error);
             return null;
         });
@@ -156,19 +156,19 @@ final class UiMetricsProxy implements LocalHandler {
     }
 
     private HttpRequest request(URI target, Request request) {
-        HttpRequest.Builder question = HttpRequest.newBuilder(target).GET().timeout(TIME);
-        for (String name : PASSED) {
+        HttpRequest.Builder outgoing = HttpRequest.newBuilder(target).GET().timeout(REQUEST_TIMEOUT);
+        for (String name : FORWARDED_HEADERS) {
             String value = request.header(name);
             if (value != null) {
-                question.setHeader(name, value);
+                outgoing.setHeader(name, value);
             }
         }
         InetAddress client = request.remoteAddress().getAddress();
         if (client != null) {
-            question.setHeader("X-Forwarded-For", client.getHostAddress());
+            outgoing.setHeader("X-Forwarded-For", client.getHostAddress());
         }
-        added.forEach(header -> question.setHeader(header.name(), header.value()));
-        return question.build();
+        addedHeaders.forEach(header -> outgoing.setHeader(header.name(), header.value()));
+        return outgoing.build();
     }
 
     private static Response failed(Throwable error) {
@@ -179,7 +179,7 @@ final class UiMetricsProxy implements LocalHandler {
     private static Response response(HttpResponse<byte[]> response) {
         List<Response.Header> headers = new ArrayList<>();
         for (Map.Entry<String, List<String>> header : response.headers().map().entrySet()) {
-            if (!OWN.contains(header.getKey().toLowerCase(Locale.ROOT))
+            if (!DROPPED_HEADERS.contains(header.getKey().toLowerCase(Locale.ROOT))
                     && !header.getKey().startsWith(":")) {
                 header.getValue().forEach(value -> headers.add(new Response.Header(header.getKey(), value)));
             }
@@ -206,7 +206,7 @@ final class UiMetricsProxy implements LocalHandler {
                 created = builder()
                         .version(HttpClient.Version.HTTP_1_1)
                         .followRedirects(HttpClient.Redirect.NEVER)
-                        .connectTimeout(CONNECT)
+                        .connectTimeout(CONNECT_TIMEOUT)
                         .executor(executor)
                         .build();
                 client = created;

@@ -28,7 +28,7 @@ final class UiNode implements Handler {
         this.common = api.parameters();
     }
 
-    private enum Form {
+    private enum EncodingKey {
         NODE
     }
 
@@ -52,7 +52,7 @@ final class UiNode implements Handler {
         }
         return Response.json(
                         response.encodings(),
-                        Form.NODE,
+                        EncodingKey.NODE,
                         () -> JsonWriter.encode(found.getFirst(), NodeInfoCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(response.value().meta()));
     }

@@ -25,7 +25,7 @@ final class UiNodes implements Handler {
         this.common = api.parameters();
     }
 
-    private enum Form {
+    private enum EncodingKey {
         NODES
     }
 
@@ -43,7 +43,7 @@ final class UiNodes implements Handler {
     private static Response response(RpcResponse<IndexedNodeDump> response) {
         return Response.json(
                         response.encodings(),
-                        Form.NODES,
+                        EncodingKey.NODES,
                         () -> JsonLists.encode(response.value().dump(), NodeInfoCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(response.value().meta()));
     }

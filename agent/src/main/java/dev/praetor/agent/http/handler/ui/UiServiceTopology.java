@@ -41,7 +41,7 @@ final class UiServiceTopology implements Handler {
     }
 
     /** The key of a cached encoding. */
-    private record Form(String service, String kind) {}
+    private record EncodingKey(String service, String kind) {}
 
     @Override
     public Reply<Response> handle(Request request) {
@@ -99,10 +99,10 @@ final class UiServiceTopology implements Handler {
         List<CheckServiceNode> instances = response.value().nodes();
         return Response.json(
                         response.encodings(),
-                        new Form(service, kind),
+                        new EncodingKey(service, kind),
                         () -> JsonWriter.encode(
                                 new Topology(instances == null ? List.of() : instances)
-                                        .around(service, kind.equals(INGRESS)),
+                                        .summarize(service, kind.equals(INGRESS)),
                                 TopologySummaryCodec.INSTANCE))
                 // The rows that ACLs removed from the dump may be unrelated to this service.
                 .with(QueryMetaHeaders.headers(response.value().meta().filteredByAcls(false)));

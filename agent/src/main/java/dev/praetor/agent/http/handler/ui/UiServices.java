@@ -26,7 +26,7 @@ final class UiServices implements Handler {
         this.common = api.parameters();
     }
 
-    private enum Form {
+    private enum EncodingKey {
         SUMMARIES
     }
 
@@ -51,7 +51,7 @@ final class UiServices implements Handler {
         List<CheckServiceNode> instances = response.value().nodes();
         return Response.json(
                         response.encodings(),
-                        Form.SUMMARIES,
+                        EncodingKey.SUMMARIES,
                         () -> JsonLists.encode(
                                 ServiceSummaries.of(instances == null ? List.of() : instances),
                                 ServiceSummaryCodec.INSTANCE))

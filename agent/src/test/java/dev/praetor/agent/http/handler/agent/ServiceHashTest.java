@@ -54,7 +54,7 @@ class ServiceHashTest {
     }
 
     @Test
-    void doesNotDependOnTheLocation() {
+    void ignoresLocalityAndDatacenter() {
         AgentServiceBuilder service = named("s").socketPath("/run/s.sock");
         assertThat(ServiceHash.of(service.build())).isEqualTo("1020a075dc98a63f");
         assertThat(ServiceHash.of(service.locality(new Locality("r", "z"))

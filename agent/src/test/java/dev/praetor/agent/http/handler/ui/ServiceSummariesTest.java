@@ -44,7 +44,7 @@ class ServiceSummariesTest {
         return new HealthCheckBuilder().node(node).checkId(id).status(status).build();
     }
 
-    private ServiceSummary only(String name) {
+    private ServiceSummary summaryOf(String name) {
         return ServiceSummaries.of(instances).stream()
                 .filter(summary -> summary.name().equals(name))
                 .findFirst()
@@ -52,7 +52,7 @@ class ServiceSummariesTest {
     }
 
     @Test
-    void printsAsConsulDoes() {
+    void encodesAsConsulDoes() {
         instance("golden", service("consul"), check("golden", "serfHealth", "passing"));
 
         assertThat(new String(
@@ -65,17 +65,17 @@ class ServiceSummariesTest {
     }
 
     @Test
-    void sumsUpInstancesAndCountsChecksOfANodeOnce() {
-        HealthCheck ofNode = check("u1", "n", "warning");
+    void aggregatesInstancesAndCountsNodeChecksOnce() {
+        HealthCheck nodeCheck = check("u1", "n", "warning");
         instance(
                 "u1",
                 service("shop", "b", "a").meta(Map.of("external-source", "nomad")),
-                ofNode,
+                nodeCheck,
                 check("u1", "s", "passing"));
-        instance("u1", service("shop", "c", "a").meta(Map.of("external-source", "kubernetes")), ofNode);
+        instance("u1", service("shop", "c", "a").meta(Map.of("external-source", "kubernetes")), nodeCheck);
         instance("u2", service("shop", "a", "a"), check("u2", "s", "critical"), check("u2", "odd", "odd"));
 
-        ServiceSummary shop = only("shop");
+        ServiceSummary shop = summaryOf("shop");
 
         assertThat(shop.tags()).containsExactly("a", "b", "c");
         assertThat(shop.nodes()).containsExactly("u1", "u2");
@@ -93,23 +93,23 @@ class ServiceSummariesTest {
                 proxy("shop-proxy", "shop").meta(Map.of("external-source", "nomad")),
                 check("u1", "p", "critical"));
 
-        assertThat(only("shop").connectedWithProxy()).isTrue();
-        assertThat(only("shop").checksCritical()).isEqualTo(1);
-        assertThat(only("shop").externalSources()).isNull();
-        assertThat(only("shop-proxy").connectedWithProxy()).isFalse();
-        assertThat(only("shop-proxy").checksCritical()).isEqualTo(1);
+        assertThat(summaryOf("shop").connectedWithProxy()).isTrue();
+        assertThat(summaryOf("shop").checksCritical()).isEqualTo(1);
+        assertThat(summaryOf("shop").externalSources()).isNull();
+        assertThat(summaryOf("shop-proxy").connectedWithProxy()).isFalse();
+        assertThat(summaryOf("shop-proxy").checksCritical()).isEqualTo(1);
     }
 
     @Test
     void isTransparentWhenAllItsProxiesAre() {
         instance("u1", service("shop"));
         instance("u1", transparent("p1"));
-        assertThat(only("shop").transparentProxy()).isTrue();
+        assertThat(summaryOf("shop").transparentProxy()).isTrue();
 
         instance("u1", proxy("p2", "shop"));
         instance("u2", transparent("p1"));
-        assertThat(only("shop").transparentProxy()).isFalse();
-        assertThat(only("p1").transparentProxy()).isFalse();
+        assertThat(summaryOf("shop").transparentProxy()).isFalse();
+        assertThat(summaryOf("p1").transparentProxy()).isFalse();
     }
 
     private static NodeServiceBuilder transparent(String name) {
@@ -125,9 +125,9 @@ class ServiceSummariesTest {
     void listsAProxyOnlyServiceWithoutInstances() {
         instance("u1", proxy("shop-proxy", "shop"));
 
-        assertThat(only("shop").instanceCount()).isZero();
-        assertThat(only("shop").nodes()).isNull();
-        assertThat(only("shop").datacenter()).isEmpty();
+        assertThat(summaryOf("shop").instanceCount()).isZero();
+        assertThat(summaryOf("shop").nodes()).isNull();
+        assertThat(summaryOf("shop").datacenter()).isEmpty();
     }
 
     @Test
@@ -140,7 +140,7 @@ class ServiceSummariesTest {
         assertThat(ServiceSummaries.of(instances))
                 .extracting(ServiceSummary::name)
                 .containsExactly("SHOP", "native", "odd");
-        assertThat(only("odd").kind()).isEmpty();
-        assertThat(only("native").connectNative()).isTrue();
+        assertThat(summaryOf("odd").kind()).isEmpty();
+        assertThat(summaryOf("native").connectNative()).isTrue();
     }
 }

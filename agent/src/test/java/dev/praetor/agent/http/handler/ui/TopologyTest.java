@@ -22,7 +22,7 @@ class TopologyTest {
     private final List<CheckServiceNode> instances = new ArrayList<>();
 
     @BeforeEach
-    void registerSome() {
+    void registerServices() {
         Stream.of("a", "b", "c", "d", "f", "consul").forEach(name -> register(service(name)));
         register(service("e").connect(new ServiceConnect(true, null, null)));
         proxy("a", "transparent");
@@ -58,19 +58,19 @@ class TopologyTest {
         return new UpstreamBuilder().destinationName(name).build();
     }
 
-    private TopologySummary around(String service) {
-        return new Topology(instances).around(service, false);
+    private TopologySummary topologyOf(String service) {
+        return new Topology(instances).summarize(service, false);
     }
 
-    private static List<String> names(List<NeighborSummary> neighbours) {
-        return neighbours.stream()
-                .map(neighbour -> neighbour.name() + (neighbour.source().equals("proxy-registration") ? "*" : ""))
+    private static List<String> names(List<NeighborSummary> neighbors) {
+        return neighbors.stream()
+                .map(neighbor -> neighbor.name() + (neighbor.source().equals("proxy-registration") ? "*" : ""))
                 .toList();
     }
 
     @Test
     void aServiceWithATransparentProxyReachesAll() {
-        TopologySummary a = around("a");
+        TopologySummary a = topologyOf("a");
 
         assertThat(names(a.upstreams())).containsExactly("b", "c", "d", "e", "f", "h");
         assertThat(names(a.downstreams())).containsExactly("b*", "c", "e");
@@ -83,7 +83,7 @@ class TopologyTest {
 
     @Test
     void otherServicesReachOnlyTheirUpstreams() {
-        TopologySummary b = around("b");
+        TopologySummary b = topologyOf("b");
 
         assertThat(names(b.upstreams())).containsExactly("a*", "c*");
         assertThat(names(b.downstreams())).containsExactly("a", "c", "e");
@@ -92,30 +92,30 @@ class TopologyTest {
 
     @Test
     void aNativeServiceReachesAllButItself() {
-        assertThat(names(around("e").upstreams())).containsExactly("a", "b", "c", "d", "f", "h");
-        assertThat(names(around("e").downstreams())).containsExactly("a", "c");
+        assertThat(names(topologyOf("e").upstreams())).containsExactly("a", "b", "c", "d", "f", "h");
+        assertThat(names(topologyOf("e").downstreams())).containsExactly("a", "c");
     }
 
     @Test
     void aNonMeshServiceReachesNothing() {
         for (String name : List.of("f", "consul", "a-p", "igw", "nope")) {
-            assertThat(around(name).upstreams()).as(name).isEmpty();
-            assertThat(names(around(name).downstreams())).as(name).containsExactly("a", "c", "e");
+            assertThat(topologyOf(name).upstreams()).as(name).isEmpty();
+            assertThat(names(topologyOf(name).downstreams())).as(name).containsExactly("a", "c", "e");
         }
-        assertThat(names(around("zz").downstreams())).containsExactly("a", "b*", "c", "e");
+        assertThat(names(topologyOf("zz").downstreams())).containsExactly("a", "b*", "c", "e");
     }
 
     @Test
     void aServiceIsTransparentOnlyIfAllItsProxiesAre() {
         proxy("a", "direct");
 
-        assertThat(around("a").transparentProxy()).isFalse();
-        assertThat(names(around("a").upstreams())).containsExactly("b", "c", "d", "e", "f", "h");
+        assertThat(topologyOf("a").transparentProxy()).isFalse();
+        assertThat(names(topologyOf("a").upstreams())).containsExactly("b", "c", "d", "e", "f", "h");
     }
 
     @Test
     void aGatewayHasNoProtocolAndIsNotTransparent() {
-        TopologySummary a = new Topology(instances).around("a", true);
+        TopologySummary a = new Topology(instances).summarize("a", true);
 
         assertThat(a.protocol()).isEmpty();
         assertThat(a.transparentProxy()).isFalse();
@@ -138,6 +138,6 @@ class TopologyTest {
                                         .build()))
                         .build()));
 
-        assertThat(names(around("g").upstreams())).containsExactly("d*");
+        assertThat(names(topologyOf("g").upstreams())).containsExactly("d*");
     }
 }

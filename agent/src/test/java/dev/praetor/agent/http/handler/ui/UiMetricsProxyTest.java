@@ -44,7 +44,7 @@ class UiMetricsProxyTest {
                         "/v1/internal/ui/metrics-proxy/",
                         List.of("GET"),
                         new AclGuard(LocalPermissions.OFF, request -> "", "n")
-                                .by(new ConfiguredMetrics(() -> config, executor))));
+                                .withPermissions(new ConfiguredMetrics(() -> config, executor))));
     }
 
     private UiConfig config(boolean enabled) {
@@ -122,7 +122,7 @@ class UiMetricsProxyTest {
     }
 
     @Test
-    void aServerThatIsGoneIsABadGateway() {
+    void anUnreachableBackendIsABadGateway() {
         metrics.stop(0);
 
         assertThat(call("query").status()).isEqualTo(502);

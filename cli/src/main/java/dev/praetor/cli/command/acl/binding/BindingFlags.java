@@ -51,7 +51,7 @@ final class BindingFlags {
      * Copies the description, bind name and selector into a rule, if they are set. An explicitly empty selector is
      * copied too; it matches every login.
      */
-    void describe(Map<String, @Nullable Object> rule) {
+    void applyTo(Map<String, @Nullable Object> rule) {
         put(rule, "Description", description);
         put(rule, "BindName", name);
         if (selector.isGiven()) {

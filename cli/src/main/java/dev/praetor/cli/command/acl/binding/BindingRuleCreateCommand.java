@@ -46,7 +46,7 @@ public final class BindingRuleCreateCommand implements Command {
         Map<String, @Nullable Object> rule = new LinkedHashMap<>();
         rule.put("AuthMethod", method.get());
         rule.put("BindType", binding.type().get());
-        binding.describe(rule);
+        binding.applyTo(rule);
         rule.put("BindVars", binding.variables());
         output.print(
                 agent,

@@ -21,7 +21,7 @@ public final class BindingRuleDeleteCommand implements Command {
     }
 
     private void delete(AclAgent agent) throws AclFailure {
-        String fullId = id.complete(agent);
+        String fullId = id.resolve(agent);
         agent.delete(BindingRuleId.target(fullId), "Error deleting binding rule \"" + fullId + "\"");
         agent.terminal().out().println("Binding rule \"" + fullId + "\" deleted successfully");
     }

@@ -31,8 +31,8 @@ final class BindingRuleId {
     }
 
     /** Expands the flag's value to a full ID. */
-    String complete(AclAgent agent) throws AclFailure {
-        return AclKind.BINDING_RULE.complete(agent, id.get(), "Error determining binding rule ID");
+    String resolve(AclAgent agent) throws AclFailure {
+        return AclKind.BINDING_RULE.resolveId(agent, id.get(), "Error determining binding rule ID");
     }
 
     static Target target(String id) {

@@ -23,7 +23,7 @@ public final class BindingRuleReadCommand implements Command {
     }
 
     private void read(AclAgent agent) throws AclFailure {
-        String fullId = id.complete(agent);
+        String fullId = id.resolve(agent);
         output.print(
                 agent,
                 BindingRuleId.read(agent, fullId, "Error reading binding rule \"" + fullId + "\""),

@@ -21,7 +21,7 @@ public final class BindingRuleUpdateCommand implements Command {
     private final BindingRuleId id = new BindingRuleId(flags, "update");
     private final BindingFlags binding =
             new BindingFlags(flags, "Type of grant: service, node, role, policy or templated-policy.");
-    private final Setting<Boolean> replaces = flags.bool(
+    private final Setting<Boolean> noMerge = flags.bool(
             "no-merge",
             "Replaces the whole rule instead of merging. Omitted fields are cleared; the ID and auth "
                     + "method are kept.");
@@ -39,17 +39,17 @@ public final class BindingRuleUpdateCommand implements Command {
 
     private void update(AclAgent agent) throws AclFailure {
         output.requireKnownFormat();
-        String fullId = id.complete(agent);
+        String fullId = id.resolve(agent);
         Map<String, @Nullable Object> current =
                 BindingRuleId.read(agent, fullId, "Error when retrieving current binding rule");
-        Map<String, @Nullable Object> rule = new LinkedHashMap<>(replaces.get() ? Map.of() : current);
-        if (replaces.get()) {
+        Map<String, @Nullable Object> rule = new LinkedHashMap<>(noMerge.get() ? Map.of() : current);
+        if (noMerge.get()) {
             AclFailure.requireFlag("bind-type", binding.type().get());
             AclFailure.requireFlag("bind-name", binding.name().get());
         }
         rule.put("ID", fullId);
         rule.put("AuthMethod", current.get("AuthMethod"));
-        binding.describe(rule);
+        binding.applyTo(rule);
         bind(rule);
         output.print(
                 agent,

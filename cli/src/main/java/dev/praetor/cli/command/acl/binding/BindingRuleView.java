@@ -12,33 +12,33 @@ import org.jspecify.annotations.Nullable;
 final class BindingRuleView implements AclView {
 
     private static final JsonLayout VARIABLES = JsonLayout.ofStrings("Name");
-    private static final JsonLayout FORM = JsonLayout.ofStrings(
+    private static final JsonLayout LAYOUT = JsonLayout.ofStrings(
                     "ID", "Description", "AuthMethod", "Selector", "BindType", "BindName")
             .optional("BindVars", VARIABLES)
             .with(0, "CreateIndex", "ModifyIndex");
 
     @Override
-    public JsonLayout form() {
-        return FORM;
+    public JsonLayout jsonLayout() {
+        return LAYOUT;
     }
 
     @Override
-    public void text(StringBuilder out, Map<String, @Nullable Object> rule, boolean meta) {
+    public void appendPretty(StringBuilder out, Map<String, @Nullable Object> rule, boolean meta) {
         new LabelledLines(out, "", 14).line("ID", Fields.text(rule, "ID"));
-        rest(out, rule, "", "     ", meta);
+        appendDetails(out, rule, "", "     ", meta);
     }
 
     @Override
-    public void textInList(StringBuilder out, Map<String, @Nullable Object> rule, boolean meta) {
+    public void appendPrettyListItem(StringBuilder out, Map<String, @Nullable Object> rule, boolean meta) {
         out.append(Fields.text(rule, "ID")).append(":\n");
-        rest(out, rule, "   ", "      ", meta);
+        appendDetails(out, rule, "   ", "      ", meta);
     }
 
-    private static void rest(
+    private static void appendDetails(
             StringBuilder out,
             Map<String, @Nullable Object> rule,
             String indentation,
-            String indentationOfVariables,
+            String variableIndentation,
             boolean meta) {
         LabelledLines lines = new LabelledLines(out, indentation, 14);
         lines.line("AuthMethod", Fields.text(rule, "AuthMethod"));
@@ -49,11 +49,11 @@ final class BindingRuleView implements AclView {
         if (!variables.isEmpty()) {
             lines.line("BindVars", "");
             String name = Fields.text(VARIABLES.of(variables), "Name");
-            out.append(indentationOfVariables).append("- Name: ").append(name).append('\n');
+            out.append(variableIndentation).append("- Name: ").append(name).append('\n');
         }
         lines.line("Selector", Fields.text(rule, "Selector"));
         if (meta) {
-            Metadata.indexes(lines, rule);
+            Metadata.appendIndexes(lines, rule);
         }
     }
 }

@@ -43,7 +43,7 @@ public final class AuthMethodCreateCommand implements Command {
         Map<String, @Nullable Object> method = new LinkedHashMap<>();
         method.put("Name", name.get());
         method.put("Type", type.get());
-        fields.describe(method);
+        fields.applyTo(method);
         method.put("Config", config(agent));
         output.print(
                 agent,
@@ -63,7 +63,7 @@ public final class AuthMethodCreateCommand implements Command {
         }
         fields.requireKubernetes();
         Map<String, @Nullable Object> config = new LinkedHashMap<>();
-        fields.describeKubernetes(config, agent.terminal());
+        fields.applyKubernetesTo(config, agent.terminal());
         return config;
     }
 

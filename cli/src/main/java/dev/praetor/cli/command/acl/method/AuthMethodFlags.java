@@ -49,7 +49,7 @@ final class AuthMethodFlags {
     }
 
     /** Copies the flags that are set into an auth method, except for its configuration. */
-    void describe(Map<String, @Nullable Object> method) {
+    void applyTo(Map<String, @Nullable Object> method) {
         put(method, "DisplayName", displayName.get());
         put(method, "Description", description.get());
         put(method, "TokenLocality", locality.get());
@@ -94,12 +94,12 @@ final class AuthMethodFlags {
             }
             return tree == null ? null : Fields.object(tree);
         } catch (JsonSyntaxException e) {
-            throw new AclFailure(failure + ": " + e.located());
+            throw new AclFailure(failure + ": " + e.messageWithPosition());
         }
     }
 
     /** Copies the Kubernetes flags into a configuration. */
-    void describeKubernetes(Map<String, @Nullable Object> config, Terminal terminal) throws AclFailure {
+    void applyKubernetesTo(Map<String, @Nullable Object> config, Terminal terminal) throws AclFailure {
         put(config, "Host", host.get());
         try {
             put(config, "CACert", DataArgument.text(caCert.get(), terminal.in()));

@@ -24,7 +24,7 @@ public final class AuthMethodUpdateCommand implements Command {
             flags,
             "New configuration as JSON, which replaces the current one. Use @FILE to read a file, or - "
                     + "for standard input.");
-    private final Setting<Boolean> replaces = flags.bool(
+    private final Setting<Boolean> noMerge = flags.bool(
             "no-merge",
             "Replaces the whole auth method instead of merging. Omitted fields are cleared; the name and "
                     + "type are kept.");
@@ -49,10 +49,10 @@ public final class AuthMethodUpdateCommand implements Command {
         if (current == null) {
             throw new AclFailure("Auth method not found with name \"" + name.get() + "\"");
         }
-        Map<String, @Nullable Object> method = new LinkedHashMap<>(replaces.get() ? Map.of() : current);
+        Map<String, @Nullable Object> method = new LinkedHashMap<>(noMerge.get() ? Map.of() : current);
         method.put("Name", name.get());
         method.put("Type", current.get("Type"));
-        fields.describe(method);
+        fields.applyTo(method);
         method.put("Config", config(method, agent));
         output.print(
                 agent,
@@ -70,11 +70,11 @@ public final class AuthMethodUpdateCommand implements Command {
         if (!Fields.text(method, "Type").equals("kubernetes")) {
             return method.get("Config");
         }
-        if (replaces.get()) {
+        if (noMerge.get()) {
             fields.requireKubernetes();
         }
         Map<String, @Nullable Object> config = new LinkedHashMap<>(Fields.object(method.get("Config")));
-        fields.describeKubernetes(config, agent.terminal());
+        fields.applyKubernetesTo(config, agent.terminal());
         return config;
     }
 

@@ -20,40 +20,40 @@ public final class AuthMethodView implements AclView {
     private static final JsonLayout END = JsonLayout.ofStrings().with(0, "CreateIndex", "ModifyIndex");
 
     @Override
-    public JsonLayout form() {
+    public JsonLayout jsonLayout() {
         return START.with(null, "Config").and(END);
     }
 
     @Override
-    public JsonLayout formInList() {
+    public JsonLayout listJsonLayout() {
         return START.and(END);
     }
 
     @Override
-    public void text(StringBuilder out, Map<String, @Nullable Object> method, boolean meta) {
+    public void appendPretty(StringBuilder out, Map<String, @Nullable Object> method, boolean meta) {
         LabelledLines lines = new LabelledLines(out, "", 15);
         lines.line("Name", Fields.text(method, "Name"));
-        rest(lines, method);
+        appendDetails(lines, method);
         lines.lineIfAny("MaxTokenTTL", Fields.text(method, "MaxTokenTTL"));
         lines.lineIfAny("TokenLocality", Fields.text(method, "TokenLocality"));
         if (meta) {
-            Metadata.indexes(lines, method);
+            Metadata.appendIndexes(lines, method);
         }
         byte[] config = IndentedJson.write(method.get("Config"), "  ");
         out.append("Config:\n").append(new String(config, StandardCharsets.UTF_8));
     }
 
     @Override
-    public void textInList(StringBuilder out, Map<String, @Nullable Object> method, boolean meta) {
+    public void appendPrettyListItem(StringBuilder out, Map<String, @Nullable Object> method, boolean meta) {
         out.append(Fields.text(method, "Name")).append(":\n");
         LabelledLines lines = new LabelledLines(out, "   ", 14);
-        rest(lines, method);
+        appendDetails(lines, method);
         if (meta) {
-            Metadata.indexes(lines, method);
+            Metadata.appendIndexes(lines, method);
         }
     }
 
-    private static void rest(LabelledLines lines, Map<String, @Nullable Object> method) {
+    private static void appendDetails(LabelledLines lines, Map<String, @Nullable Object> method) {
         lines.line("Type", Fields.text(method, "Type"));
         lines.lineIfAny("DisplayName", Fields.text(method, "DisplayName"));
         lines.line("Description", Fields.text(method, "Description"));

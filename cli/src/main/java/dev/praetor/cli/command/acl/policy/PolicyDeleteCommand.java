@@ -13,16 +13,16 @@ import java.util.List;
 public final class PolicyDeleteCommand implements Command {
 
     private final FlagSet flags = new FlagSet();
-    private final PolicySelector choice = new PolicySelector(flags, "delete", "Name of the policy to delete.");
+    private final PolicySelector selector = new PolicySelector(flags, "delete", "Name of the policy to delete.");
     private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return runner.run(arguments, terminal, rest -> choice.requireOne(), this::delete);
+        return runner.run(arguments, terminal, rest -> selector.requireOne(), this::delete);
     }
 
     private void delete(AclAgent agent) throws AclFailure {
-        String id = choice.id(agent);
+        String id = selector.id(agent);
         agent.delete(new Target(PolicySelector.PATH, id), "Error deleting policy \"" + id + "\"");
         agent.terminal().out().println("Policy \"" + id + "\" deleted successfully");
     }

@@ -17,22 +17,22 @@ import org.jspecify.annotations.Nullable;
 public final class PolicyReadCommand implements Command {
 
     private final FlagSet flags = new FlagSet();
-    private final PolicySelector choice = new PolicySelector(flags, "read", "Name of the policy to show.");
+    private final PolicySelector selector = new PolicySelector(flags, "read", "Name of the policy to show.");
     private final AclOutput output = new AclOutput(flags, PolicyCreateCommand.META);
     private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return runner.run(arguments, terminal, rest -> choice.requireOne(), this::read);
+        return runner.run(arguments, terminal, rest -> selector.requireOne(), this::read);
     }
 
     private void read(AclAgent agent) throws AclFailure {
-        output.print(agent, choice.isByName() ? byName(agent) : byId(agent), new PolicyView());
+        output.print(agent, selector.isByName() ? byName(agent) : byId(agent), new PolicyView());
     }
 
     private Map<String, @Nullable Object> byName(AclAgent agent) throws AclFailure {
-        String name = choice.name().get();
-        Map<String, @Nullable Object> policy = choice.find(agent, "Error reading policy \"name:" + name + "\"");
+        String name = selector.name().get();
+        Map<String, @Nullable Object> policy = selector.find(agent, "Error reading policy \"name:" + name + "\"");
         if (policy == null) {
             throw new AclFailure("Error policy not found: " + name);
         }
@@ -40,7 +40,7 @@ public final class PolicyReadCommand implements Command {
     }
 
     private Map<String, @Nullable Object> byId(AclAgent agent) throws AclFailure {
-        String id = choice.id(agent);
+        String id = selector.id(agent);
         return agent.read(new Target(PolicySelector.PATH, id), "Error reading policy \"id:" + id + "\"");
     }
 

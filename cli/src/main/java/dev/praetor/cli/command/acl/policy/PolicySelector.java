@@ -46,7 +46,7 @@ final class PolicySelector {
     String id(AclAgent agent) throws AclFailure {
         String failure = "Error determining policy ID";
         if (!isByName()) {
-            return AclKind.POLICY.complete(agent, id.get(), failure);
+            return AclKind.POLICY.resolveId(agent, id.get(), failure);
         }
         Map<String, @Nullable Object> policy = find(agent, failure);
         if (policy == null) {

@@ -21,27 +21,27 @@ import org.jspecify.annotations.Nullable;
 public final class PolicyUpdateCommand implements Command {
 
     private final FlagSet flags = new FlagSet();
-    private final PolicySelector choice =
+    private final PolicySelector selector =
             new PolicySelector(flags, "update", "Name of the policy to update, or its new name if -id is given.");
     private final Setting<String> description = flags.string("description", "", "A description of the policy");
     private final Setting<String> rules = flags.string("rules", "", PolicyCreateCommand.RULES);
     private final Setting<List<String>> datacenters = flags.list("valid-datacenter", PolicyCreateCommand.DATACENTERS);
-    private final Setting<Boolean> replaces = flags.bool(
+    private final Setting<Boolean> noMerge = flags.bool(
             "no-merge", "Replaces the whole policy instead of merging. Omitted fields are cleared; the ID is kept.");
     private final AclOutput output = new AclOutput(flags, PolicyCreateCommand.META);
     private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        return runner.run(arguments, terminal, rest -> choice.requireOne(), this::update);
+        return runner.run(arguments, terminal, rest -> selector.requireOne(), this::update);
     }
 
     private void update(AclAgent agent) throws AclFailure {
         output.requireKnownFormat();
-        String id = choice.id(agent);
+        String id = selector.id(agent);
         Map<String, @Nullable Object> changes = changes(agent);
         Map<String, @Nullable Object> policy = new LinkedHashMap<>();
-        if (!replaces.get()) {
+        if (!noMerge.get()) {
             policy.putAll(agent.read(new Target(PolicySelector.PATH, id), "Error reading policy \"" + id + "\""));
         }
         policy.put("ID", id);
@@ -55,8 +55,8 @@ public final class PolicyUpdateCommand implements Command {
 
     private Map<String, @Nullable Object> changes(AclAgent agent) throws AclFailure {
         Map<String, @Nullable Object> changes = new LinkedHashMap<>();
-        if (choice.name().isGiven()) {
-            changes.put("Name", choice.name().get());
+        if (selector.name().isGiven()) {
+            changes.put("Name", selector.name().get());
         }
         if (description.isGiven()) {
             changes.put("Description", description.get());

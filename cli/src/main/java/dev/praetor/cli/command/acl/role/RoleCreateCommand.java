@@ -35,7 +35,7 @@ public final class RoleCreateCommand implements Command {
 
     private void check(List<String> arguments) throws AclFailure {
         AclFailure.requireFlag("name", name.get());
-        if (!grants.areGiven()) {
+        if (!grants.anyGiven()) {
             throw new AclFailure("Cannot create a role without specifying -policy-name, -policy-id, -service-identity,"
                     + " -node-identity, -templated-policy-file or -templated-policy at least once");
         }

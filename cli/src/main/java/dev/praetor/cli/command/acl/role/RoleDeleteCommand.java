@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code acl role delete}. */
 public final class RoleDeleteCommand implements Command {
 
-    private static final String UNKNOWN = "Error determining role ID";
+    private static final String LOOKUP_ERROR = "Error determining role ID";
 
     private final FlagSet flags = new FlagSet();
     private final Setting<String> id = flags.string("id", "", "ID of the role to delete. A unique prefix is accepted.");
@@ -36,18 +36,19 @@ public final class RoleDeleteCommand implements Command {
     }
 
     private void delete(AclAgent agent) throws AclFailure {
-        String fullId = id.get().isEmpty() ? idOfName(agent) : AclKind.ROLE.complete(agent, id.get(), UNKNOWN);
+        String fullId =
+                id.get().isEmpty() ? findIdByName(agent) : AclKind.ROLE.resolveId(agent, id.get(), LOOKUP_ERROR);
         agent.delete(new Target("/v1/acl/role/", fullId), "Error deleting role \"" + fullId + "\"");
         agent.terminal().out().println("Role \"" + fullId + "\" deleted successfully");
     }
 
-    private String idOfName(AclAgent agent) throws AclFailure {
-        for (Map<String, @Nullable Object> role : AclKind.ROLE.all(agent, UNKNOWN)) {
+    private String findIdByName(AclAgent agent) throws AclFailure {
+        for (Map<String, @Nullable Object> role : AclKind.ROLE.listAll(agent, LOOKUP_ERROR)) {
             if (Fields.text(role, "Name").equals(name.get())) {
                 return Fields.text(role, "ID");
             }
         }
-        throw new AclFailure(UNKNOWN + ": No such role with name " + name.get());
+        throw new AclFailure(LOOKUP_ERROR + ": No such role with name " + name.get());
     }
 
     @Override

@@ -37,12 +37,12 @@ public final class RoleReadCommand implements Command {
 
     private void read(AclAgent agent) throws AclFailure {
         boolean byName = id.get().isEmpty();
-        String chosen = byName ? name.get() : AclKind.ROLE.complete(agent, id.get(), "Error determining role ID");
+        String idOrName = byName ? name.get() : AclKind.ROLE.resolveId(agent, id.get(), "Error determining role ID");
         Map<String, @Nullable Object> role = agent.find(
-                new Target(byName ? "/v1/acl/role/name/" : "/v1/acl/role/", chosen),
-                "Error reading role \"" + chosen + "\"");
+                new Target(byName ? "/v1/acl/role/name/" : "/v1/acl/role/", idOrName),
+                "Error reading role \"" + idOrName + "\"");
         if (role == null) {
-            throw new AclFailure("Role not found with " + (byName ? "name" : "ID") + " \"" + chosen + "\"");
+            throw new AclFailure("Role not found with " + (byName ? "name" : "ID") + " \"" + idOrName + "\"");
         }
         output.print(agent, role, new RoleView());
     }

@@ -41,7 +41,7 @@ public final class RoleUpdateCommand implements Command {
                     "Like `-replace-templated-policy`, but reads the policies and their variables from a file.",
                     "-append-templated-policy or -replace-templated-policy flag",
                     ""));
-    private final Setting<Boolean> replaces = flags.bool(
+    private final Setting<Boolean> noMerge = flags.bool(
             "no-merge", "Replaces the whole role instead of merging. Omitted fields are cleared; the ID is kept.");
     private final AclOutput output = new AclOutput(flags, RoleCreateCommand.META);
     private final AclCommandRunner runner = new AclCommandRunner(flags);
@@ -60,18 +60,18 @@ public final class RoleUpdateCommand implements Command {
     private void update(AclAgent agent) throws AclFailure {
         output.requireKnownFormat();
         templates.check();
-        String fullId = AclKind.ROLE.complete(agent, id.get(), "Error determining role ID");
+        String fullId = AclKind.ROLE.resolveId(agent, id.get(), "Error determining role ID");
         Target target = new Target("/v1/acl/role/", fullId);
         Map<String, @Nullable Object> current = agent.find(target, "Error when retrieving current role");
         if (current == null) {
             throw new AclFailure("Role not found with ID \"" + fullId + "\"");
         }
-        Map<String, @Nullable Object> role = changed(replaces.get() ? Map.of() : current, agent);
+        Map<String, @Nullable Object> role = applyChanges(noMerge.get() ? Map.of() : current, agent);
         role.put("ID", fullId);
         output.print(agent, agent.write(target, role, "Error updating role \"" + fullId + "\""), new RoleView());
     }
 
-    private Map<String, @Nullable Object> changed(Map<String, @Nullable Object> current, AclAgent agent)
+    private Map<String, @Nullable Object> applyChanges(Map<String, @Nullable Object> current, AclAgent agent)
             throws AclFailure {
         Map<String, @Nullable Object> role = new LinkedHashMap<>(current);
         if (!name.get().isEmpty()) {
@@ -80,36 +80,37 @@ public final class RoleUpdateCommand implements Command {
         if (!description.get().isEmpty()) {
             role.put("Description", description.get());
         }
-        role.put("ServiceIdentities", withServices(current));
-        role.put("NodeIdentities", joined(current, "NodeIdentities", Identities.nodes(nodes.get())));
+        role.put("ServiceIdentities", mergeServiceIdentities(current));
+        role.put("NodeIdentities", concat(current, "NodeIdentities", Identities.nodes(nodes.get())));
         role.put("TemplatedPolicies", templates.apply(Fields.objects(current.get("TemplatedPolicies")), agent));
-        role.put("Policies", joined(current, "Policies", policies.links(agent)));
+        role.put("Policies", concat(current, "Policies", policies.links(agent)));
         return role;
     }
 
     /** Merges service identities. A new identity replaces an existing one for the same service. */
-    private List<Map<String, @Nullable Object>> withServices(Map<String, @Nullable Object> current) throws AclFailure {
+    private List<Map<String, @Nullable Object>> mergeServiceIdentities(Map<String, @Nullable Object> current)
+            throws AclFailure {
         List<Map<String, @Nullable Object>> all = new ArrayList<>(Fields.objects(current.get("ServiceIdentities")));
-        for (Map<String, @Nullable Object> given : Identities.services(services.get())) {
-            int same = 0;
-            while (same < all.size()
-                    && !Fields.text(all.get(same), "ServiceName").equals(Fields.text(given, "ServiceName"))) {
-                same++;
+        for (Map<String, @Nullable Object> added : Identities.services(services.get())) {
+            int index = 0;
+            while (index < all.size()
+                    && !Fields.text(all.get(index), "ServiceName").equals(Fields.text(added, "ServiceName"))) {
+                index++;
             }
-            if (same < all.size()) {
-                all.set(same, given);
+            if (index < all.size()) {
+                all.set(index, added);
             } else {
-                all.add(given);
+                all.add(added);
             }
         }
         return all;
     }
 
     /** Concatenates the current and new values. The server removes duplicates. */
-    private static List<Map<String, @Nullable Object>> joined(
-            Map<String, @Nullable Object> current, String field, List<Map<String, @Nullable Object>> given) {
+    private static List<Map<String, @Nullable Object>> concat(
+            Map<String, @Nullable Object> current, String field, List<Map<String, @Nullable Object>> added) {
         List<Map<String, @Nullable Object>> all = new ArrayList<>(Fields.objects(current.get(field)));
-        all.addAll(given);
+        all.addAll(added);
         return all;
     }
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TemplateOutput {
 
-    private static final JsonLayout FORM = JsonLayout.ofStrings("TemplateName", "Schema", "Template", "Description");
+    private static final JsonLayout LAYOUT = JsonLayout.ofStrings("TemplateName", "Schema", "Template", "Description");
 
     private final Setting<String> format;
 
@@ -27,8 +27,8 @@ final class TemplateOutput {
     }
 
     /** Returns the fields of a template that are printed. */
-    static Map<String, @Nullable Object> formed(@Nullable Object template) {
-        return FORM.of(Fields.object(template));
+    static Map<String, @Nullable Object> printedFields(@Nullable Object template) {
+        return LAYOUT.of(Fields.object(template));
     }
 
     /** Prints {@code tree} as JSON or {@code text} as is, depending on the format. */

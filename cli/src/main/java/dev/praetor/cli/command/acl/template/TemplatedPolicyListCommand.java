@@ -27,7 +27,7 @@ public final class TemplatedPolicyListCommand implements Command {
     private void list(AclAgent agent) throws AclFailure {
         Map<String, @Nullable Object> templates = new TreeMap<>(
                 agent.read(new Target("/v1/acl/templated-policies"), "Failed to retrieve the templated policies list"));
-        templates.replaceAll((name, template) -> TemplateOutput.formed(template));
+        templates.replaceAll((name, template) -> TemplateOutput.printedFields(template));
         output.print(agent, templates, String.join("\n", templates.keySet()) + "\n");
     }
 

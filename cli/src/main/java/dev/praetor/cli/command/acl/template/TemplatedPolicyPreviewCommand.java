@@ -42,23 +42,23 @@ public final class TemplatedPolicyPreviewCommand implements Command {
     }
 
     private void show(AclAgent agent) throws AclFailure {
-        List<Map<String, @Nullable Object>> chosen = new ArrayList<>();
+        List<Map<String, @Nullable Object>> selected = new ArrayList<>();
         if (!name.get().isEmpty()) {
-            chosen.add(TemplatedPolicies.of(name.get(), variables.get()));
+            selected.add(TemplatedPolicies.of(name.get(), variables.get()));
         }
         if (!file.get().isEmpty()) {
-            chosen.addAll(TemplatedPolicies.ofFile(file.get(), agent.terminal()));
+            selected.addAll(TemplatedPolicies.ofFile(file.get(), agent.terminal()));
         }
-        if (chosen.size() != 1) {
+        if (selected.size() != 1) {
             throw new AclFailure("Can only preview a single templated policy at a time.");
         }
-        Map<String, @Nullable Object> template = chosen.getFirst();
-        Object given = template.get("TemplateVariables");
+        Map<String, @Nullable Object> template = selected.getFirst();
+        Object templateVariables = template.get("TemplateVariables");
         output.print(
                 agent,
                 agent.post(
                         new Target("/v1/acl/templated-policy/preview/" + Fields.text(template, "TemplateName")),
-                        given == null ? null : Fields.object(given),
+                        templateVariables == null ? null : Fields.object(templateVariables),
                         "Failed to generate the templated policy preview"),
                 new PolicyView());
     }

@@ -37,7 +37,7 @@ public final class TemplatedPolicyReadCommand implements Command {
         Map<String, @Nullable Object> template = agent.read(
                 new Target("/v1/acl/templated-policy/name/" + name.get()),
                 "Error reading templated policy \"" + name.get() + "\"");
-        output.print(agent, TemplateOutput.formed(template), text(template));
+        output.print(agent, TemplateOutput.printedFields(template), text(template));
     }
 
     private String text(Map<String, @Nullable Object> template) {
@@ -48,9 +48,10 @@ public final class TemplatedPolicyReadCommand implements Command {
         out.append("\nInput variables:");
         String example = "consul acl token create -templated-policy " + templateName;
         switch (templateName) {
-            case "builtin/service" -> example += variable(out, "The name of the service.", "api");
-            case "builtin/node" -> example += variable(out, "The node name.", "node-1");
-            case "builtin/api-gateway" -> example += variable(out, "The api gateway service name.", "api-gateway");
+            case "builtin/service" -> example += appendVariable(out, "The name of the service.", "api");
+            case "builtin/node" -> example += appendVariable(out, "The node name.", "node-1");
+            case "builtin/api-gateway" ->
+                example += appendVariable(out, "The api gateway service name.", "api-gateway");
             default -> out.append(" None\n");
         }
         out.append("Example usage:\n\t").append(example).append('\n');
@@ -65,8 +66,8 @@ public final class TemplatedPolicyReadCommand implements Command {
     }
 
     /** Appends the description of the {@code name} variable and returns the flag that sets it in the example. */
-    private static String variable(StringBuilder out, String meaning, String example) {
-        out.append("\n\tName: String - Required - ").append(meaning).append('\n');
+    private static String appendVariable(StringBuilder out, String description, String example) {
+        out.append("\n\tName: String - Required - ").append(description).append('\n');
         return " -var name:" + example;
     }
 

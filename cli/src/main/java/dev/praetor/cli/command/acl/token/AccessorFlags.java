@@ -26,23 +26,23 @@ final class AccessorFlags {
         accessor = flags.string(
                 "accessor-id", "", "Accessor ID of the token to " + verb + ". A unique prefix is accepted." + usageEnd);
         deprecatedId = flags.string("id", "", "Deprecated alias of -accessor-id.");
-        flags.outdated("id");
+        flags.deprecated("id");
     }
 
     /**
      * Requires one of the two flags.
      *
      * @param failure the error message if both are missing
-     * @param advice the warning to print if only {@code -id} is set
+     * @param deprecationWarning the warning to print if only {@code -id} is set
      */
-    void requireOne(Terminal terminal, String failure, String advice) throws AclFailure {
+    void requireOne(Terminal terminal, String failure, String deprecationWarning) throws AclFailure {
         if (!accessor.get().isEmpty()) {
             return;
         }
         if (deprecatedId.get().isEmpty()) {
             throw new AclFailure(failure);
         }
-        terminal.error().println(advice);
+        terminal.error().println(deprecationWarning);
     }
 
     /**
@@ -51,8 +51,8 @@ final class AccessorFlags {
      * @param failure the error message prefix
      */
     String id(AclAgent agent, String failure) throws AclFailure {
-        String given = accessor.get().isEmpty() ? deprecatedId.get() : accessor.get();
-        return given.equals("anonymous") ? ANONYMOUS : AclKind.TOKEN.complete(agent, given, failure);
+        String idPrefix = accessor.get().isEmpty() ? deprecatedId.get() : accessor.get();
+        return idPrefix.equals("anonymous") ? ANONYMOUS : AclKind.TOKEN.resolveId(agent, idPrefix, failure);
     }
 
     static Target target(String id) {

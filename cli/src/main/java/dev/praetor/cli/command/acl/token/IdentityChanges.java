@@ -18,14 +18,14 @@ final class IdentityChanges {
     /** Parses the values of an identity flag. */
     @FunctionalInterface
     interface Parser {
-        List<Map<String, @Nullable Object>> parse(List<String> given) throws AclFailure;
+        List<Map<String, @Nullable Object>> parse(List<String> values) throws AclFailure;
     }
 
     private final String noun;
     private final Parser parser;
-    private final Setting<List<String>> replacing;
-    private final Setting<List<String>> added;
-    private final Setting<Boolean> merges;
+    private final Setting<List<String>> replacement;
+    private final Setting<List<String>> appended;
+    private final Setting<Boolean> merge;
 
     /**
      * Declares the flags in {@code flags}.
@@ -33,20 +33,20 @@ final class IdentityChanges {
      * @param noun {@code service} or {@code node}
      * @param appendEnd the end of the append flag's description
      */
-    IdentityChanges(FlagSet flags, String noun, Parser parser, Setting<List<String>> replacing, String appendEnd) {
+    IdentityChanges(FlagSet flags, String noun, Parser parser, Setting<List<String>> replacement, String appendEnd) {
         this.noun = noun;
         this.parser = parser;
-        this.replacing = replacing;
-        added = flags.list(
+        this.replacement = replacement;
+        appended = flags.list(
                 "append-" + noun + "-identity",
                 "Adds a " + noun + " identity and keeps the token's current " + noun + " identities. " + appendEnd);
-        merges = flags.bool("merge-" + noun + "-identities", "Deprecated. Use -append-" + noun + "-identity instead.");
-        flags.outdated("merge-" + noun + "-identities");
+        merge = flags.bool("merge-" + noun + "-identities", "Deprecated. Use -append-" + noun + "-identity instead.");
+        flags.deprecated("merge-" + noun + "-identities");
     }
 
     /** Rejects a combination of replace and append flags. */
     void check() throws AclFailure {
-        if (replacing.isGiven() && added.isGiven()) {
+        if (replacement.isGiven() && appended.isGiven()) {
             throw new AclFailure("Cannot combine the use of " + noun + "-identity flag with append-" + noun
                     + "-identity. To set or overwrite existing " + noun + " identities, use -" + noun
                     + "-identity. To append to existing " + noun + " identities, use -append-" + noun + "-identity.");
@@ -55,11 +55,11 @@ final class IdentityChanges {
 
     /** Applies the flags to a field of the token. */
     void apply(Map<String, @Nullable Object> token, String field) throws AclFailure {
-        boolean keeps = merges.get() || added.isGiven();
+        boolean keepCurrent = merge.get() || appended.isGiven();
         List<Map<String, @Nullable Object>> identities =
-                new ArrayList<>(keeps ? Fields.objects(token.get(field)) : List.of());
-        identities.addAll(parser.parse(replacing.get()));
-        identities.addAll(parser.parse(added.get()));
+                new ArrayList<>(keepCurrent ? Fields.objects(token.get(field)) : List.of());
+        identities.addAll(parser.parse(replacement.get()));
+        identities.addAll(parser.parse(appended.get()));
         token.put(field, identities);
     }
 }

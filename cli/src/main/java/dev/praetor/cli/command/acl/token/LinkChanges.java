@@ -17,9 +17,9 @@ final class LinkChanges {
 
     private final String noun;
     private final String plural;
-    private final LinkFlags replacing;
-    private final LinkFlags added;
-    private final Setting<Boolean> merges;
+    private final LinkFlags replacement;
+    private final LinkFlags appended;
+    private final Setting<Boolean> merge;
 
     /**
      * Declares the flags in {@code flags}.
@@ -29,19 +29,23 @@ final class LinkChanges {
     LinkChanges(FlagSet flags, AclKind kind, String plural, String addedId) {
         this.noun = kind.noun();
         this.plural = plural;
-        String replaces = " of a " + noun + " that replaces the token's current " + plural + ". May be repeated.";
-        String retains = ", keeping its current " + plural + ". May be repeated.";
-        replacing = new LinkFlags(flags, kind, "", "ID" + replaces, "Name" + replaces);
-        added = new LinkFlags(
-                flags, kind, "append-", addedId + retains, "Name of a " + noun + " to add to the token" + retains);
-        merges = flags.bool(
+        String replaceUsage = " of a " + noun + " that replaces the token's current " + plural + ". May be repeated.";
+        String appendUsage = ", keeping its current " + plural + ". May be repeated.";
+        replacement = new LinkFlags(flags, kind, "", "ID" + replaceUsage, "Name" + replaceUsage);
+        appended = new LinkFlags(
+                flags,
+                kind,
+                "append-",
+                addedId + appendUsage,
+                "Name of a " + noun + " to add to the token" + appendUsage);
+        merge = flags.bool(
                 "merge-" + plural, "Deprecated. Use -append-" + noun + "-id or -append-" + noun + "-name instead.");
-        flags.outdated("merge-" + plural);
+        flags.deprecated("merge-" + plural);
     }
 
     /** Rejects a combination of replace and append flags. */
     void check() throws AclFailure {
-        if (replacing.isGiven() && added.isGiven()) {
+        if (replacement.isGiven() && appended.isGiven()) {
             throw new AclFailure("Cannot combine the use of " + noun + "-id/" + noun + "-name flags with append-"
                     + " variants. To set or overwrite existing " + plural + ", use -" + noun + "-id or -" + noun
                     + "-name. To append to existing " + plural + ", use -append-" + noun + "-id or -append-" + noun
@@ -51,17 +55,17 @@ final class LinkChanges {
 
     /** Applies the flags to a field of the token. */
     void apply(Map<String, @Nullable Object> token, String field, AclAgent agent) throws AclFailure {
-        if (merges.get()) {
+        if (merge.get()) {
             agent.terminal()
                     .error()
                     .println("merge-" + plural + " is deprecated and will be removed in a future Consul version. Use"
                             + " `append-" + noun + "-name` or `append-" + noun + "-id` instead.");
         }
-        boolean keeps = merges.get() || !replacing.isGiven();
+        boolean keepCurrent = merge.get() || !replacement.isGiven();
         List<Map<String, @Nullable Object>> links =
-                new ArrayList<>(keeps ? Fields.objects(token.get(field)) : List.of());
-        links.addAll(replacing.links(agent));
-        links.addAll(added.links(agent));
+                new ArrayList<>(keepCurrent ? Fields.objects(token.get(field)) : List.of());
+        links.addAll(replacement.links(agent));
+        links.addAll(appended.links(agent));
         token.put(field, links);
     }
 }

@@ -32,10 +32,10 @@ public final class TokenCloneCommand implements Command {
                         terminal,
                         "Cannot update a token without specifying the -accessor-id parameter",
                         "The -id parameter is deprecated. Use the -accessor-id parameter instead."),
-                this::copy);
+                this::cloneToken);
     }
 
-    private void copy(AclAgent agent) throws AclFailure {
+    private void cloneToken(AclAgent agent) throws AclFailure {
         output.requireKnownFormat();
         String id = accessor.id(agent, "Error determining token Accessor ID");
         output.print(

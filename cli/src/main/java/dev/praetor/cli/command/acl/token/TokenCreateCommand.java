@@ -42,7 +42,7 @@ public final class TokenCreateCommand implements Command {
     }
 
     private void check(List<String> arguments) throws AclFailure {
-        if (!grants.areGiven()) {
+        if (!grants.anyGiven()) {
             throw new AclFailure("Cannot create a token without specifying -policy-name, -policy-id, -role-name,"
                     + " -role-id, -service-identity, -node-identity, -templated-policy, or -templated-policy-file at"
                     + " least once");

@@ -63,7 +63,7 @@ public final class EnvoyCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> envoyArguments =
-                CommandSetup.parse(arguments, own.and(http.flags()).and(scope.tenants()), terminal);
+                CommandSetup.parse(arguments, own.and(http.flags()).and(scope.tenancyFlags()), terminal);
         if (envoyArguments == null) {
             return 1;
         }
@@ -161,7 +161,7 @@ public final class EnvoyCommand implements Command {
               named pipe, so it is never written to disk. To start Envoy yourself:
 
                   $ praetor connect envoy -sidecar-for web -bootstrap > envoy.json\
-            """, http.flags().and(scope.tenants()), own)
+            """, http.flags().and(scope.tenancyFlags()), own)
                 + "\n\nSubcommands:\n    pipe-bootstrap    Copies a bootstrap from standard input to a named pipe";
     }
 }

@@ -69,7 +69,7 @@ public final class RedirectTrafficCommand implements Command {
     }
 
     boolean parse(List<String> arguments, Terminal terminal) {
-        return CommandSetup.parse(arguments, own.and(http.flags()).and(scope.tenants()), terminal) != null;
+        return CommandSetup.parse(arguments, own.and(http.flags()).and(scope.tenancyFlags()), terminal) != null;
     }
 
     /** Returns the command lines to run, without running any. */
@@ -168,6 +168,6 @@ public final class RedirectTrafficCommand implements Command {
 
                   $ praetor connect redirect-traffic -proxy-uid 1234 -proxy-id web-sidecar-proxy
                   $ praetor connect redirect-traffic -proxy-uid 1234 -proxy-inbound-port 20000\
-            """, http.flags().and(scope.tenants()), own);
+            """, http.flags().and(scope.tenancyFlags()), own);
     }
 }

@@ -1,10 +1,12 @@
 package dev.praetor.cli.command.connect.proxy;
 
 import dev.praetor.base.go.GoHostPort;
+import dev.praetor.base.go.GoHosts;
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.cli.format.Fields;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,8 +58,8 @@ record ProxyConfig(String service, @Nullable Inbound inbound, List<Upstream> ups
                     "invalid address " + GoQuote.quote(address) + ": expected host:port", cause);
         }
 
-        InetSocketAddress resolve(String defaultHost) {
-            return new InetSocketAddress(host.isEmpty() ? defaultHost : host, port);
+        InetSocketAddress resolve(String defaultHost) throws UnknownHostException {
+            return GoHosts.lookup(host.isEmpty() ? defaultHost : host, port);
         }
 
         @Override

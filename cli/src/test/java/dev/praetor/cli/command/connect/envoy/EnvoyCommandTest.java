@@ -37,8 +37,8 @@ class EnvoyCommandTest {
         agent.close();
     }
 
-    private FakeAgent.Ended envoy(String arguments) {
-        return agent.variable("TMPDIR", directory.toString()).run(("connect envoy " + arguments).split(" "));
+    private FakeAgent.CommandResult envoy(String arguments) {
+        return agent.withEnv("TMPDIR", directory.toString()).run(("connect envoy " + arguments).split(" "));
     }
 
     @Test
@@ -69,7 +69,7 @@ class EnvoyCommandTest {
     @Test
     void fallsBackToTheDefaultPortWithoutAgentRead() {
         agent.respond("GET /v1/agent/self", 403, "Permission denied");
-        FakeAgent.Ended ended = envoy("-proxy-id p -bootstrap");
+        FakeAgent.CommandResult ended = envoy("-proxy-id p -bootstrap");
         assertThat(ended.out()).contains("\"port_value\": 8502");
         assertThat(ended.error()).contains("agent:read");
     }
@@ -87,7 +87,7 @@ class EnvoyCommandTest {
         -proxy-id p -envoy-binary /nonexistent | fork/exec /nonexistent: no such file or directory
         """)
     void reportsErrors(String arguments, String message) {
-        FakeAgent.Ended ended = envoy(arguments);
+        FakeAgent.CommandResult ended = envoy(arguments);
         assertThat(ended.code()).isEqualTo(1);
         assertThat(ended.error()).contains(message);
     }
@@ -95,7 +95,7 @@ class EnvoyCommandTest {
     @Test
     void runsEnvoyWithTheBootstrapInAPipe() throws IOException {
         String binary = script("1.36.2", "test -p \"$2\" && echo \"$@\" && cat \"$2\"; exit 3");
-        FakeAgent.Ended ended = envoy("-proxy-id p -envoy-binary " + binary + " -- -l debug");
+        FakeAgent.CommandResult ended = envoy("-proxy-id p -envoy-binary " + binary + " -- -l debug");
         assertThat(ended.code()).isEqualTo(3);
         assertThat(ended.out()).contains("-bootstrap.json --disable-hot-restart -l debug\n{", "\"id\": \"p\"");
         assertThat(envoy("-proxy-id p -envoy-binary " + binary + " -- --restart-epoch 1")

@@ -12,22 +12,24 @@ import org.jspecify.annotations.Nullable;
  * The built-in Go template functions that are useful for addresses, such as comparisons, {@code and}, {@code or} and
  * {@code print}. Pure.
  */
-final class PlainFunctions {
+final class BuiltinFunctions {
 
-    private PlainFunctions() {}
+    private BuiltinFunctions() {}
 
     static Map<String, Function> byName() {
         Map<String, Function> functions = new HashMap<>();
-        functions.put("and", Function.ofMany(in -> first(in, false)));
-        functions.put("or", Function.ofMany(in -> first(in, true)));
-        functions.put("not", Function.of(in -> !Values.isTrue(in.getFirst()), Function.Type.ANYTHING));
-        functions.put("len", Function.of(in -> length(in.getFirst()), Function.Type.ANYTHING));
-        functions.put("index", Function.of(in -> element(in), Function.Type.ANYTHING, Function.Type.NUMBER));
-        functions.put("print", Function.ofMany(in -> joined(in, "")));
-        functions.put("println", Function.ofMany(in -> joined(in, " ") + "\n"));
-        functions.put("printf", Function.ofMany(PlainFunctions::format));
+        functions.put("and", Function.ofVariadic(args -> first(args, false)));
+        functions.put("or", Function.ofVariadic(args -> first(args, true)));
+        functions.put("not", Function.of(args -> !Values.isTrue(args.getFirst()), Function.Type.ANYTHING));
+        functions.put("len", Function.of(args -> length(args.getFirst()), Function.Type.ANYTHING));
+        functions.put("index", Function.of(args -> element(args), Function.Type.ANYTHING, Function.Type.NUMBER));
+        functions.put("print", Function.ofVariadic(args -> joined(args, "")));
+        functions.put("println", Function.ofVariadic(args -> joined(args, " ") + "\n"));
+        functions.put("printf", Function.ofVariadic(BuiltinFunctions::format));
         functions.put(
-                "eq", Function.ofMany(in -> in.stream().skip(1).anyMatch(each -> Objects.equals(in.getFirst(), each))));
+                "eq",
+                Function.ofVariadic(
+                        args -> args.stream().skip(1).anyMatch(each -> Objects.equals(args.getFirst(), each))));
         functions.put("ne", compare(result -> result != 0));
         functions.put("lt", compare(result -> result < 0));
         functions.put("le", compare(result -> result <= 0));
@@ -49,34 +51,34 @@ final class PlainFunctions {
         return values.getLast();
     }
 
-    private static long length(@Nullable Object of) throws TemplateException {
-        return switch (of) {
+    private static long length(@Nullable Object operand) throws TemplateException {
+        return switch (operand) {
             case String text -> text.length();
             case Addresses addresses -> addresses.all().size();
-            case null, default -> throw new TemplateException("len of type " + Values.type(of));
+            case null, default -> throw new TemplateException("len of type " + Values.type(operand));
         };
     }
 
-    private static InterfaceAddress element(List<@Nullable Object> in) throws TemplateException {
-        long at = Long.parseLong(String.valueOf(in.get(1)));
-        if (!(in.getFirst() instanceof Addresses addresses)) {
-            throw new TemplateException("can't index item of type " + Values.type(in.getFirst()));
+    private static InterfaceAddress element(List<@Nullable Object> args) throws TemplateException {
+        long index = Long.parseLong(String.valueOf(args.get(1)));
+        if (!(args.getFirst() instanceof Addresses addresses)) {
+            throw new TemplateException("can't index item of type " + Values.type(args.getFirst()));
         }
-        if (at < 0 || at >= addresses.all().size()) {
-            throw new TemplateException("index out of range: " + at);
+        if (index < 0 || index >= addresses.all().size()) {
+            throw new TemplateException("index out of range: " + index);
         }
-        return addresses.all().get((int) at);
+        return addresses.all().get((int) index);
     }
 
     private static Function compare(IntPredicate expected) {
         return Function.of(
-                in -> {
-                    Object one = in.get(0);
-                    Object other = in.get(1);
-                    if (one instanceof Long left && other instanceof Long right) {
+                args -> {
+                    Object a = args.get(0);
+                    Object b = args.get(1);
+                    if (a instanceof Long left && b instanceof Long right) {
                         return expected.test(left.compareTo(right));
                     }
-                    if (one instanceof String left && other instanceof String right) {
+                    if (a instanceof String left && b instanceof String right) {
                         return expected.test(left.compareTo(right));
                     }
                     throw new TemplateException("incompatible types for comparison");
@@ -86,27 +88,27 @@ final class PlainFunctions {
     }
 
     private static String joined(List<@Nullable Object> values, String separator) {
-        return values.stream().map(Values::shown).collect(Collectors.joining(separator));
+        return values.stream().map(Values::format).collect(Collectors.joining(separator));
     }
 
     /** Supports {@code %s}, {@code %v}, {@code %d} and {@code %%}. */
-    private static String format(List<@Nullable Object> in) throws TemplateException {
-        if (in.isEmpty() || !(in.getFirst() instanceof String form)) {
+    private static String format(List<@Nullable Object> args) throws TemplateException {
+        if (args.isEmpty() || !(args.getFirst() instanceof String pattern)) {
             throw new TemplateException("wrong type for value; expected string");
         }
         StringBuilder out = new StringBuilder();
         int next = 1;
-        for (int at = 0; at < form.length(); at++) {
-            char character = form.charAt(at);
-            if (character != '%' || at + 1 == form.length()) {
+        for (int index = 0; index < pattern.length(); index++) {
+            char character = pattern.charAt(index);
+            if (character != '%' || index + 1 == pattern.length()) {
                 out.append(character);
                 continue;
             }
-            char verb = form.charAt(++at);
+            char verb = pattern.charAt(++index);
             if (verb == '%') {
                 out.append('%');
-            } else if ("svd".indexOf(verb) >= 0 && next < in.size()) {
-                out.append(Values.shown(in.get(next++)));
+            } else if ("svd".indexOf(verb) >= 0 && next < args.size()) {
+                out.append(Values.format(args.get(next++)));
             } else {
                 throw new TemplateException("printf supports only %s, %v and %d, and needs one argument for each");
             }

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A fake memberlist whose nodes are set by the test. Records the messages it is asked to send. */
-final class FakeCarrier implements ManagedMembership {
+final class FakeMemberlist implements ManagedMembership {
 
     static final Member.Versions VERSIONS = new Member.Versions(1, 5, 2, 2, 5, 4);
 
@@ -31,7 +31,7 @@ final class FakeCarrier implements ManagedMembership {
     int updates;
     boolean closed;
 
-    FakeCarrier(String self) {
+    FakeMemberlist(String self) {
         this.self = self;
     }
 
