@@ -16,7 +16,7 @@ public interface TransportSecurity {
 
     /** How TLS was started on an inbound connection. */
     enum Start {
-        /** By the TLS first byte. A client certificate is requested if {@link #required} is true. */
+        /** By the TLS first byte. A client certificate is requested if {@link #isRequired} is true. */
         ANNOUNCED,
         /** By the insecure first byte, for agents that have no certificate yet. No client certificate is requested. */
         INSECURE,

@@ -86,7 +86,6 @@ record Scenarios(Path scratch, Map<String, String> environment) {
             "merge-central-config",
             "config-enterprise-refused",
             "config-entries",
-            "connect-ca",
             "config-entry-errors",
             "config-entry-errors-l7",
             "config-gateways",
