@@ -50,11 +50,30 @@ final class GrpcStream implements Closeable {
         out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), 2 * MAX_FRAME));
         out.write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
         // The receive windows are so large that they never need an update.
-        frame(SETTINGS, 0, 0, ByteBuffer.allocate(6).putShort(INITIAL_WINDOW_SIZE).putInt(Integer.MAX_VALUE).array());
-        frame(WINDOW_UPDATE, 0, 0, ByteBuffer.allocate(4).putInt(Integer.MAX_VALUE - FIRST_WINDOW).array());
-        frame(HEADERS, END_HEADERS, 1, Protobuf.concat(
-                header(":method", "POST"), header(":scheme", "http"), header(":path", method), header(":authority", "bench"),
-                header("content-type", "application/grpc"), header("te", "trailers")));
+        frame(
+                SETTINGS,
+                0,
+                0,
+                ByteBuffer.allocate(6)
+                        .putShort(INITIAL_WINDOW_SIZE)
+                        .putInt(Integer.MAX_VALUE)
+                        .array());
+        frame(
+                WINDOW_UPDATE,
+                0,
+                0,
+                ByteBuffer.allocate(4).putInt(Integer.MAX_VALUE - FIRST_WINDOW).array());
+        frame(
+                HEADERS,
+                END_HEADERS,
+                1,
+                Protobuf.concat(
+                        header(":method", "POST"),
+                        header(":scheme", "http"),
+                        header(":path", method),
+                        header(":authority", "bench"),
+                        header("content-type", "application/grpc"),
+                        header("te", "trailers")));
     }
 
     /** Encodes a header as an HPACK literal. The name and value must be shorter than 127 bytes. */
@@ -64,7 +83,11 @@ final class GrpcStream implements Closeable {
 
     /** Queues a message, which {@link #receive} sends as flow control allows. */
     void send(byte[] message) {
-        unsent.add(ByteBuffer.allocate(MESSAGE_HEADER + message.length).put((byte) 0).putInt(message.length).put(message).flip());
+        unsent.add(ByteBuffer.allocate(MESSAGE_HEADER + message.length)
+                .put((byte) 0)
+                .putInt(message.length)
+                .put(message)
+                .flip());
     }
 
     /** Blocks until the next message arrives. Throws if the call ends. */
@@ -86,7 +109,8 @@ final class GrpcStream implements Closeable {
     private void flush() throws IOException {
         while (!unsent.isEmpty() && streamWindow > 0 && connectionWindow > 0) {
             ByteBuffer next = unsent.getFirst();
-            byte[] part = new byte[Math.min(Math.min(next.remaining(), MAX_FRAME), Math.min(streamWindow, connectionWindow))];
+            byte[] part =
+                    new byte[Math.min(Math.min(next.remaining(), MAX_FRAME), Math.min(streamWindow, connectionWindow))];
             next.get(part);
             frame(DATA, 0, 1, part);
             streamWindow -= part.length;

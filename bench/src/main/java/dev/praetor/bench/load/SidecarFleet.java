@@ -21,14 +21,18 @@ import java.util.stream.IntStream;
  */
 public final class SidecarFleet implements Closeable {
 
-    private static final String METHOD = "/envoy.service.discovery.v3.AggregatedDiscoveryService/DeltaAggregatedResources";
+    private static final String METHOD =
+            "/envoy.service.discovery.v3.AggregatedDiscoveryService/DeltaAggregatedResources";
     private static final String CLUSTER = "type.googleapis.com/envoy.config.cluster.v3.Cluster";
     private static final String ENDPOINTS = "type.googleapis.com/envoy.config.endpoint.v3.ClusterLoadAssignment";
     private static final String LISTENER = "type.googleapis.com/envoy.config.listener.v3.Listener";
 
     /** Envoy lists its extensions in every request, which makes each about 49 KB. */
     private static final byte[] EXTENSIONS = concat(IntStream.range(100, 550)
-            .mapToObj(number -> field(9, field(1, "envoy.filters.http.example_" + number), field(2, "envoy.filters.http"),
+            .mapToObj(number -> field(
+                    9,
+                    field(1, "envoy.filters.http.example_" + number),
+                    field(2, "envoy.filters.http"),
                     field(6, "envoy.extensions.filters.http.example_" + number + ".v3.Example")))
             .toArray(byte[][]::new));
 

@@ -22,13 +22,15 @@ record MeshData(int services) {
 
     void register(SimpleClient client) throws IOException {
         client.mustCall(Requests.put("/v1/config", """
-            {"Kind": "proxy-defaults", "Name": "global", "Config": {"protocol": "http"}}"""));
+            {"Kind": "proxy-defaults", "Name": "global", "Config": {"protocol": "http"}}\
+            """));
         client.mustCall(wildcardIntentions("nobody"));
         for (int service = 0; service < services; service++) {
             client.mustCall(intentions(service, "nobody"));
             for (int instance = 0; instance < INSTANCES; instance++) {
                 client.mustCall(catalog(service, instance, """
-                    "Service": {"Service": "s%d", "Port": 8080}""".formatted(service)));
+                    "Service": {"Service": "s%d", "Port": 8080}\
+                    """.formatted(service)));
                 client.mustCall(catalog(service, instance, sidecar(service) + ", " + check(service, "passing", "")));
             }
         }
@@ -37,11 +39,13 @@ record MeshData(int services) {
     private String sidecar(int service) {
         String upstreams = IntStream.rangeClosed(1, UPSTREAMS)
                 .mapToObj(step -> """
-                    {"DestinationName": "s%d", "LocalBindPort": %d}""".formatted((service + step) % services, 9000 + step))
+                    {"DestinationName": "s%d", "LocalBindPort": %d}\
+                    """.formatted((service + step) % services, 9000 + step))
                 .collect(Collectors.joining(", "));
         return """
             "Service": {"Kind": "connect-proxy", "ID": "%s", "Service": "s%2$d-sidecar-proxy", "Port": 20000,
-             "Proxy": {"DestinationServiceName": "s%2$d", "LocalServicePort": 8080, "Upstreams": [%3$s]}}""".formatted(proxyId(service), service, upstreams);
+             "Proxy": {"DestinationServiceName": "s%2$d", "LocalServicePort": 8080, "Upstreams": [%3$s]}}\
+            """.formatted(proxyId(service), service, upstreams);
     }
 
     /** Allows a service's callers and one more source. */
@@ -64,7 +68,8 @@ record MeshData(int services) {
 
     private static byte[] entry(String name, String sources, String extra) {
         return Requests.put("/v1/config", """
-            {"Kind": "service-intentions", "Name": "%s", "Sources": [%s, %s]}""".formatted(name, sources, source(extra, "allow")));
+            {"Kind": "service-intentions", "Name": "%s", "Sources": [%s, %s]}\
+            """.formatted(name, sources, source(extra, "allow")));
     }
 
     private static String source(String name, String action) {
@@ -73,11 +78,14 @@ record MeshData(int services) {
 
     private static String check(int service, String status, String output) {
         return """
-            "Check": {"CheckID": "ready", "Name": "ready", "ServiceID": "%s", "Status": "%s", "Output": "%s"}""".formatted(proxyId(service), status, output);
+            "Check": {"CheckID": "ready", "Name": "ready", "ServiceID": "%s", "Status": "%s", "Output": "%s"}\
+            """.formatted(proxyId(service), status, output);
     }
 
     private static byte[] catalog(int service, int instance, String fields) {
         return Requests.put("/v1/catalog/register", """
-            {"Node": "%s", "Address": "127.%d.%d.%d", %s}""".formatted(node(service, instance), 1 + service / 256, service % 256, instance + 1, fields));
+            {"Node": "%s", "Address": "127.%d.%d.%d", %s}\
+            """.formatted(
+                        node(service, instance), 1 + service / 256, service % 256, instance + 1, fields));
     }
 }

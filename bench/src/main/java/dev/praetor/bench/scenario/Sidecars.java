@@ -75,14 +75,34 @@ record Sidecars(String name, int services, Load load) implements Scenario {
             idleMicrosPerSecond = idle.cpuMicros() * 1000 / load.time().toMillis();
             results.add(new Measurement(name + ": idle CPU per second", "us", idleMicrosPerSecond, 0.1));
 
-            change(name + ": flapping instance", load, 0.03, MeshData.INSTANCES * MeshData.UPSTREAMS,
+            change(
+                    name + ": flapping instance",
+                    load,
+                    0.03,
+                    MeshData.INSTANCES * MeshData.UPSTREAMS,
                     number -> MeshData.checkUpdate(number % 2 == 0 ? "critical" : "passing", ""));
             client.mustCall(MeshData.checkUpdate("passing", ""));
             change(name + ": check output", load, 0.01, 0, number -> MeshData.checkUpdate("passing", "run " + number));
-            change(name + ": one service's intention", load, 0.002, MeshData.INSTANCES, number -> mesh.intentions(0, "x" + number));
-            change(name + ": wildcard intention", load, 0.01, sidecars, number -> MeshData.wildcardIntentions("y" + number));
-            change(name + ": unused entry", load, Double.NaN, 0, number -> Requests.put("/v1/config", """
-                {"Kind": "service-resolver", "Name": "unused", "ConnectTimeout": "%ds"}""".formatted(number + 1)));
+            change(
+                    name + ": one service's intention",
+                    load,
+                    0.002,
+                    MeshData.INSTANCES,
+                    number -> mesh.intentions(0, "x" + number));
+            change(
+                    name + ": wildcard intention",
+                    load,
+                    0.01,
+                    sidecars,
+                    number -> MeshData.wildcardIntentions("y" + number));
+            change(
+                    name + ": unused entry",
+                    load,
+                    Double.NaN,
+                    0,
+                    number -> Requests.put("/v1/config", """
+                        {"Kind": "service-resolver", "Name": "unused", "ConnectTimeout": "%ds"}\
+                        """.formatted(number + 1)));
             signLeaves("warm");
             results.add(new Measurement(name + ": CPU per leaf", "us", signLeaves("leaf") / LEAVES, 1));
             return results;
@@ -104,7 +124,8 @@ record Sidecars(String name, int services, Load load) implements Scenario {
         }
 
         /** Measures a change without the idle CPU time. Each change must reach the expected number of sidecars. */
-        private void change(String label, Load load, double budget, int expected, IntFunction<byte[]> request) throws IOException {
+        private void change(String label, Load load, double budget, int expected, IntFunction<byte[]> request)
+                throws IOException {
             repeat(load.warmUp(), expected, request);
             ResourceUsage usage = ResourceUsage.of(target);
             long responses = fleet.responses();
@@ -137,7 +158,8 @@ record Sidecars(String name, int services, Load load) implements Scenario {
             do {
                 usage = ResourceUsage.of(target);
                 pauseWithin(started, "not all sidecars were updated");
-            } while (!fleet.isReady() || fleet.responses() < responses
+            } while (!fleet.isReady()
+                    || fleet.responses() < responses
                     || usage.cpuMicros() > TICK_MICROS + 2 * idleMicrosPerSecond * QUIET_MILLIS / 1000);
         }
 
