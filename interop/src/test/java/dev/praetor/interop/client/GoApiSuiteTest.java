@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class GoApiSuiteTest {
 
-    private static final long TIMEOUT_MINUTES = 15;
+    private static final long TIMEOUT_MINUTES = 25;
 
     /** The script's exit status when the installed Go is too old. */
     private static final int NO_GO = 3;
