@@ -24,8 +24,8 @@ import dev.praetor.model.explain.IndexedHealthExplanationCodec;
 import dev.praetor.model.explain.IndexedListingExplanation;
 import dev.praetor.model.explain.IndexedListingExplanationCodec;
 import dev.praetor.model.feature.Feature;
-import dev.praetor.model.search.IndexedSearchAnswer;
-import dev.praetor.model.search.IndexedSearchAnswerCodec;
+import dev.praetor.model.search.IndexedSearchResult;
+import dev.praetor.model.search.IndexedSearchResultCodec;
 import dev.praetor.model.search.SearchRequest;
 import dev.praetor.model.search.SearchRequestCodec;
 import dev.praetor.model.wire.Codecs;
@@ -37,7 +37,7 @@ import java.util.List;
 public final class PraetorMethods {
 
     /** Searches keys, values and names for a string. */
-    public static final Method<SearchRequest, IndexedSearchAnswer> SEARCH = new Method<>(
+    public static final Method<SearchRequest, IndexedSearchResult> SEARCH = new Method<>(
             "Praetor.Search",
             Feature.BASELINE,
             PermissionRules.of(filter(KEY), filter(NODE), filter(SERVICE), filter(SESSION)),
@@ -45,7 +45,7 @@ public final class PraetorMethods {
             MethodMetrics.NONE,
             Routing.read(),
             SearchRequestCodec.INSTANCE,
-            IndexedSearchAnswerCodec.INSTANCE);
+            IndexedSearchResultCodec.INSTANCE);
 
     /** Explains why a service or node is not passing. */
     public static final Method<ExplainHealthRequest, IndexedHealthExplanation> EXPLAIN_HEALTH = new Method<>(

@@ -5,11 +5,11 @@ package dev.praetor.rpc;
  * exceeded. As in Consul, the caller receives the message, the stream is closed, and {@code rpc.request_error} is
  * incremented. A {@link dev.praetor.model.wire.MsgpackException} for an undecodable argument has the same effect.
  */
-public final class RefusedCallException extends RuntimeException {
+public final class RejectedCallException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    public RefusedCallException(String message) {
+    public RejectedCallException(String message) {
         super(message, null, false, false);
     }
 }

@@ -354,8 +354,8 @@ final class Simulation {
 
     String report() {
         return nodes.size() + " nodes, " + Duration.ofNanos(network.nanoTime()).toSeconds() + " s, " + steps
-                + " steps, " + checks + " changes checked, " + network.packets() + " packets; taken for dead: "
-                + truePositives + " rightly, " + excusedFalsePositives + " while hindered, " + falsePositives
+                + " steps, " + checks + " changes checked, " + network.packets() + " packets; declared dead: "
+                + truePositives + " correctly, " + excusedFalsePositives + " while impaired, " + falsePositives
                 + " wrongly";
     }
 }

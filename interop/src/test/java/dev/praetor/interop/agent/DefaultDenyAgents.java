@@ -54,7 +54,7 @@ public final class DefaultDenyAgents {
         all.addAll(List.of("-log-level", "trace", "-hcl", rules));
         TestAgent agent = consul == null ? TestAgent.start(directory, all) : TestAgent.start(consul, directory, all);
         // Consul 1.10 starts in legacy ACL mode, which does not know this token.
-        Awaitility.await("the first token may do all")
+        Awaitility.await("the management token works")
                 .until(() -> agent.put("/v1/agent/token/default" + AS_ROOT, "{\"Token\": \"\"}")
                                 .statusCode()
                         == 200);

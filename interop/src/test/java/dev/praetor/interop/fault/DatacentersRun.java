@@ -109,7 +109,7 @@ final class DatacentersRun {
             awaitWrites(faulted, healthy);
             StableLeader stableLeader = StableLeader.now(healthy.cluster(), healthy.workload());
             sites.cut();
-            print("the line is cut");
+            print("the WAN link is cut");
             awaitWrites(faulted, healthy);
             Nemesis kill = Nemeses.applicableTo(faulted.cluster()).stream()
                     .filter(nemesis -> nemesis.name().equals("kill leader"))
@@ -121,10 +121,10 @@ final class DatacentersRun {
             print(faulted.name() + ": writes everywhere after "
                     + faulted.cluster().awaitWritable(TIMEOUT).toMillis() + " ms");
             sites.awaitPartitioned(TIMEOUT);
-            print("every server has noticed that the line is cut");
+            print("every server has noticed that the WAN link is cut");
             awaitWrites(faulted, healthy);
             sites.heal();
-            print("the line is whole");
+            print("the WAN link is restored");
             shared.stop();
             SharedObjects originals = awaitReplicas(sites);
             violations.addAll(shared.violations(originals));
@@ -136,10 +136,10 @@ final class DatacentersRun {
 
     private void awaitWrites(Site... sites) {
         for (Site site : sites) {
-            long before = site.workload().tally().of("Append answered");
+            long before = site.workload().tally().of("Append acknowledged");
             Awaitility.await("a datacenter serves its own clients")
                     .atMost(TIMEOUT)
-                    .until(() -> site.workload().tally().of("Append answered") >= before + WRITES);
+                    .until(() -> site.workload().tally().of("Append acknowledged") >= before + WRITES);
         }
     }
 
@@ -163,7 +163,7 @@ final class DatacentersRun {
 
     private SharedObjects awaitReplicasWithinOneTerm(TwoDatacenters sites) {
         AtomicReference<SharedObjects> originals = new AtomicReference<>();
-        Awaitility.await("the copies are equal to their originals")
+        Awaitility.await("replication has converged")
                 .atMost(REPLICATION_TIMEOUT)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(() -> {
@@ -172,7 +172,7 @@ final class DatacentersRun {
                     originals.set(SharedObjects.readAll(sites.primary()));
                     assertThat(SharedObjects.readAll(sites.secondary())).isEqualTo(originals.get());
                 });
-        print("the copies are equal to their originals");
+        print("replication has converged");
         return originals.get();
     }
 

@@ -32,7 +32,7 @@ final class TwoDatacentersFaultTest {
             assertThat(checkResult.undecided()).isLessThanOrEqualTo(checkResult.parts() / 20);
         }
         assertThat(result.lost())
-                .as("the share of packets that the line lost, so that faults of it were tested too")
+                .as("the share of packets that the WAN link dropped, which shows that packet loss was tested")
                 .isGreaterThan(0.005);
     }
 }

@@ -5,6 +5,6 @@ import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 
 /** The RPC response to a search. */
-@GoStruct("IndexedSearchAnswer")
-public record IndexedSearchAnswer(
-        @Inline SearchAnswer answer, @Inline QueryMeta meta) {}
+@GoStruct("IndexedSearchResult")
+public record IndexedSearchResult(
+        @Inline SearchResult answer, @Inline QueryMeta meta) {}

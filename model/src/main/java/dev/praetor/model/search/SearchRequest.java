@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param text words and quoted phrases that must all occur, in any order; ASCII letters match in any case
  * @param in the categories to search, such as {@code keys}; empty for all
  * @param limit the maximum number of matches per response
- * @param after the {@link SearchAnswer#next} cursor of the previous response; empty at first
+ * @param after the {@link SearchResult#next} cursor of the previous response; empty at first
  */
 @GoStruct("SearchRequest")
 public record SearchRequest(

@@ -11,5 +11,5 @@ import org.jspecify.annotations.Nullable;
  * @param next the cursor for the next request; empty if the search is complete
  * @param searched the number of rows that this request examined for the first time
  */
-@GoStruct("SearchAnswer")
-public record SearchAnswer(@Nullable List<SearchMatch> matches, String next, long searched) {}
+@GoStruct("SearchResult")
+public record SearchResult(@Nullable List<SearchMatch> matches, String next, long searched) {}

@@ -7,7 +7,7 @@ import dev.praetor.model.request.RequestHeader;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.CallOrigin;
-import dev.praetor.rpc.RefusedCallException;
+import dev.praetor.rpc.RejectedCallException;
 import dev.praetor.rpc.RpcObserver;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -243,7 +243,7 @@ final class CallSequence {
 
     private void fail(RequestHeader header, Throwable cause) {
         String message = Excerpt.of(cause.getMessage() == null ? cause.toString() : cause.getMessage(), MAX_ERROR);
-        if (cause instanceof RefusedCallException || cause instanceof MsgpackException) {
+        if (cause instanceof RejectedCallException || cause instanceof MsgpackException) {
             reject(header, message);
             return;
         }

@@ -223,7 +223,7 @@ class SecurePortTest {
         calls.on(
                 "Status.Ping",
                 (method, body, origin) -> dev.praetor.base.reply.Reply.failed(
-                        new dev.praetor.rpc.RefusedCallException("rpc: can't find service " + method)));
+                        new dev.praetor.rpc.RejectedCallException("rpc: can't find service " + method)));
         peer.send(vector.request());
 
         assertThat(peer.read(vector.reply().length)).isEqualTo(vector.reply());

@@ -45,7 +45,7 @@ public final class FakeCalls implements CallHandler {
         seen.add(new ReceivedCall(method, body, origin));
         CallHandler handler = methods.get(method);
         if (handler == null) {
-            return Reply.failed(new dev.praetor.rpc.RefusedCallException("rpc: can't find service " + method));
+            return Reply.failed(new dev.praetor.rpc.RejectedCallException("rpc: can't find service " + method));
         }
         return handler.call(method, body, origin);
     }

@@ -13,7 +13,7 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.CallOrigin;
-import dev.praetor.rpc.RefusedCallException;
+import dev.praetor.rpc.RejectedCallException;
 import dev.praetor.server.dispatch.Services;
 
 /**
@@ -33,13 +33,13 @@ public final class RpcCalls implements CallHandler {
     @Override
     public Reply<byte[]> call(String method, byte[] body, CallOrigin origin) {
         if (origin.insecure() != CallOrigin.isInsecureMethod(method)) {
-            return Reply.failed(new RefusedCallException("rpc: can't find service " + method));
+            return Reply.failed(new RejectedCallException("rpc: can't find service " + method));
         }
         Method<?, ?> found;
         try {
             found = services.find(method).method();
         } catch (RpcException unknown) {
-            return Reply.failed(new RefusedCallException(String.valueOf(unknown.getMessage())));
+            return Reply.failed(new RejectedCallException(String.valueOf(unknown.getMessage())));
         }
         try {
             return call(found, body, origin);

@@ -13,7 +13,7 @@ import dev.praetor.model.connect.LeafRequest;
 import dev.praetor.model.connect.SpiffeId;
 import dev.praetor.model.query.PreparedQuery;
 import dev.praetor.model.request.WriteRequest;
-import dev.praetor.model.search.IndexedSearchAnswer;
+import dev.praetor.model.search.IndexedSearchResult;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
 import dev.praetor.model.wire.JsonWriter;
@@ -279,7 +279,7 @@ class PermissionsTableTest {
         if (row.ifDenied().equals("redacted")) {
             return reply.contains("\\u003chidden\\u003e") ? "redacted" : "";
         }
-        if (call.value() instanceof IndexedSearchAnswer search) {
+        if (call.value() instanceof IndexedSearchResult search) {
             // Whether a search is flagged as filtered depends on the rules alone.
             return search.answer().matches().isEmpty() ? "hidden" : "";
         }

@@ -4,7 +4,7 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.model.search.SearchAnswer;
+import dev.praetor.model.search.SearchResult;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.tree.Cursor;
 import java.util.Arrays;
@@ -45,7 +45,7 @@ public final class Search {
      *
      * @param hidden whether the caller's permissions exclude any name of the searched kinds, existing or not
      */
-    public record Result(SearchAnswer response, boolean hidden) {}
+    public record Result(SearchResult response, boolean hidden) {}
 
     private Search(StateSnapshot state, SearchQuery query, Authorizer authorizer, Access keyAccess, Bounds bounds) {
         this.state = state;
@@ -82,7 +82,7 @@ public final class Search {
         } else if (end != null) {
             next = new ScanRange(end, null, null).text();
         }
-        return new Result(new SearchAnswer(best.matches(), next, range.last() == null ? rows : 0), isRestricted());
+        return new Result(new SearchResult(best.matches(), next, range.last() == null ? rows : 0), isRestricted());
     }
 
     /** Depends on the permissions alone. If it depended on the rows, a forged cursor could probe for hidden names. */

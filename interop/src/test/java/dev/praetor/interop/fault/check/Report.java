@@ -27,7 +27,7 @@ public final class Report {
                 .orElse(0);
         StringBuilder text = new StringBuilder("NOT LINEARIZABLE: part ")
                 .append(violation.part())
-                .append("; no order explains these answers (milliseconds from the first call):\n");
+                .append("; no order explains these responses (milliseconds from the first call):\n");
         appendLines(text, violation.counterexample(), originNanos);
         text.append("the longest order found places, in this order:\n");
         appendLines(text, violation.longestOrder(), originNanos);
@@ -49,7 +49,7 @@ public final class Report {
                         end,
                         operation.client(),
                         operation.input(),
-                        operation.completed() ? operation.output() : "no answer");
+                        operation.completed() ? operation.output() : "no response");
     }
 
     private static String millis(long nanos) {

@@ -113,7 +113,7 @@ public final class HttpConnection implements AutoCloseable {
     private HttpResponse readResponse(SocketChannel socket) throws IOException {
         String statusLine = readLine(socket);
         if (!statusLine.startsWith("HTTP/1.1 ")) {
-            throw new IOException("not an answer: " + statusLine);
+            throw new IOException("invalid status line: " + statusLine);
         }
         int status = Integer.parseInt(statusLine.substring(9, 12));
         long length = 0;

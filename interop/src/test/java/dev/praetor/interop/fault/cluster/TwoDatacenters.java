@@ -113,7 +113,7 @@ public final class TwoDatacenters implements Closeable {
             for (int probe = 0; probe < PROBES; probe++) {
                 Duration time = others.responseTime();
                 if (time.compareTo(WanLink.ONE_WAY_LATENCY.multipliedBy(2)) < 0) {
-                    throw new IllegalStateException(others.datacenter() + " answered within " + time);
+                    throw new IllegalStateException(others.datacenter() + " responded within " + time);
                 }
             }
         }
@@ -155,7 +155,7 @@ public final class TwoDatacenters implements Closeable {
 
     /** Waits until no server considers any server of the other datacenter alive. */
     public void awaitPartitioned(Duration limit) {
-        Awaitility.await("every server notices that the line is cut")
+        Awaitility.await("every server notices that the WAN link is cut")
                 .atMost(limit)
                 .until(() ->
                         secondaryMembers().areUnreachable() && primaryMembers().areUnreachable());

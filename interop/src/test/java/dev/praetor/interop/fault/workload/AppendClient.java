@@ -36,7 +36,7 @@ final class AppendClient implements Client {
         boolean answered = outcome instanceof Outcome.Answered;
         tally.count(
                 answered
-                        ? "Append answered"
+                        ? "Append acknowledged"
                         : outcome instanceof Outcome.NotDone ? "Append not sent" : "Append unknown");
         if (answered) {
             acknowledged.add(key);

@@ -51,7 +51,7 @@ final class ClientThreads {
     /** Describes the exceptions that terminated clients. */
     List<String> failures() {
         return failures.stream()
-                .map(failure -> "a client met what it cannot be answered: " + failure)
+                .map(failure -> "a client got an unexpected response: " + failure)
                 .toList();
     }
 }

@@ -35,7 +35,7 @@ record History<I, O>(int client, Tally tally, List<Operation<I, O>> operations) 
         switch (outcome) {
             case Outcome.Answered(HttpResponse response) -> {
                 operations.add(new Operation<>(client, call, reader.apply(response), called, returned));
-                tally.count(kind + " answered");
+                tally.count(kind + " acknowledged");
             }
             case Outcome.NotDone _ -> tally.count(kind + " not sent");
             case Outcome.Unknown(String reason) -> {

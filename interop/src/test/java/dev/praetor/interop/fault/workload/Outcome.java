@@ -8,7 +8,7 @@ import java.io.IOException;
 sealed interface Outcome {
 
     /** The reason recorded when no response arrived. */
-    String NO_RESPONSE = "no answer";
+    String NO_RESPONSE = "no response";
 
     /** The server responded with a definite result. */
     record Answered(HttpResponse response) implements Outcome {}

@@ -104,7 +104,7 @@ final class SharedClient implements Client {
         if (!response.ok()) {
             throw new IllegalStateException("status " + response.status() + ": " + response.body());
         }
-        tally.count("Shared answered");
+        tally.count("Shared acknowledged");
         return Optional.of(response.body());
     }
 

@@ -2,7 +2,7 @@ package dev.praetor.server.endpoint.praetor;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.search.IndexedSearchAnswer;
+import dev.praetor.model.search.IndexedSearchResult;
 import dev.praetor.model.search.SearchRequest;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
@@ -16,7 +16,7 @@ import dev.praetor.state.search.SearchQuery;
 import java.util.List;
 
 /** Searches keys, values and names. Each request does a bounded amount of work, so that it cannot stall others. */
-public final class PraetorSearch implements ServiceMethod<SearchRequest, IndexedSearchAnswer> {
+public final class PraetorSearch implements ServiceMethod<SearchRequest, IndexedSearchResult> {
 
     /** About 30 ms on one core with a million keys. */
     private static final Search.Bounds WORK_LIMIT = new Search.Bounds(100_000, 8L << 20);
@@ -34,7 +34,7 @@ public final class PraetorSearch implements ServiceMethod<SearchRequest, Indexed
     }
 
     @Override
-    public Reply<RpcResponse<IndexedSearchAnswer>> call(SearchRequest request, Permissions permissions) {
+    public Reply<RpcResponse<IndexedSearchResult>> call(SearchRequest request, Permissions permissions) {
         List<String> in = request.in() == null ? List.of() : request.in();
         SearchQuery query;
         try {
@@ -45,10 +45,10 @@ public final class PraetorSearch implements ServiceMethod<SearchRequest, Indexed
         return watches.once(state -> search(state, query, permissions), request.options());
     }
 
-    private RpcResponse<IndexedSearchAnswer> search(StateSnapshot state, SearchQuery request, Permissions permissions) {
+    private RpcResponse<IndexedSearchResult> search(StateSnapshot state, SearchQuery request, Permissions permissions) {
         Search.Result result =
                 Search.run(state, request, permissions.authorizer(), keyAccess, WORK_LIMIT.dividedAmongTerms(request));
-        return Responses.unshared(new IndexedSearchAnswer(
+        return Responses.unshared(new IndexedSearchResult(
                 result.response(),
                 watches.metaSource().meta(state.index()).filteredByAcls(result.hidden() && permissions.hasToken())));
     }

@@ -8,9 +8,9 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.model.search.IndexedSearchAnswer;
-import dev.praetor.model.search.SearchAnswerCodec;
+import dev.praetor.model.search.IndexedSearchResult;
 import dev.praetor.model.search.SearchRequest;
+import dev.praetor.model.search.SearchResultCodec;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.PraetorMethods;
 import dev.praetor.state.search.SearchQuery;
@@ -56,8 +56,8 @@ record Search(PraetorCalls calls) implements Handler {
         }
     }
 
-    private static Response toResponse(IndexedSearchAnswer response) {
-        return Response.json(JsonWriter.encode(response.answer(), SearchAnswerCodec.INSTANCE))
+    private static Response toResponse(IndexedSearchResult response) {
+        return Response.json(JsonWriter.encode(response.answer(), SearchResultCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(response.meta()));
     }
 }
