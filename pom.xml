@@ -354,6 +354,12 @@
         <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
+        <!-- Must match bcpkix. Spring Cloud, which the end-to-end tests use, brings an older version. -->
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcprov-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
         <groupId>dnsjava</groupId>
         <artifactId>dnsjava</artifactId>
         <version>${dnsjava.version}</version>
