@@ -137,6 +137,10 @@ final class BodyStream implements Streaming.Output {
     boolean send() {
         while (channel.isWritable()) {
             boolean last = ended;
+            if (broken) {
+                // Aborted since the connection last checked. The abort wakes it again.
+                return false;
+            }
             byte[] chunk = queue.poll();
             if (chunk == null) {
                 if (last && chunked) {

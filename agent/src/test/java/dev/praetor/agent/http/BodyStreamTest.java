@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.local.LocalChannel;
 import io.netty.channel.local.LocalIoHandler;
 import java.util.concurrent.TimeUnit;
@@ -21,5 +22,16 @@ class BodyStreamTest {
         BodyStream stream = new BodyStream(channel, false, () -> {});
         stream.offer(new byte[] {1});
         assertThat(stream.offer(new byte[] {2})).isFalse();
+    }
+
+    @Test
+    void neverCompletesAnAbortedBody() {
+        EmbeddedChannel connection = new EmbeddedChannel();
+        BodyStream aborted = new BodyStream(connection, true, () -> {});
+        aborted.abort();
+
+        assertThat(aborted.send()).isFalse();
+        connection.flush();
+        assertThat(connection.outboundMessages()).isEmpty();
     }
 }
