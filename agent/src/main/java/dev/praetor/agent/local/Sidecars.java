@@ -18,7 +18,7 @@ public final class Sidecars {
     private static final String LOOPBACK = "127.0.0.1";
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
 
-    /** Stands in for an automatic port until one is assigned. */
+    /** The placeholder for a port that has not been assigned yet. */
     private static final int ANY_PORT = 1;
 
     private Sidecars() {}

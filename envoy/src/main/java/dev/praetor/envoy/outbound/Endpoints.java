@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * A cluster's endpoints. They do not depend on the calling service, so all callers in a datacenter share them.
  *
  * @param onlyPassing whether instances with a warning count as unhealthy
- * @param gateways the mesh gateways that stand in for the instances, or null to connect directly
+ * @param gateways the mesh gateways through which to reach the instances, or null to connect directly
  */
 record Endpoints(
         String name,

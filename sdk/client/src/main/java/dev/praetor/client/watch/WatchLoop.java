@@ -263,8 +263,8 @@ public final class WatchLoop {
     }
 
     /**
-     * Retries with a non-blocking read, because a restarted agent may have a lower index, a higher one, or the same
-     * index for different data.
+     * Retries with a non-blocking read, because after an agent restart the index may be lower, higher, or the same
+     * for different data.
      */
     private void failed(Throwable failure) {
         if (failure instanceof EndedException closed) {
