@@ -103,6 +103,10 @@ public final class Main {
         if (subject.remote()) {
             return new Target.Remote(subject.address());
         }
+        if (options.servers() > 0) {
+            return Servers.start(
+                    subject.location(), options.servers(), scenario.encryptsRpc(), scenario.recordsHistory());
+        }
         if (scenario.isAudited()) {
             return AgentProcess.startWithAudit(subject.location(), options.durable());
         }
@@ -115,9 +119,7 @@ public final class Main {
         if (scenario.usesMesh()) {
             return AgentProcess.startWithMesh(subject.location(), options.durable());
         }
-        return options.servers() == 0
-                ? AgentProcess.start(subject.location(), options.durable(), scenario.access(), scenario.aclsEnabled())
-                : Servers.start(subject.location(), options.servers(), scenario.encryptsRpc());
+        return AgentProcess.start(subject.location(), options.durable(), scenario.access(), scenario.aclsEnabled());
     }
 
     /** Runs a scenario on a fresh process, so that memory left over from one scenario does not affect the next. */

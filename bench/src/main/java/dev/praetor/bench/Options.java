@@ -64,7 +64,8 @@ record Options(
           -rounds=N      number of unmeasured writes that wake all watchers first (default 40)
           -durable       run one bootstrapped server with a data directory instead of -dev
           -servers=N     run a cluster of N durable servers with the cluster scenarios: cold-put, cold-put-10s,
-                         put-1, put-64, put-256, get-default, get-stale, get-consistent, many-keys; if N > 1, also
+                         put-1, put-64, put-256, get-default, get-stale, get-consistent, many-keys,
+                         put-64-no-history (only if named, and only for Praetor); if N > 1, also
                          put-64-follower, get-default-follower, get-stale-follower, get-consistent-follower,
                          leader-kill, paused, steady
           -etcd=S,C      also run put-1 and put-64 on etcd; S is its executable, and C is built from bench/etcdload
@@ -74,8 +75,8 @@ record Options(
         """;
 
     /** Consul needs minutes or gigabytes for each of these. */
-    private static final Set<String> ONLY_BY_NAME =
-            Set.of("gossip-600", "gossip-2000", "mesh-3000", "peering-1000", "gateway-routes-1000");
+    private static final Set<String> ONLY_BY_NAME = Set.of(
+            "gossip-600", "gossip-2000", "mesh-3000", "peering-1000", "gateway-routes-1000", "put-64-no-history");
 
     /** A system under test. {@code location} is an address if {@code remote} is set, and an executable otherwise. */
     record Subject(String name, String location, boolean remote) {

@@ -135,6 +135,11 @@ public final class Scenarios {
                         "kv-put-no-history: CPU per request",
                         1.15),
                 new Comparison(
+                        "put-64: CPU relative to put-64-no-history",
+                        "put-64: CPU per request",
+                        "put-64-no-history: CPU per request",
+                        1.15),
+                new Comparison(
                         "acl-kv-get: CPU relative to kv-get",
                         "acl-kv-get: CPU per request",
                         "kv-get: CPU per request",
@@ -205,6 +210,7 @@ public final class Scenarios {
                     ClosedLoop.ServerRole.LEADER,
                     client -> kvPut()));
         }
+        all.add(new WithoutHistory(new ClosedLoop("put-64-no-history", CLIENTS, load, Double.NaN, client -> kvPut())));
         all.add(get("get-default", "", ClosedLoop.ServerRole.LEADER, load, 0.3));
         all.add(get("get-stale", "?stale", ClosedLoop.ServerRole.LEADER, load, Double.NaN));
         all.add(get("get-consistent", "?consistent", ClosedLoop.ServerRole.LEADER, load, 0.25));

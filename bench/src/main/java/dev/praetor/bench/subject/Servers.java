@@ -35,6 +35,7 @@ public final class Servers implements Target {
     private final List<String> addresses;
     private final List<Process> processes = new ArrayList<>();
     private String tlsConfiguration = "\"tls\": {}";
+    private boolean history;
     private int leader;
 
     private Servers(String executable, Path directory, List<String> addresses) {
@@ -47,12 +48,15 @@ public final class Servers implements Target {
      * Starts the servers and returns once all of them accept writes.
      *
      * @param tls whether the servers use mutual TLS for RPC and Raft
+     * @param history false to disable the history journal, which only Praetor accepts
      * @throws IOException if a server exits or there is no leader within two minutes; the message includes the end of a
      *     log
      */
-    public static Servers start(String executable, int count, boolean tls) throws IOException, InterruptedException {
+    public static Servers start(String executable, int count, boolean tls, boolean history)
+            throws IOException, InterruptedException {
         Servers servers = new Servers(executable, Files.createTempDirectory("praetor-bench"), freeAddresses(count));
         try {
+            servers.history = history;
             if (tls) {
                 servers.tlsConfiguration =
                         HttpsFiles.create(executable, servers.directory).rpcConfiguration();
@@ -105,6 +109,9 @@ public final class Servers implements Target {
                         tlsConfiguration));
         List<String> command =
                 new ArrayList<>(List.of(executable, "agent", "-server", "-config-file", configuration.toString()));
+        if (!history) {
+            command.add("-hcl=history { enabled = false }");
+        }
         if (addresses.size() == 1) {
             command.add("-bootstrap");
         } else {

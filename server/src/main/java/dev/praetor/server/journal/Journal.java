@@ -165,7 +165,6 @@ public final class Journal implements CommitListener {
             if (settings.enabled()) {
                 try {
                     recording.run();
-                    writer.store.commit();
                 } catch (RuntimeException | Error failure) {
                     fallBack(snapshot.index(), failure);
                 }
@@ -352,7 +351,6 @@ public final class Journal implements CommitListener {
             store = writer.store;
             try {
                 change.accept(writer);
-                store.commit();
                 return;
             } catch (StoreException cause) {
                 failure = cause;
@@ -388,7 +386,6 @@ public final class Journal implements CommitListener {
             log.incomplete = log.floor != 0;
         }
         target.save(manifest);
-        target.commit();
         epoch++;
         writer = newWriter(target, manifest);
     }

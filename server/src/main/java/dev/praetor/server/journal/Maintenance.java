@@ -159,7 +159,7 @@ final class Maintenance {
                 if (writer.store == store
                         && writer.manifest.section(Section.KEYS).segments.stream()
                                 .anyMatch(each -> each.id() == segment.id())) {
-                    batch.forEach(record -> store.replace(segment.id(), record));
+                    store.replace(segment.id(), batch);
                 }
             });
             remaining = remaining.resumeAfter(Position.of(batch.getLast()));

@@ -14,7 +14,7 @@ import java.util.List;
 /** Describes the contents of a journal. Guarded by the journal's lock; readers get a copy. */
 final class Manifest {
 
-    private static final int FORMAT = 1;
+    private static final int FORMAT = 2;
 
     /** The keys that a rule applies to, in the records up to an index. */
     record KeyRule(NameFilter keys, @Unsigned long through) {

@@ -32,10 +32,10 @@ final class MemoryStore implements SegmentStore {
     }
 
     @Override
-    public synchronized void replace(int segment, HistoryRecord record) {
+    public synchronized void replace(int segment, List<HistoryRecord> replacements) {
         PackedRecords records = segments.get(segment);
         if (records != null) {
-            records.replace(record);
+            replacements.forEach(records::replace);
         }
     }
 
@@ -80,9 +80,6 @@ final class MemoryStore implements SegmentStore {
 
     @Override
     public void save(Manifest manifest) {}
-
-    @Override
-    public void commit() {}
 
     @Override
     public void sync() {}

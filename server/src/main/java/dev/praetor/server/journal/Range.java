@@ -1,5 +1,6 @@
 package dev.praetor.server.journal;
 
+import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.wire.Unsigned;
 
 /**
@@ -30,6 +31,10 @@ public record Range(Position from, Position to, boolean newestFirst) {
                 from.compareTo(otherFrom) > 0 ? from : otherFrom,
                 to.compareTo(otherTo) < 0 ? to : otherTo,
                 newestFirst);
+    }
+
+    boolean contains(HistoryRecord record) {
+        return !from.follows(record) && to.follows(record);
     }
 
     boolean isEmpty() {

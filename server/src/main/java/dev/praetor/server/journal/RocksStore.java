@@ -1,25 +1,27 @@
 package dev.praetor.server.journal;
 
-import dev.praetor.base.Bytes;
 import dev.praetor.consensus.jraft.storage.PrivateFiles;
 import dev.praetor.model.history.HistoryRecord;
-import dev.praetor.model.history.HistoryRecordCodec;
 import dev.praetor.model.wire.MsgpackException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
-import java.util.NavigableSet;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.BloomFilter;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.FlushOptions;
@@ -37,30 +39,23 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * Keeps segments in RocksDB. It has no write-ahead log, because Raft replays whatever was not flushed, so a write only
- * inserts into memory.
+ * Keeps segments in RocksDB. It has no write-ahead log, because Raft replays whatever was not flushed.
  *
- * <p>Every key starts with its segment, so that writes are nearly sequential and one range deletion drops a segment:
+ * <p>RocksDB's cost depends mostly on the number of entries, so records are stored in blocks. A segment's newest
+ * records form its open block on the heap, until the block is full or the manifest is saved. Opening the store deletes
+ * the blocks that are newer than the manifest, because a replay would divide their records differently.
  *
- * <ul>
- *   <li>{@code segment 'r' position} holds a record.
- *   <li>{@code segment 't' term position} indexes it.
- * </ul>
- *
- * <p>The lock only keeps the database open while it is in use.
+ * <p>The read-write lock only keeps the database open while it is in use.
  */
 final class RocksStore implements SegmentStore {
 
-    private static final byte RECORD = 'r';
-    private static final byte TERM = 't';
-    private static final int HEAD_LENGTH = Integer.BYTES + 1;
+    /** Holds the manifest, then the generation. It is above the keys of all segments. */
     private static final byte[] MANIFEST = {(byte) 0xff};
-    private static final byte[] NOTHING = {};
+
+    /** A block is full at this sum of record sizes. */
+    private static final int BLOCK_BYTES = 48 << 10;
 
     private static final long MEGABYTE = 1 << 20;
-
-    /** Above this many index entries or terms, reading a whole segment is faster than fetching single records. */
-    private static final int MAX_LOOKUPS = 2048;
 
     /** How long a write waits while all write buffers are full. */
     private static final int MAX_STALL_MILLIS = 5_000;
@@ -68,17 +63,29 @@ final class RocksStore implements SegmentStore {
     private final Path directory;
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
     private final LRUCache blockCache;
+    private final BloomFilter filter;
     private final Options options;
     private final WriteOptions writeOptions;
     private final WriteBatch batch;
     private @Nullable RocksDB database;
-    private long batchBytes;
+
+    /** Changed only under the journal's lock and its own, so either is enough to read it. */
+    private final Map<Integer, OpenBlock> openBlocks = new HashMap<>();
+
+    /** The number of times that the manifest was saved. */
+    private long generation;
+
+    private static final class OpenBlock {
+        final List<HistoryRecord> records = new ArrayList<>();
+        long bytes;
+    }
 
     /** Opens or creates the database. */
     RocksStore(Path directory) {
         this.directory = directory;
         RocksDB.loadLibrary();
-        blockCache = new LRUCache(4 * MEGABYTE);
+        blockCache = new LRUCache(8 * MEGABYTE);
+        filter = new BloomFilter();
         options = new Options()
                 .setCreateIfMissing(true)
                 .setParanoidChecks(true)
@@ -96,7 +103,10 @@ final class RocksStore implements SegmentStore {
                 .setMaxManifestFileSize(4 * MEGABYTE)
                 .setAllowFAllocate(false)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
-                .setTableFormatConfig(new BlockBasedTableConfig().setBlockCache(blockCache))
+                .setTableFormatConfig(new BlockBasedTableConfig()
+                        .setBlockCache(blockCache)
+                        .setBlockSize(16 << 10)
+                        .setFilterPolicy(filter))
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
                 .setKeepLogFileNum(2)
                 .setStatsDumpPeriodSec(0)
@@ -107,64 +117,167 @@ final class RocksStore implements SegmentStore {
             PrivateFiles.createDirectory(directory);
             database = RocksDB.open(options, directory.toString());
             PrivateFiles.restrictTree(directory);
+            deleteUnsavedBlocks(database);
         } catch (RocksDBException | IOException | UncheckedIOException cause) {
             close();
             throw new StoreException(String.valueOf(cause.getMessage()), cause);
         }
     }
 
+    private void deleteUnsavedBlocks(RocksDB db) throws RocksDBException {
+        byte[] saved = db.get(MANIFEST);
+        generation = saved == null ? 0 : ByteBuffer.wrap(saved).getLong(saved.length - Long.BYTES);
+        try (Slice upper = new Slice(MANIFEST);
+                ReadOptions bounds = new ReadOptions().setIterateUpperBound(upper);
+                RocksIterator entries = db.newIterator(bounds)) {
+            entries.seekToFirst();
+            while (entries.isValid()) {
+                byte[] key = entries.key();
+                if (BlockKeys.part(key) != BlockKeys.HASHES) {
+                    entries.seek(BlockKeys.start(BlockKeys.segment(key) + 1));
+                    continue;
+                }
+                if (BlockIndex.generation(entries.value()) >= generation) {
+                    batch.delete(key);
+                    batch.delete(BlockKeys.sibling(key, BlockKeys.NAMES));
+                    batch.delete(BlockKeys.sibling(key, BlockKeys.RECORDS));
+                }
+                entries.next();
+            }
+            entries.status();
+        }
+        write(db);
+    }
+
     /** Returns the saved manifest, or null if the store is new. */
     @Nullable
     Manifest manifest() {
-        return use(db -> {
-                    byte[] encoded = db.get(MANIFEST);
-                    return encoded == null ? Optional.<Manifest>empty() : Optional.of(Manifest.decode(encoded));
-                })
+        return use(db -> Optional.ofNullable(db.get(MANIFEST))
+                        .map(saved -> Manifest.decode(Arrays.copyOf(saved, saved.length - Long.BYTES))))
                 .orElse(null);
     }
 
     @Override
     public void add(int segment, List<HistoryRecord> records) {
+        if (isNewest(segment, records.getFirst())) {
+            records.forEach(record -> append(segment, record));
+        } else {
+            // Only the newest records may stay on the heap.
+            seal(segment);
+            records.forEach(record -> append(segment, record));
+            seal(segment);
+        }
+    }
+
+    private boolean isNewest(int segment, HistoryRecord record) {
+        OpenBlock open = openBlocks.get(segment);
+        if (open == null) {
+            return use(db -> blockAt(db, segment, Position.of(record)) == null);
+        }
+        HistoryRecord last = open.records.getLast();
+        return last.index() < record.index() || Position.of(record).follows(last);
+    }
+
+    /** Returns the key of the first stored block that ends at or after a position, or null. */
+    private static byte @Nullable [] blockAt(RocksDB db, int segment, Position position) throws RocksDBException {
+        try (Slice upper = new Slice(BlockKeys.end(segment, BlockKeys.HASHES));
+                ReadOptions bounds = new ReadOptions().setIterateUpperBound(upper);
+                RocksIterator blocks = db.newIterator(bounds)) {
+            blocks.seek(BlockKeys.of(segment, BlockKeys.HASHES, position));
+            blocks.status();
+            return blocks.isValid() ? BlockKeys.sibling(blocks.key(), BlockKeys.RECORDS) : null;
+        }
+    }
+
+    /** Seals a full block only when another record arrives, so that a busy segment always has an open block. */
+    private void append(int segment, HistoryRecord record) {
+        OpenBlock open = openBlocks.get(segment);
+        if (open != null && (open.bytes >= BLOCK_BYTES || open.records.size() == BlockIndex.MAX_RECORDS)) {
+            seal(segment);
+        }
+        synchronized (openBlocks) {
+            open = openBlocks.computeIfAbsent(segment, _ -> new OpenBlock());
+            open.records.add(record);
+            open.bytes += record.size();
+        }
+    }
+
+    /** Moves a segment's open block to the database. */
+    private void seal(int segment) {
+        OpenBlock open = openBlocks.get(segment);
+        if (open != null) {
+            run(db -> {
+                putBlock(segment, open.records);
+                write(db);
+            });
+            forget(segment);
+        }
+    }
+
+    private void putBlock(int segment, List<HistoryRecord> records) throws RocksDBException {
+        byte[] key = BlockKeys.of(segment, BlockKeys.RECORDS, Position.of(records.getLast()));
+        BlockIndex index = BlockIndex.of(records, generation);
+        batch.put(key, BlockCodec.encode(records));
+        batch.put(BlockKeys.sibling(key, BlockKeys.HASHES), index.hashes());
+        batch.put(BlockKeys.sibling(key, BlockKeys.NAMES), index.names());
+    }
+
+    private void forget(int segment) {
+        synchronized (openBlocks) {
+            openBlocks.remove(segment);
+        }
+    }
+
+    @Override
+    public void replace(int segment, List<HistoryRecord> records) {
+        seal(segment);
+        Deque<HistoryRecord> remaining = new ArrayDeque<>(records);
         run(db -> {
-            for (HistoryRecord record : records) {
-                byte[] position = Position.of(record).encode();
-                for (Term term : Term.of(record)) {
-                    batch.put(key(segment, TERM, term.key().array(), position), NOTHING);
+            while (!remaining.isEmpty()) {
+                byte[] key = blockAt(db, segment, Position.of(remaining.getFirst()));
+                byte[] block = key == null ? null : db.get(key);
+                int before = remaining.size();
+                if (block != null) {
+                    List<HistoryRecord> stored = BlockCodec.decode(block, _ -> true);
+                    stored.replaceAll(old -> isNext(remaining, old) ? remaining.removeFirst() : old);
+                    batch.put(key, BlockCodec.encode(stored));
+                    write(db);
                 }
-                put(db, key(segment, RECORD, NOTHING, position), HistoryRecordCodec.encode(record));
+                if (remaining.size() == before) {
+                    throw new StoreException("the record to replace is missing", null);
+                }
             }
         });
     }
 
-    @Override
-    public void replace(int segment, HistoryRecord record) {
-        run(db -> put(
-                db, key(segment, RECORD, NOTHING, Position.of(record).encode()), HistoryRecordCodec.encode(record)));
+    private static boolean isNext(Deque<HistoryRecord> remaining, HistoryRecord old) {
+        return !remaining.isEmpty() && Position.of(remaining.getFirst()).equals(Position.of(old));
     }
 
     @Override
     public void drop(int segment) {
-        run(_ -> batch.deleteRange(start(segment), start(segment + 1)));
-        batchBytes++;
+        forget(segment);
+        run(_ -> batch.deleteRange(BlockKeys.start(segment), BlockKeys.start(segment + 1)));
     }
 
     @Override
     public void save(Manifest manifest) {
-        run(db -> put(db, MANIFEST, manifest.encode()));
-    }
-
-    @Override
-    public void commit() {
-        if (batchBytes > 0) {
-            run(this::write);
-        }
-    }
-
-    private void put(RocksDB db, byte[] key, byte[] value) throws RocksDBException {
-        batch.put(key, value);
-        batchBytes += key.length + value.length;
-        if (batchBytes > MEGABYTE) {
+        byte[] encoded = manifest.encode();
+        run(db -> {
+            for (Map.Entry<Integer, OpenBlock> open : openBlocks.entrySet()) {
+                putBlock(open.getKey(), open.getValue().records);
+            }
+            batch.put(
+                    MANIFEST,
+                    ByteBuffer.allocate(Long.BYTES + encoded.length)
+                            .put(encoded)
+                            .putLong(generation + 1)
+                            .array());
             write(db);
+        });
+        generation++;
+        synchronized (openBlocks) {
+            openBlocks.clear();
         }
     }
 
@@ -173,7 +286,6 @@ final class RocksStore implements SegmentStore {
             try {
                 db.write(writeOptions, batch);
                 batch.clear();
-                batchBytes = 0;
                 return;
             } catch (RocksDBException failure) {
                 Status status = failure.getStatus();
@@ -187,100 +299,15 @@ final class RocksStore implements SegmentStore {
 
     @Override
     public boolean scan(int segment, List<Term> terms, Range range, Predicate<HistoryRecord> visitor) {
-        return use(db -> {
-            Step fetch = position -> {
-                byte[] value = db.get(key(segment, RECORD, NOTHING, position));
-                return value == null || visitor.test(HistoryRecordCodec.decode(value));
-            };
-            if (terms.size() == 1 && terms.getFirst().exact()) {
-                return walk(
-                        db,
-                        key(segment, TERM, terms.getFirst().key().array(), NOTHING),
-                        range,
-                        entry -> fetch.accept(positionIn(entry.key())));
-            }
-            NavigableSet<byte[]> positions = terms.isEmpty() ? null : lookUp(db, segment, terms);
-            if (positions == null) {
-                return walk(
-                        db,
-                        key(segment, RECORD, NOTHING, NOTHING),
-                        range,
-                        entry -> visitor.test(HistoryRecordCodec.decode(entry.value())));
-            }
-            NavigableSet<byte[]> inRange =
-                    positions.subSet(range.from().encode(), true, range.to().encode(), false);
-            for (byte[] position : range.newestFirst() ? inRange.descendingSet() : inRange) {
-                if (!fetch.accept(position)) {
-                    return false;
-                }
-            }
-            return true;
-        });
+        List<HistoryRecord> open = openRecords(segment);
+        return use(db -> new BlockScan(db, segment, terms, range, visitor).run(open));
     }
 
-    /** Visits the entries whose keys are a head followed by a position in the range. */
-    private static boolean walk(RocksDB db, byte[] head, Range range, EntryVisitor visitor) throws RocksDBException {
-        try (Slice lower = new Slice(concat(head, range.from().encode()));
-                Slice upper = new Slice(concat(head, range.to().encode()));
-                ReadOptions bounds =
-                        new ReadOptions().setIterateLowerBound(lower).setIterateUpperBound(upper);
-                RocksIterator entries = db.newIterator(bounds)) {
-            if (range.newestFirst()) {
-                entries.seekToLast();
-            } else {
-                entries.seekToFirst();
-            }
-            while (entries.isValid()) {
-                if (!visitor.visit(entries)) {
-                    return false;
-                }
-                if (range.newestFirst()) {
-                    entries.prev();
-                } else {
-                    entries.next();
-                }
-            }
-            // A corrupt block ends the iteration silently.
-            entries.status();
-            return true;
+    private List<HistoryRecord> openRecords(int segment) {
+        synchronized (openBlocks) {
+            OpenBlock open = openBlocks.get(segment);
+            return open == null ? List.of() : List.copyOf(open.records);
         }
-    }
-
-    /** Returns the positions of the records with any of the terms, or null if there are too many. */
-    private static @Nullable NavigableSet<byte[]> lookUp(RocksDB db, int segment, List<Term> terms)
-            throws RocksDBException {
-        if (terms.size() > MAX_LOOKUPS) {
-            return null;
-        }
-        NavigableSet<byte[]> positions = new TreeSet<>(Arrays::compareUnsigned);
-        try (Slice upper = new Slice(start(segment + 1));
-                ReadOptions bounds = new ReadOptions().setIterateUpperBound(upper);
-                RocksIterator entries = db.newIterator(bounds)) {
-            for (Term term : terms) {
-                Bytes head = Bytes.wrap(key(segment, TERM, term.key().array(), NOTHING));
-                for (entries.seek(head.array()); entries.isValid(); entries.next()) {
-                    byte[] key = entries.key();
-                    if (!Bytes.wrap(key).startsWith(head)) {
-                        break;
-                    }
-                    positions.add(positionIn(key));
-                    if (positions.size() > MAX_LOOKUPS) {
-                        return null;
-                    }
-                }
-                entries.status();
-            }
-        }
-        return positions;
-    }
-
-    /** A term is a type byte and a name that ends with a zero. */
-    private static byte[] positionIn(byte[] termKey) {
-        int end = HEAD_LENGTH + 1;
-        while (termKey[end] != 0) {
-            end++;
-        }
-        return Arrays.copyOfRange(termKey, end + 1, termKey.length);
     }
 
     @Override
@@ -298,7 +325,11 @@ final class RocksStore implements SegmentStore {
         run(db -> {
             try (CompactRangeOptions compaction = new CompactRangeOptions()
                     .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForce)) {
-                db.compactRange(db.getDefaultColumnFamily(), start(segment), start(segment + 1), compaction);
+                db.compactRange(
+                        db.getDefaultColumnFamily(),
+                        BlockKeys.start(segment),
+                        BlockKeys.start(segment + 1),
+                        compaction);
             }
             PrivateFiles.restrictTree(directory);
         });
@@ -320,6 +351,7 @@ final class RocksStore implements SegmentStore {
             batch.close();
             writeOptions.close();
             options.close();
+            filter.close();
             blockCache.close();
         } finally {
             lock.writeLock().unlock();
@@ -331,26 +363,6 @@ final class RocksStore implements SegmentStore {
         run(db -> db.setDBOptions(
                 MutableDBOptions.builder().setAvoidFlushDuringShutdown(true).build()));
         close();
-    }
-
-    private static byte[] start(int segment) {
-        return ByteBuffer.allocate(Integer.BYTES).putInt(segment).array();
-    }
-
-    private static byte[] key(int segment, byte type, byte[] term, byte[] position) {
-        return ByteBuffer.allocate(HEAD_LENGTH + term.length + position.length)
-                .putInt(segment)
-                .put(type)
-                .put(term)
-                .put(position)
-                .array();
-    }
-
-    private static byte[] concat(byte[] head, byte[] tail) {
-        return ByteBuffer.allocate(head.length + tail.length)
-                .put(head)
-                .put(tail)
-                .array();
     }
 
     private void run(Action action) {
@@ -380,13 +392,5 @@ final class RocksStore implements SegmentStore {
 
     private interface Action {
         void run(RocksDB db) throws RocksDBException;
-    }
-
-    private interface EntryVisitor {
-        boolean visit(RocksIterator entry) throws RocksDBException;
-    }
-
-    private interface Step {
-        boolean accept(byte[] position) throws RocksDBException;
     }
 }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Stores the records of a journal's segments, and its {@link Manifest}. The methods up to {@link #commit} need the
- * journal's lock; the others are thread-safe. After a crash, a store holds a prefix of its writes. Every method may
+ * Stores the records of a journal's segments, and its {@link Manifest}. The methods up to {@link #save} need the
+ * journal's lock; the others are thread-safe. After a crash, a store holds a saved manifest and its records. Every method may
  * throw {@link StoreException}.
  */
 interface SegmentStore extends AutoCloseable {
@@ -14,15 +14,14 @@ interface SegmentStore extends AutoCloseable {
     /** Adds records that are in order, and either all before or all after the segment's other records. */
     void add(int segment, List<HistoryRecord> records);
 
-    /** Replaces the record at the same position. */
-    void replace(int segment, HistoryRecord record);
+    /** Replaces the records at the same positions. The records are in order, and their terms do not change. */
+    void replace(int segment, List<HistoryRecord> records);
 
+    /** Deletes a segment. The caller must save the manifest next. */
     void drop(int segment);
 
+    /** Saves the manifest and the records added so far. It does not wait for the disk. */
     void save(Manifest manifest);
-
-    /** Makes the preceding writes visible to scans. It does not wait for the disk. */
-    void commit();
 
     /**
      * Visits records in order until the visitor returns false. A dropped segment has none.
@@ -32,7 +31,7 @@ interface SegmentStore extends AutoCloseable {
      */
     boolean scan(int segment, List<Term> terms, Range range, Predicate<HistoryRecord> visitor);
 
-    /** Makes the committed writes durable. */
+    /** Makes the saved manifest and its records durable. */
     void sync();
 
     /** Removes the dropped and replaced records of a segment from the files. */

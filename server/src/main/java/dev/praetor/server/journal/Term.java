@@ -34,6 +34,15 @@ record Term(Bytes key, boolean exact) {
         return record.kind().isCatalog() ? List.of(name, node(record.node())) : List.of(name);
     }
 
+    /** Returns the offset after the key of an exact term that starts at an offset. */
+    static int end(byte[] bytes, int start) {
+        int terminator = start + 1;
+        while (bytes[terminator] != 0) {
+            terminator++;
+        }
+        return terminator + 1;
+    }
+
     /** Zero bytes in the name become ones, so that a zero can end it. */
     private static Term of(int type, Bytes name, boolean exact) {
         int length = Math.min(name.length(), MAX_NAME);

@@ -76,8 +76,7 @@ final class MemoryStoreTest {
         store.add(0, expected);
         expected.set(5, expected.get(5).erased());
         expected.set(6, expected.get(6).withAuthor(new Author("request", "accessor", "description", "address")));
-        store.replace(0, expected.get(5));
-        store.replace(0, expected.get(6));
+        store.replace(0, expected.subList(5, 7));
 
         store.scan(0, List.of(), ALL, seen::add);
         assertThat(seen).isEqualTo(expected);
