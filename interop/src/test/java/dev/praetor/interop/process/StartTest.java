@@ -110,6 +110,11 @@ final class StartTest {
         "-config-dir DIRECTORY/servers, agent",
         "-config-dir servers, agent",
         "-config-file=DIRECTORY/servers/server.json, agent",
+        "--config-dir servers, agent",
+        "-hcl server=true, agent",
+        "-config-file=client.hcl -node web1, client",
+        "-config-file=client.hcl -ui, client",
+        "-config-file=client.hcl -data-dir=servers, client",
         "-server, agent",
         "-dev, dev"
     })
@@ -123,7 +128,8 @@ final class StartTest {
         Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"25\"\n");
         String command = "exec env JAVA_HOME=DIRECTORY/jdk \"$0\" agent " + options;
         assertThat(run(directory, "sh", "-c", command.replace("DIRECTORY", directory.toString()), Executable.path()))
-                .contains("/cache/" + kind + ".aot ");
+                .contains("/cache/" + kind + ".aot ")
+                .hasLineCount(1);
     }
 
     private static String run(Path directory, String... command) throws IOException, InterruptedException {
