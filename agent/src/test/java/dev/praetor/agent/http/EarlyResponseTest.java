@@ -3,6 +3,7 @@ package dev.praetor.agent.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.praetor.base.socket.LingeringInput;
 import dev.praetor.base.tls.ServerTls;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.base.tls.TlsLibrary;
@@ -87,7 +88,7 @@ final class EarlyResponseTest {
         try (RawClient client = server.connect()) {
             assertThat(client.send("hello\r\n\r\n").readAll()).startsWith("HTTP/1.1 400");
 
-            await().atMost(Linger.MAX_DURATION.multipliedBy(6)).until(() -> isReset(client));
+            await().atMost(LingeringInput.MAX_DURATION.multipliedBy(6)).until(() -> isReset(client));
         }
     }
 
