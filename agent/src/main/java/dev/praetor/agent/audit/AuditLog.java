@@ -4,6 +4,7 @@ import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.config.AuditConfig;
 import dev.praetor.agent.config.Settings;
 import dev.praetor.agent.http.AuditedRequest;
+import dev.praetor.agent.http.PathSecrets;
 import dev.praetor.agent.http.RequestAuditor;
 import dev.praetor.base.go.FileErrors;
 import dev.praetor.base.metrics.Metrics;

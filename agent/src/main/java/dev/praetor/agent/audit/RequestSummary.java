@@ -1,9 +1,8 @@
 package dev.praetor.agent.audit;
 
-import static dev.praetor.agent.audit.PathSecrets.HIDDEN;
-
 import dev.praetor.agent.http.AuditedRequest;
 import dev.praetor.agent.http.Parameters;
+import dev.praetor.agent.http.PathSecrets;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.text.Excerpt;
 import java.net.InetSocketAddress;
@@ -24,6 +23,9 @@ record RequestSummary(
         String remoteAddress,
         String userAgent,
         String host) {
+
+    private static final String HIDDEN = "hidden";
+    private static final PathSecrets PATH_SECRETS = new PathSecrets(HIDDEN);
 
     /** The parameters that change what a write affects or how much a read returns. Any other one may hold a secret. */
     private static final List<String> PARAMETERS =
@@ -53,7 +55,7 @@ record RequestSummary(
 
     private static String endpoint(AuditedRequest request, String token) {
         String clean = request.cleanPath();
-        String hidden = hide(PathSecrets.hide(clean, request.route()), token);
+        String hidden = hide(PATH_SECRETS.hide(clean, request.route()), token);
         // The path as sent can hold a secret in an escaped form, or in a segment that cleaning removed.
         boolean usePathAsSent = hidden.equals(clean)
                 && !hasDotSegment(request.escapedPath())

@@ -199,7 +199,7 @@ final class Dispatcher {
         Response response = StatusMapping.response(cause);
         RequestTarget target = request.head().target();
         String error = new String(response.body().bytes(), StandardCharsets.UTF_8);
-        observer.failed(request, target.escapedPath(), target.query(), error);
+        observer.failed(request, request.route().pattern(), target.escapedPath(), target.query(), error);
         return response;
     }
 

@@ -18,7 +18,7 @@ public interface RequestObserver {
      *
      * @param error the response body
      */
-    default void failed(Request request, String escapedPath, String query, String error) {}
+    default void failed(Request request, String pattern, String escapedPath, String query, String error) {}
 
     RequestObserver NONE = (request, pattern, escapedPath, query, nanoseconds) -> {};
 }

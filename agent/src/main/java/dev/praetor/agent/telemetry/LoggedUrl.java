@@ -1,8 +1,8 @@
 package dev.praetor.agent.telemetry;
 
+import dev.praetor.agent.http.PathSecrets;
 import dev.praetor.base.text.Excerpt;
 import dev.praetor.base.text.RedactedUrl;
-import java.util.List;
 
 /** Formats a request URL for logging, with tokens redacted and the length limited. */
 final class LoggedUrl {
@@ -11,23 +11,14 @@ final class LoggedUrl {
     static final int MAX_LENGTH = 8192;
 
     private static final String HIDDEN = "<hidden>";
-
-    /** Legacy ACL endpoints, whose path ends with a secret. */
-    private static final List<String> SECRET_PATHS = List.of("/v1/acl/info/", "/v1/acl/clone/", "/v1/acl/destroy/");
+    private static final PathSecrets PATH_SECRETS = new PathSecrets(HIDDEN);
 
     private LoggedUrl() {}
 
-    static String of(String escapedPath, String query) {
-        String path = path(escapedPath);
+    /** Shows the path as it was sent, unless its decoded form contains a secret. */
+    static String of(String decodedPath, String route, String escapedPath, String query) {
+        String hidden = PATH_SECRETS.hide(decodedPath, route);
+        String path = hidden.equals(decodedPath) ? escapedPath : hidden;
         return Excerpt.of(query.isEmpty() ? path : path + "?" + RedactedUrl.query(query, HIDDEN), MAX_LENGTH);
-    }
-
-    private static String path(String escapedPath) {
-        for (String prefix : SECRET_PATHS) {
-            if (escapedPath.startsWith(prefix) && escapedPath.length() > prefix.length()) {
-                return prefix + HIDDEN;
-            }
-        }
-        return escapedPath;
     }
 }

@@ -1,4 +1,4 @@
-package dev.praetor.agent.audit;
+package dev.praetor.agent.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,7 +22,7 @@ final class PathSecretsTest {
         "'', /v1/acl/tokn/" + UUID + "/clone, /v1/acl/tokn/hidden/clone"
     })
     void hidesSecrets(String route, String argument, String expected) {
-        assertThat(PathSecrets.hide(route + argument, route)).isEqualTo(route + expected);
+        assertThat(new PathSecrets("hidden").hide(route + argument, route)).isEqualTo(route + expected);
     }
 
     @ParameterizedTest
@@ -37,6 +37,6 @@ final class PathSecretsTest {
         "'', /v1/catalog/servces/web"
     })
     void keepsNamesAndPublicIds(String route, String argument) {
-        assertThat(PathSecrets.hide(route + argument, route)).isEqualTo(route + argument);
+        assertThat(new PathSecrets("hidden").hide(route + argument, route)).isEqualTo(route + argument);
     }
 }

@@ -1,4 +1,4 @@
-package dev.praetor.agent.audit;
+package dev.praetor.agent.http;
 
 import dev.praetor.model.join.JoinToken;
 import java.util.List;
@@ -7,9 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the secrets in a decoded request path or parameter. Pure. */
-final class PathSecrets {
-
-    static final String HIDDEN = "hidden";
+public final class PathSecrets {
 
     /** Some clients escape their query along with the key, or omit the question mark. */
     private static final Pattern TOKEN_PARAMETER = Pattern.compile("(?i)[?&;](x-consul-)?token=");
@@ -38,23 +36,28 @@ final class PathSecrets {
 
     private static final int MAX_ID_LENGTH = 256;
 
-    private PathSecrets() {}
+    private final String placeholder;
+
+    /** @param placeholder replaces each secret */
+    public PathSecrets(String placeholder) {
+        this.placeholder = placeholder;
+    }
 
     /**
      * Replaces the secrets that can be recognized without a lookup.
      *
      * @param route the pattern of the matching route, or an empty string
      */
-    static String hide(String path, String route) {
+    public String hide(String path, String route) {
         for (String prefix : LEGACY_PATHS) {
             if (path.startsWith(prefix)) {
-                return prefix + HIDDEN;
+                return prefix + placeholder;
             }
         }
         String hidden = path;
         Matcher parameter = path.indexOf('=') < 0 ? null : TOKEN_PARAMETER.matcher(path);
         if (parameter != null && parameter.find()) {
-            hidden = path.substring(0, parameter.end()) + HIDDEN;
+            hidden = path.substring(0, parameter.end()) + placeholder;
         }
         hidden = hideEncodedToken(hidden);
         if (SHORT_ARGUMENT_ROUTES.contains(route)) {
@@ -66,34 +69,34 @@ final class PathSecrets {
         }
         // Whoever knows a prepared query's ID can execute it with the query's token.
         return route.equals(QUERY_ROUTE)
-                ? UUID.matcher(hidden).replaceAll(id -> id.group().substring(0, QUERY_ID_PREFIX) + HIDDEN)
+                ? UUID.matcher(hidden).replaceAll(id -> id.group().substring(0, QUERY_ID_PREFIX) + placeholder)
                 : hidden;
     }
 
     /** Returns whether a parameter's value looks like a token. */
-    static boolean isToken(String value) {
+    public static boolean isToken(String value) {
         return UUID.matcher(value).find() || ENCODED_TOKEN.matcher(value).find();
     }
 
     /** Also hides the rest of the text, because Base64 contains slashes. */
-    private static String hideEncodedToken(String text) {
+    private String hideEncodedToken(String text) {
         return text.contains(JoinToken.PREFIX) || text.contains("eyJ")
-                ? ENCODED_TOKEN.matcher(text).replaceFirst(HIDDEN)
+                ? ENCODED_TOKEN.matcher(text).replaceFirst(placeholder)
                 : text;
     }
 
-    private static String hideOpaqueSegments(String path, int start) {
+    private String hideOpaqueSegments(String path, int start) {
         String[] segments = path.substring(start).split("/", -1);
         for (int i = 0; i < segments.length; i++) {
             if (OPAQUE_SEGMENT.matcher(segments[i]).matches()) {
-                segments[i] = HIDDEN;
+                segments[i] = placeholder;
             }
         }
         return path.substring(0, start) + String.join("/", segments);
     }
 
     /** Returns an ACL object's ID in the path, or an empty string. Only a lookup can tell it from a secret. */
-    static String id(String path, String route) {
+    public static String id(String path, String route) {
         if (!ID_ROUTES.contains(route)) {
             return "";
         }
