@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.core.ReadIndexService;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
 import dev.praetor.base.reply.PendingReply;
@@ -179,6 +180,7 @@ public final class JRaftConsensus implements Consensus {
                             : cause,
                     null);
         }
+        ReadIndexService.stop(node);
         try {
             Identities.verify(settings, log, cluster, members(), fatal);
         } catch (ConsensusStartException rejected) {
