@@ -31,11 +31,6 @@ record Transcript(String name, @Nullable Object config, List<Map<String, @Nullab
         }
     }
 
-    /** Returns whether a number occurs anywhere in the transcript. */
-    boolean mentions(int number) {
-        return toString().contains(Integer.toString(number));
-    }
-
     /** Returns whether the scenario starts further agents, as all multi-datacenter scenarios do. */
     boolean hasSeveralAgents() {
         return steps.stream().anyMatch(step -> step.containsKey("start"));
