@@ -47,6 +47,9 @@ public final class Main {
                         continue;
                     }
                     System.err.println(scenario.name() + " on " + subject.name());
+                    if (scenario.needsRehearsal() && !subject.remote()) {
+                        run(scenario, subject, options);
+                    }
                     table.add(subject.name(), run(scenario, subject, options));
                 }
             }

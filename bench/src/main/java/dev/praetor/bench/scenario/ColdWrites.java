@@ -22,6 +22,11 @@ record ColdWrites(String name, int clients, int seconds, List<byte[]> requests) 
     private static final int[] ENDS = {1, 2, 5, 10, 20, 30, 60};
 
     @Override
+    public boolean needsRehearsal() {
+        return seconds < ENDS[ENDS.length - 1];
+    }
+
+    @Override
     public List<Measurement> run(Target target) throws IOException {
         Latencies latencies = new Latencies();
         int[] sent = new int[1];

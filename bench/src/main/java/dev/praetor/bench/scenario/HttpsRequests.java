@@ -20,6 +20,11 @@ public record HttpsRequests(
         implements Scenario {
 
     @Override
+    public boolean needsRehearsal() {
+        return !keepAlive;
+    }
+
+    @Override
     public List<Measurement> run(Target target) throws IOException {
         try (HttpsLoad load = new HttpsLoad(target.https().orElseThrow(), keepAlive, clients)) {
             load.await(loadSettings.warmUp());

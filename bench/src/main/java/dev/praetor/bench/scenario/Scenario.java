@@ -51,6 +51,14 @@ public interface Scenario {
     }
 
     /**
+     * Returns whether an unmeasured run on another agent must come first. A short scenario needs one to warm up the
+     * load generator, which would otherwise be slower for the first subject than for the second.
+     */
+    default boolean needsRehearsal() {
+        return false;
+    }
+
+    /**
      * Runs the benchmark.
      *
      * @throws dev.praetor.bench.load.RequestRejectedException if the agent rejects a required request

@@ -50,6 +50,11 @@ public record Watchers(
     }
 
     @Override
+    public boolean needsRehearsal() {
+        return warmUpRounds == 0;
+    }
+
+    @Override
     public List<Measurement> run(Target target) throws IOException {
         Latencies unused = new Latencies();
         try (SimpleClient writer = new SimpleClient(target.address());
