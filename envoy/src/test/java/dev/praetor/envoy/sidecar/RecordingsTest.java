@@ -49,7 +49,7 @@ class RecordingsTest {
     void matchesConsul(String name) {
         Scenario scenario = Scenario.load(name)
                 .override(new Input.Checks(Scenario.NODE, "web-sidecar-proxy"), RecordingsTest::checks);
-        if (!name.startsWith("peering")) {
+        if (!name.startsWith("peering") && !name.startsWith("wan-")) {
             scenario.override(
                     new Input.Servers(),
                     () -> List.of(new Server(

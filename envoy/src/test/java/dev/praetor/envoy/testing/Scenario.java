@@ -81,6 +81,7 @@ public final class Scenario {
     private final Map<String, String> virtualIps = new TreeMap<>();
     private final Map<Key<?>, Supplier<?>> overrides = new HashMap<>();
 
+    private final Map<String, Scenario> otherDatacenters = new TreeMap<>();
     private final Peers peers = new Peers();
 
     private Scenario(Map<String, Object> definition) {
@@ -135,6 +136,9 @@ public final class Scenario {
             register(new HashMap<>(object(step.get("service"))));
         } else if (step.containsKey("peer")) {
             peers.add(step.get("peer"));
+        } else if (step.containsKey("datacenter")) {
+            Map<String, Object> other = object(step.get("datacenter"));
+            otherDatacenters.put((String) other.get("Name"), new Scenario(other));
         } else if (step.containsKey("catalog")) {
             Map<String, Object> service =
                     new HashMap<>(object(object(step.get("catalog")).get("Service")));
@@ -208,10 +212,12 @@ public final class Scenario {
                 services.containsKey(id) ? Proxy.of(merged(services.get(id)), DATACENTER) : null;
             case Input.Chain chain -> compile(chain);
             case Input.Instances(String service, String datacenter, String filter) ->
-                datacenter.equals(DATACENTER) ? instances(service, filter) : List.of();
+                datacenter.equals(DATACENTER)
+                        ? instances(service, filter)
+                        : otherDatacenters.getOrDefault(datacenter, ofSteps("")).instances(service, filter);
             case Input.QueryInstances(String query, String _) -> instances(queries.get(query), "");
-            case Input.MeshGateways _ ->
-                select("", "", service -> service.kind().equals("mesh-gateway"));
+            case Input.MeshGateways(String datacenter) ->
+                otherDatacenters.getOrDefault(datacenter, this).meshGateways();
             case Input.TerminatingGateways(String name) -> select("", "", service -> isGatewayOf(service, name));
             case Input.Intentions(String service) -> intentions(service);
             case Input.IntentionUpstreams(String service) -> allowed(service).toList();
@@ -228,8 +234,13 @@ public final class Scenario {
                         .toList();
             case Input.ServiceDefaults(String name) -> settings(name);
             case Input.WildcardServices(String kind, String gateway) -> wildcardServices(kind, gateway);
-            case Input.Datacenters _ -> List.of(DATACENTER);
-            case Input.FederatedGateways _ -> Map.of();
+            case Input.Datacenters _ ->
+                Stream.concat(Stream.of(DATACENTER), otherDatacenters.keySet().stream())
+                        .toList();
+            case Input.FederatedGateways _ ->
+                otherDatacenters.entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, other -> other.getValue().meshGateways()));
             case Input.Servers _ -> List.of(server());
             case Input.DnsDomains _ -> List.of("consul.");
             case Input.Entry(String kind, String name) when kind.equals(BoundAPIGatewayConfigEntry.KIND) -> bound(name);
@@ -259,6 +270,10 @@ public final class Scenario {
             case Input.DialedPeers _ -> peers.dialed();
             case Input.Checks _ -> new ExposedChecks(List.of(), "127.0.0.1");
         };
+    }
+
+    private List<Instance> meshGateways() {
+        return select("", "", service -> service.kind().equals("mesh-gateway"));
     }
 
     private Server server() {
@@ -380,7 +395,7 @@ public final class Scenario {
                 .map(service -> new CheckServiceNode(node, merged(service), List.of()))
                 .filter(Filter.compile(filter, CheckServiceNodeSelectors.ALL))
                 .toList();
-        return Instance.of(nodes, name, DATACENTER);
+        return Instance.of(nodes, name, (String) definition.getOrDefault("Name", DATACENTER));
     }
 
     private static String meshService(NodeService service) {
