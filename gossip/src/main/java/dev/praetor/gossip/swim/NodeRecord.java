@@ -6,60 +6,77 @@ import dev.praetor.gossip.codec.Alive;
 import dev.praetor.gossip.codec.NodeState;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The mutable state of one node. Confined to the pool's thread. */
+/**
+ * The mutable state of one node. Every agent has one for each member of the pool, so it stores only the wire form and
+ * derives the rest. Confined to the pool's thread.
+ */
 final class NodeRecord {
 
+    private static final Node.State[] STATES = Node.State.values();
+
+    private record DeferredMove(Alive message, long nanos) {}
+
     final String name;
-    private InetSocketAddress address;
-    private Bytes meta = Bytes.EMPTY;
-    private Bytes versions;
-    private long incarnation;
-    private Node.State state = Node.State.DEAD;
+
+    /** Has a valid address, metadata and versions. */
+    private NodeState wire;
+
     private long changedNanos;
     private @Nullable Suspicion suspicion;
-    private @Nullable Node view;
-    private @Nullable NodeState nodeState;
-    private @Nullable Alive deferredMove;
-    private long deferredMoveNanos;
+    private @Nullable DeferredMove deferredMove;
 
     /** Creates the record of a new node, which is dead at incarnation 0 until its alive message is applied. */
     NodeRecord(String name, InetSocketAddress address, Bytes versions, long nowNanos) {
-        this.name = name;
-        this.address = address;
-        this.versions = versions;
+        this(
+                new NodeState(
+                        name,
+                        Addresses.bytes(address),
+                        address.getPort(),
+                        Bytes.EMPTY,
+                        0,
+                        Node.State.DEAD.number(),
+                        reuse(PoolContext.VERSIONS, versions)),
+                nowNanos);
+    }
+
+    /** Creates a record from the result of {@link #toNodeState}. */
+    NodeRecord(NodeState wire, long nowNanos) {
+        this.name = wire.name();
+        this.wire = wire;
         this.changedNanos = nowNanos;
     }
 
     InetSocketAddress address() {
-        return address;
+        return new InetSocketAddress(Objects.requireNonNull(Addresses.address(wire.addr())), wire.port());
     }
 
     Bytes meta() {
-        return meta;
+        return Objects.requireNonNull(wire.meta());
     }
 
     /** Returns the six protocol version bytes. */
     Bytes versions() {
-        return versions;
+        return Objects.requireNonNull(wire.vsn());
     }
 
     /** Returns the highest memberlist protocol version that the node supports. */
     int protocolMax() {
-        return versions.at(1) & 0xff;
+        return versions().at(1) & 0xff;
     }
 
     long incarnation() {
-        return incarnation;
+        return wire.incarnation();
     }
 
     Node.State state() {
-        return state;
+        return STATES[wire.state()];
     }
 
     boolean isDeadOrLeft() {
-        return state == Node.State.DEAD || state == Node.State.LEFT;
+        return state() == Node.State.DEAD || state() == Node.State.LEFT;
     }
 
     /** Returns the time of the last state change, on the pool's clock. */
@@ -68,19 +85,25 @@ final class NodeRecord {
     }
 
     /** Updates the record from an alive message. */
-    void update(InetSocketAddress newAddress, Bytes newMeta, Bytes newVersions, long newIncarnation) {
-        address = newAddress;
-        meta = newMeta;
-        versions = newVersions;
-        incarnation = newIncarnation;
-        view = null;
-        nodeState = null;
+    void update(InetSocketAddress address, Bytes meta, Bytes versions, long incarnation) {
+        wire = new NodeState(
+                name,
+                reuse(wire.addr(), Addresses.bytes(address)),
+                address.getPort(),
+                reuse(wire.meta(), meta),
+                incarnation,
+                wire.state(),
+                reuse(wire.vsn(), versions));
+    }
+
+    /** Prefers the instance that is already on the heap. */
+    private static Bytes reuse(@Nullable Bytes existing, Bytes value) {
+        return existing != null && existing.equals(value) ? existing : value;
     }
 
     /** Saves an alive message from the same agent at another address. It cannot be applied while this node is alive. */
     void deferredMove(Alive message, long nowNanos) {
-        deferredMove = message;
-        deferredMoveNanos = nowNanos;
+        deferredMove = new DeferredMove(message, nowNanos);
     }
 
     /**
@@ -89,21 +112,20 @@ final class NodeRecord {
      */
     @Nullable
     Alive takeDeferredMove(Duration maxAge, long nowNanos) {
-        Alive message = deferredMove;
+        DeferredMove move = deferredMove;
         deferredMove = null;
-        return message != null && nowNanos - deferredMoveNanos <= maxAge.toNanos() ? message : null;
+        return move != null && nowNanos - move.nanos() <= maxAge.toNanos() ? move.message() : null;
     }
 
-    void incarnation(long newIncarnation) {
-        incarnation = newIncarnation;
-        nodeState = null;
+    void incarnation(long incarnation) {
+        if (incarnation != wire.incarnation()) {
+            wire = new NodeState(name, wire.addr(), wire.port(), wire.meta(), incarnation, wire.state(), wire.vsn());
+        }
     }
 
     void state(Node.State changed, long nowNanos) {
-        state = changed;
+        wire = new NodeState(name, wire.addr(), wire.port(), wire.meta(), incarnation(), changed.number(), wire.vsn());
         changedNanos = nowNanos;
-        view = null;
-        nodeState = null;
     }
 
     @Nullable
@@ -121,23 +143,12 @@ final class NodeRecord {
 
     /** Returns an immutable view of the current state. */
     Node view() {
-        Node current = view;
-        if (current == null) {
-            current = new Node(name, address, meta.array(), state, versions(versions));
-            view = current;
-        }
-        return current;
+        return new Node(name, address(), meta().array(), state(), versions(versions()));
     }
 
     /** Returns the state for a push/pull, which is the same instance until the node changes. */
     NodeState toNodeState() {
-        NodeState current = nodeState;
-        if (current == null) {
-            current = new NodeState(
-                    name, Addresses.bytes(address), address.getPort(), meta, incarnation, state.number(), versions);
-            nodeState = current;
-        }
-        return current;
+        return wire;
     }
 
     /** Decodes protocol versions from at least six bytes. */

@@ -3,9 +3,7 @@ package dev.praetor.gossip.swim;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +13,7 @@ final class NodeTable {
 
     private final RandomGenerator random;
     private final List<NodeRecord> list = new ArrayList<>();
-    private final Map<String, NodeRecord> byName = new LinkedHashMap<>();
+    private final NodeIndex byName = new NodeIndex();
     private final List<Runnable> addListeners = new ArrayList<>();
 
     NodeTable(RandomGenerator random) {
@@ -41,12 +39,12 @@ final class NodeTable {
 
     /** Returns the nodes in the order in which they were added, which shuffling does not change. */
     Collection<NodeRecord> inInsertionOrder() {
-        return byName.values();
+        return byName.inInsertionOrder();
     }
 
     /** Inserts a node at a random position (wire-gossip.md 4.2). */
     void add(NodeRecord node) {
-        byName.put(node.name, node);
+        byName.add(node);
         list.add(node);
         Collections.swap(list, random.nextInt(list.size()), list.size() - 1);
         addListeners.forEach(Runnable::run);
@@ -59,12 +57,12 @@ final class NodeTable {
 
     /** Removes the matching nodes and shuffles the rest. */
     void reapAndShuffle(Predicate<NodeRecord> expired) {
+        byName.removeIf(expired);
         list.removeIf(node -> {
             if (!expired.test(node)) {
                 return false;
             }
             node.suspicion(null);
-            byName.remove(node.name);
             return true;
         });
         for (int position = list.size() - 1; position > 0; position--) {

@@ -2,8 +2,8 @@ package dev.praetor.gossip.swim;
 
 import dev.praetor.base.time.Timers;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.IntConsumer;
 
 /**
@@ -24,8 +24,10 @@ final class Suspicion {
     private final Limits limits;
     private final IntConsumer expired;
     private final long startNanos;
-    private final Set<String> accusers = new HashSet<>();
-    private int confirmations;
+
+    /** The first accuser and those that confirmed, of which there are two by default. */
+    private final List<String> accusers = new ArrayList<>(3);
+
     private Timers.Timeout timeout;
 
     /**
@@ -43,19 +45,23 @@ final class Suspicion {
     }
 
     private void expire() {
-        expired.accept(confirmations);
+        expired.accept(confirmations());
+    }
+
+    private int confirmations() {
+        return accusers.size() - 1;
     }
 
     /** Records a confirmation from another node and returns whether it counted as new. */
     boolean confirm(String accuser) {
-        if (confirmations >= limits.expectedConfirmations() || !accusers.add(accuser)) {
+        if (confirmations() >= limits.expectedConfirmations() || accusers.contains(accuser)) {
             return false;
         }
-        confirmations++;
+        accusers.add(accuser);
         timeout.cancel();
         Duration elapsed = Duration.ofNanos(thread.nanoTime() - startNanos);
         Duration remaining = Formulas.suspicionRemaining(
-                confirmations, limits.expectedConfirmations(), elapsed, limits.min(), limits.max());
+                confirmations(), limits.expectedConfirmations(), elapsed, limits.min(), limits.max());
         timeout = thread.schedule(remaining.isNegative() ? Duration.ZERO : remaining, this::expire);
         return true;
     }

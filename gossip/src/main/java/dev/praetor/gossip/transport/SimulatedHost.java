@@ -103,7 +103,7 @@ public final class SimulatedHost implements Transport, PoolThread {
     @Override
     public Timeout schedule(Duration delay, Runnable task) {
         boolean[] cancelled = new boolean[1];
-        SimulatedNetwork.Event event = network.schedule(
+        EventQueue.Event event = network.schedule(
                 delay,
                 () -> run(() -> {
                     if (!cancelled[0]) {
@@ -112,7 +112,7 @@ public final class SimulatedHost implements Transport, PoolThread {
                 }));
         return () -> {
             cancelled[0] = true;
-            event.action = null;
+            network.cancel(event);
         };
     }
 

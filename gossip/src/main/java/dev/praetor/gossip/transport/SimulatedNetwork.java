@@ -4,11 +4,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -33,32 +31,15 @@ public final class SimulatedNetwork {
         public static final Conditions GOOD = new Conditions(0, 0, Duration.ofNanos(500_000), Duration.ofMillis(2));
     }
 
-    /** A scheduled action. */
-    static final class Event {
-        final long dueNanos;
-        final long number;
-
-        @Nullable
-        Runnable action;
-
-        Event(long dueNanos, long number, Runnable action) {
-            this.dueNanos = dueNanos;
-            this.number = number;
-            this.action = action;
-        }
-    }
-
     private record Link(InetAddress from, InetAddress to) {}
 
     private final SplittableRandom random;
-    private final PriorityQueue<Event> events = new PriorityQueue<>(
-            Comparator.comparingLong((Event event) -> event.dueNanos).thenComparingLong(event -> event.number));
+    private final EventQueue events = new EventQueue();
     private final Map<InetSocketAddress, SimulatedHost> hosts = new HashMap<>();
     private final Map<String, List<InetAddress>> names = new HashMap<>();
     private final Map<Link, Boolean> cuts = new HashMap<>();
     private Conditions conditions = Conditions.GOOD;
     private long nanos;
-    private long nextEventNumber;
     private long packets;
     private @Nullable SimulatedHost lastActive;
 
@@ -154,10 +135,12 @@ public final class SimulatedNetwork {
         return nanos;
     }
 
-    Event schedule(Duration delay, Runnable action) {
-        Event event = new Event(nanos + Math.max(0, delay.toNanos()), nextEventNumber++, action);
-        events.add(event);
-        return event;
+    EventQueue.Event schedule(Duration delay, Runnable action) {
+        return events.add(nanos, Math.max(0, delay.toNanos()), action);
+    }
+
+    void cancel(EventQueue.Event event) {
+        events.cancel(event);
     }
 
     /** Schedules a test action. */
@@ -176,26 +159,20 @@ public final class SimulatedNetwork {
 
     /** Advances time to the next event and runs it. Returns false if there are no events. */
     public boolean step() {
-        Event event = events.poll();
-        while (event != null && event.action == null) {
-            event = events.poll();
-        }
-        if (event == null || event.action == null) {
+        long due = nextDue();
+        Runnable action = events.take();
+        if (action == null) {
             return false;
         }
-        nanos = Math.max(nanos, event.dueNanos);
+        nanos = Math.max(nanos, due);
         lastActive = null;
-        event.action.run();
+        action.run();
         return true;
     }
 
     /** Returns the time of the next event, or {@link Long#MAX_VALUE} if there is none. */
     public long nextDue() {
-        Event event = events.peek();
-        while (event != null && event.action == null) {
-            events.poll();
-            event = events.peek();
-        }
+        EventQueue.Event event = events.peek();
         return event == null ? Long.MAX_VALUE : event.dueNanos;
     }
 
