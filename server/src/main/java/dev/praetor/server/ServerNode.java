@@ -190,11 +190,12 @@ public final class ServerNode implements AutoCloseable {
 
     /** Lists the features of a server. Their leader tasks start in this order. */
     private List<ServerModule> modules(ServerSettings settings, ServerTools tools, HistoryModule history) {
+        GatewayModule gateways = new GatewayModule();
         return List.of(
                 new EventModule(),
                 new SnapshotModule(),
                 new AclModule(),
-                new ConfigModule(),
+                new ConfigModule(gateways::statusWritten),
                 new RemovalModule(),
                 new KvModule(sessions.lockDelays()),
                 sessions,
@@ -220,7 +221,7 @@ public final class ServerNode implements AutoCloseable {
                 new QueryModule(),
                 new RecoveryModule(ConsensusFactories.directory(settings)),
                 new SidecarModule(),
-                new GatewayModule(),
+                gateways,
                 new StatusModule(),
                 new TxnModule(sessions.lockDelays()));
     }

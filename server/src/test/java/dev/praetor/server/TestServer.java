@@ -49,6 +49,7 @@ public final class TestServer implements AutoCloseable {
     public final ManualClock clock;
     public final ManualTimers timers;
     public final ServerNode node;
+    private final RunToCompletion executor;
     private final int port;
     private boolean closed;
 
@@ -70,7 +71,7 @@ public final class TestServer implements AutoCloseable {
     private TestServer(TestCluster cluster, String id, AclSettings acl) {
         clock = cluster.clock;
         timers = cluster.timers;
-        RunToCompletion executor = cluster.executor;
+        executor = cluster.executor;
         port = TestCluster.port(id);
         node = ServerNode.start(
                 settings(id, acl),
@@ -230,6 +231,11 @@ public final class TestServer implements AutoCloseable {
 
     public static QueryOptions blocking(long index) {
         return new QueryOptionsBuilder().minQueryIndex(index).build();
+    }
+
+    /** Runs an action on the server's executor, so that the tasks it causes run only after it has returned. */
+    public void withoutInterruption(Runnable action) {
+        executor.execute(action);
     }
 
     public void advance(Duration time) {

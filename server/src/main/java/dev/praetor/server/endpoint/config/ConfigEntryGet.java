@@ -12,17 +12,23 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.config.GetConfigEntry;
 
 /** Reads one config entry. */
-public final class ConfigEntryGet implements ServiceMethod<ConfigEntryQuery, ConfigEntryResponse> {
+final class ConfigEntryGet implements ServiceMethod<ConfigEntryQuery, ConfigEntryResponse> {
 
     private final Watches watches;
+    private final StatusBarrier status;
 
-    public ConfigEntryGet(Watches watches) {
+    ConfigEntryGet(Watches watches, StatusBarrier status) {
         this.watches = watches;
+        this.status = status;
     }
 
     @Override
     public Reply<RpcResponse<ConfigEntryResponse>> call(ConfigEntryQuery request, Permissions permissions) {
         EntryPermissions.requireRead(permissions, Kinds.require(request.kind()), request.name());
+        return status.read(request, () -> read(request, permissions));
+    }
+
+    private Reply<RpcResponse<ConfigEntryResponse>> read(ConfigEntryQuery request, Permissions permissions) {
         return watches.read(
                         Read.row(new GetConfigEntry(request.kind(), request.name()), ConfigEntryResponse::new)
                                 .authorizedFor(permissions),

@@ -19,12 +19,14 @@ import dev.praetor.state.config.ListConfigEntries;
 import java.util.List;
 
 /** Lists the config entries of one kind or of all kinds. Only {@code service-defaults} supports filtering. */
-public final class ConfigEntryList implements ServiceMethod<ConfigEntryQuery, IndexedConfigEntries> {
+final class ConfigEntryList implements ServiceMethod<ConfigEntryQuery, IndexedConfigEntries> {
 
     private final Watches watches;
+    private final StatusBarrier status;
 
-    public ConfigEntryList(Watches watches) {
+    ConfigEntryList(Watches watches, StatusBarrier status) {
         this.watches = watches;
+        this.status = status;
     }
 
     @Override
@@ -36,6 +38,11 @@ public final class ConfigEntryList implements ServiceMethod<ConfigEntryQuery, In
         if (!request.options().filter().isEmpty() && !kind.equals(ServiceConfigEntry.KIND)) {
             throw new RpcException("filtering not supported for config entry kind=" + kind);
         }
+        return status.read(request, () -> read(request, permissions));
+    }
+
+    private Reply<RpcResponse<IndexedConfigEntries>> read(ConfigEntryQuery request, Permissions permissions) {
+        String kind = request.kind();
         return watches.read(
                 Read.listing(
                                 new ListConfigEntries(kind),

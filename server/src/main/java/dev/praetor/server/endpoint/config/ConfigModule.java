@@ -1,5 +1,6 @@
 package dev.praetor.server.endpoint.config;
 
+import dev.praetor.base.reply.Reply;
 import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.DiscoveryChainMethods;
 import dev.praetor.protocol.RpcException;
@@ -10,9 +11,17 @@ import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
 import dev.praetor.server.watch.Watches;
+import java.util.function.Supplier;
 
 /** Config entries: their methods, and the initial entries from the agent's configuration. */
 public final class ConfigModule implements ServerModule {
+
+    private final StatusBarrier status;
+
+    /** @param statusWritten completes once the status of API gateways and routes reflects all committed writes */
+    public ConfigModule(Supplier<Reply<Void>> statusWritten) {
+        this.status = new StatusBarrier(statusWritten);
+    }
 
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
@@ -34,8 +43,8 @@ public final class ConfigModule implements ServerModule {
                                 context.settings().connect().domain(),
                                 context.settings().connect().allowsByDefault(acl))));
         registry.method(ConfigMethods.DELETE, () -> requirePrimary(context), new ConfigEntryDelete(proposals));
-        registry.method(ConfigMethods.GET, new ConfigEntryGet(watches));
-        registry.method(ConfigMethods.LIST, new ConfigEntryList(watches));
+        registry.method(ConfigMethods.GET, new ConfigEntryGet(watches, status));
+        registry.method(ConfigMethods.LIST, new ConfigEntryList(watches, status));
         registry.method(ConfigMethods.LIST_ALL, new ConfigEntryListAll(watches));
         registry.method(ConfigMethods.RESOLVE_SERVICE_CONFIG, new ConfigEntryResolveServiceConfig(watches, proposals));
         registry.method(DiscoveryChainMethods.GET, context.meshCa()::requireEnabled, new DiscoveryChainGet(context));

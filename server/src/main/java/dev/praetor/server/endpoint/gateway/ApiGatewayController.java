@@ -1,5 +1,8 @@
 package dev.praetor.server.endpoint.gateway;
 
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.EntryId;
@@ -11,11 +14,14 @@ import dev.praetor.server.module.ServerContext;
 import dev.praetor.state.modules.MessageType;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +60,10 @@ final class ApiGatewayController implements LeaderTask {
     /** Counts the stops, so that the callbacks of an earlier run do nothing. */
     private volatile int run;
 
+    /** The callers of {@link #caughtUp} that wait for the next round. Also written on their threads. */
+    private final Queue<PendingReply<Void>> awaitingNextRound = new ConcurrentLinkedQueue<>();
+
+    private final Queue<PendingReply<Void>> awaitingThisRound = new ArrayDeque<>();
     private long term;
     private int inFlight;
     private boolean failed;
@@ -72,6 +82,28 @@ final class ApiGatewayController implements LeaderTask {
         if (running) {
             changedEntries.add(BindingPlan.id(entry.kind(), entry.name()));
             requestRound();
+        }
+    }
+
+    /** Completes once a round has handled all changes so far, or this server stops leading. Thread-safe. */
+    Reply<Void> caughtUp() {
+        // A round clears `changed` only while `idle` is false, so the order of these reads matters.
+        if (!running || (!changed && idle.get())) {
+            return Reply.done();
+        }
+        PendingReply<Void> reply = new PendingReply<>();
+        awaitingNextRound.add(reply);
+        if (running) {
+            requestRound();
+        } else {
+            release(awaitingNextRound);
+        }
+        return reply;
+    }
+
+    private static void release(Queue<PendingReply<Void>> waiting) {
+        for (PendingReply<Void> reply = waiting.poll(); reply != null; reply = waiting.poll()) {
+            reply.complete(Outcome.done());
         }
     }
 
@@ -100,6 +132,8 @@ final class ApiGatewayController implements LeaderTask {
         run++;
         inFlight = 0;
         cancelRetry();
+        release(awaitingThisRound);
+        release(awaitingNextRound);
     }
 
     private void round(int started) {
@@ -109,6 +143,9 @@ final class ApiGatewayController implements LeaderTask {
         cancelRetry();
         changed = false;
         failed = false;
+        for (PendingReply<Void> reply = awaitingNextRound.poll(); reply != null; reply = awaitingNextRound.poll()) {
+            awaitingThisRound.add(reply);
+        }
         // Take the changes before the snapshot, so that it includes them all.
         Set<EntryId> entries = new HashSet<>(changedEntries);
         entries.forEach(changedEntries::remove);
@@ -139,6 +176,7 @@ final class ApiGatewayController implements LeaderTask {
             plan.reset();
             retry = context.timers().schedule(RETRY, this::requestRound);
         }
+        release(awaitingThisRound);
         idle.set(true);
         if (changed) {
             requestRound();

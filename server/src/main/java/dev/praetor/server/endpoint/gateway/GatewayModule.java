@@ -1,5 +1,6 @@
 package dev.praetor.server.endpoint.gateway;
 
+import dev.praetor.base.reply.Reply;
 import dev.praetor.protocol.GatewayMethods;
 import dev.praetor.server.module.CommitListeners;
 import dev.praetor.server.module.ModuleRegistry;
@@ -26,6 +27,12 @@ public final class GatewayModule implements ServerModule {
         if (task != null) {
             changes.forEach(ConfigTables.ENTRIES, change -> task.entryChanged(change.row()));
         }
+    }
+
+    /** Completes once the status of API gateways and routes reflects all committed writes, or leadership ends. */
+    public Reply<Void> statusWritten() {
+        ApiGatewayController task = controller;
+        return task == null ? Reply.done() : task.caughtUp();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.praetor.server.endpoint.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.model.config.ConfigEntryQuery;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.EntryId;
 import dev.praetor.model.config.EntryReader;
@@ -12,6 +13,7 @@ import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ControlledEntry;
 import dev.praetor.model.config.entry.ResourceReference;
 import dev.praetor.model.config.gateway.BoundAPIGatewayConfigEntry;
+import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.TestServer;
@@ -20,6 +22,7 @@ import dev.praetor.state.config.FindEntries;
 import dev.praetor.state.table.StateReader;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -121,6 +124,33 @@ class ApiGatewayControllerTest {
 
         write("service-defaults", "raw", Map.of("Protocol", "http"));
         assertThat(boundRoutes()).containsExactly("bad", "good");
+    }
+
+    /** Otherwise the status would change the index between a client's read and its check-and-set. */
+    @Test
+    void aReadThatFollowsAWriteReturnsTheFinalIndex() {
+        ConfigEntry route = EntryReader.read(Map.of("Kind", "http-route", "Name", "web"));
+        ConfigEntryQuery query = new ConfigEntryQuery("http-route", "web", "", TestServer.DEFAULT);
+        List<ConfigEntry> read = new ArrayList<>();
+
+        server.withoutInterruption(() -> server.node
+                .router()
+                .call(ConfigMethods.APPLY, ConfigBatchRequest.upsert(route), Caller.SELF)
+                .whenDone(_ -> {
+                    server.node
+                            .router()
+                            .call(ConfigMethods.GET, query, Caller.SELF)
+                            .map(response -> read.add(response.value().entry()))
+                            .whenDone(_ -> {});
+                    server.node
+                            .router()
+                            .call(ConfigMethods.LIST, query, Caller.SELF)
+                            .map(response -> read.addAll(response.value().entries()))
+                            .whenDone(_ -> {});
+                }));
+
+        assertThat(reasons("http-route", "web")).containsExactly("NoUpstreamServicesTargeted");
+        assertThat(read).hasSize(2).containsOnly(entry("http-route", "web"));
     }
 
     @Test
