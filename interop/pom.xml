@@ -253,6 +253,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <environmentVariables>
+            <!-- Halves the CPU time of a short-lived agent. AgentEnvironment.PRODUCTION overrides it. -->
+            <PRAETOR_JAVA_OPTIONS>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining</PRAETOR_JAVA_OPTIONS>
+          </environmentVariables>
+        </configuration>
         <!-- The tests run in three groups, by how much CPU time they need and how well they tolerate other load. -->
         <executions>
           <execution>

@@ -45,14 +45,19 @@ public final class TestAgent implements AutoCloseable {
 
     /** Like {@link #dev(Path)}, with additional flags. */
     public static TestAgent dev(Path directory, List<String> flags) {
-        List<String> all = new ArrayList<>(List.of("-dev"));
-        all.addAll(flags);
-        return start(directory, all);
+        return dev(directory, flags, Map.of());
     }
 
     /** Like {@link #dev(Path)}, with additional environment variables. */
     public static TestAgent dev(Path directory, Map<String, String> environment) {
-        TestAgent agent = launch(Executable.path(), directory, List.of("-dev"), true, environment);
+        return dev(directory, List.of(), environment);
+    }
+
+    /** Like {@link #dev(Path)}, with additional flags and environment variables. */
+    public static TestAgent dev(Path directory, List<String> flags, Map<String, String> environment) {
+        List<String> all = new ArrayList<>(List.of("-dev"));
+        all.addAll(flags);
+        TestAgent agent = launch(Executable.path(), directory, all, true, environment);
         agent.awaitLeader();
         return agent;
     }

@@ -2,7 +2,6 @@ package dev.praetor.interop.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.interop.agent.AgentEnvironment;
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Prerequisites;
@@ -42,7 +41,6 @@ class GoApiSuiteTest {
                 .redirectErrorStream(true)
                 .redirectOutput(outputFile.toFile());
         builder.environment().put("CONSUL", Executable.path());
-        builder.environment().putAll(AgentEnvironment.SHORT_LIVED);
         Process process = builder.start();
         boolean exited = process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
         if (!exited) {

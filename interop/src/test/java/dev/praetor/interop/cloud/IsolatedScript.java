@@ -30,7 +30,7 @@ final class IsolatedScript {
         Prerequisites.assume(run(directory, List.of("true")).status() == 0, "needs a machine that allows containers");
         List<String> command = new ArrayList<>(
                 List.of("env", "-i", "PATH=" + System.getenv("PATH"), "JAVA_HOME=" + System.getProperty("java.home")));
-        AgentEnvironment.SHORT_LIVED.forEach((name, value) -> command.add(name + "=" + value));
+        AgentEnvironment.INHERITED.forEach((name, value) -> command.add(name + "=" + value));
         command.addAll(List.of(
                 "bash",
                 Executable.root()

@@ -39,7 +39,7 @@ record FaultRun(String title, Layout layout, Duration time, long seed, Predicate
         SplittableRandom random = new SplittableRandom(seed);
         Tally faults = new Tally();
         List<Duration> recoveries = new ArrayList<>();
-        try (Cluster cluster = Cluster.start(layout, directory);
+        try (Cluster cluster = Cluster.start(layout.inProduction(), directory);
                 Workload workload = Workload.start(cluster, random.split())) {
             List<Nemesis> kinds =
                     Nemeses.applicableTo(cluster).stream().filter(wanted).toList();

@@ -2,10 +2,8 @@ package dev.praetor.interop.golden;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.praetor.interop.agent.AgentEnvironment;
 import dev.praetor.interop.agent.Profile;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -25,9 +23,7 @@ final class GoldenOverRpcTest {
     Stream<DynamicTest> matchesRecordedResponses(@TempDir Path scratch) {
         Profile.require("recorded");
         assumeTrue(System.getProperty("praetor.golden.executable") == null, "only Praetor has the msgpack test router");
-        Map<String, String> environment = new HashMap<>(AgentEnvironment.SHORT_LIVED);
-        environment.put("PRAETOR_TEST_ROUTER", "msgpack");
-        return new Scenarios(scratch, environment)
+        return new Scenarios(scratch, Map.of("PRAETOR_TEST_ROUTER", "msgpack"))
                 .tests(transcript -> !transcript.testsCli() && !transcript.hasSeveralAgents());
     }
 }

@@ -1,5 +1,6 @@
 package dev.praetor.interop.packages;
 
+import dev.praetor.interop.agent.AgentEnvironment;
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Prerequisites;
@@ -8,7 +9,6 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -108,6 +108,6 @@ final class HostSystem {
     }
 
     private static ExternalProgram.Result runToExit(Path directory, Stream<String> command) {
-        return ExternalProgram.runToExit(LIMIT, directory, Map.of(), command.toList());
+        return ExternalProgram.runToExit(LIMIT, directory, AgentEnvironment.PRODUCTION, command.toList());
     }
 }

@@ -2,6 +2,7 @@ package dev.praetor.interop.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.interop.agent.AgentEnvironment;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -44,8 +45,10 @@ final class EventLoopTest {
 
     @BeforeAll
     static void fill(@TempDir Path directory) {
-        agent = TestAgent.start(
-                directory, List.of("-dev", "-hcl", "telemetry { prometheus_retention_time = \"60s\" }"));
+        agent = TestAgent.dev(
+                directory,
+                List.of("-hcl", "telemetry { prometheus_retention_time = \"60s\" }"),
+                AgentEnvironment.PRODUCTION);
         for (int first = 0; first < KEYS; first += BATCH_SIZE) {
             write(first, """
                 {"KV": {"Verb": "set", "Key": "many/%1$05d", "Value": "eHh4eHh4eHh4eA=="}}\

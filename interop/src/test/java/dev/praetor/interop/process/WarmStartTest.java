@@ -43,7 +43,7 @@ final class WarmStartTest {
     @Test
     void servesWithoutPermissionToChangePriorities() throws IOException {
         script("renice", "kill -s SYS $$");
-        try (TestAgent server = serverUnder("env \"PATH=" + directory + ":$PATH\"")) {
+        try (TestAgent server = serverUnder("env PRAETOR_JAVA_OPTIONS= \"PATH=" + directory + ":$PATH\"")) {
             Awaitility.await()
                     .atMost(LIMIT)
                     .until(() -> server.log().contains("Could not lower the compiler priority"));

@@ -1,6 +1,8 @@
 package dev.praetor.interop.fault.cluster;
 
+import dev.praetor.interop.agent.AgentEnvironment;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -28,6 +30,13 @@ public record Layout(
     /** Returns a layout with the shortest election timeouts. */
     public static Layout of(int servers, boolean network, int diskMegabytes, boolean faultyDisks) {
         return new Layout(servers, network, diskMegabytes, faultyDisks, 1, Map.of(), List.of());
+    }
+
+    /** Returns this layout with the JVM options that users run with, including the optimizing compiler. */
+    public Layout inProduction() {
+        Map<String, String> variables = new HashMap<>(environment);
+        variables.putAll(AgentEnvironment.PRODUCTION);
+        return new Layout(servers, network, diskMegabytes, faultyDisks, raftMultiplier, variables, settings);
     }
 
     /** Returns the flags for a server that bootstraps the cluster. */
