@@ -236,16 +236,13 @@ final class RocksStore implements SegmentStore {
             while (!remaining.isEmpty()) {
                 byte[] key = blockAt(db, segment, Position.of(remaining.getFirst()));
                 byte[] block = key == null ? null : db.get(key);
-                int before = remaining.size();
-                if (block != null) {
-                    List<HistoryRecord> stored = BlockCodec.decode(block, _ -> true);
-                    stored.replaceAll(old -> isNext(remaining, old) ? remaining.removeFirst() : old);
-                    batch.put(key, BlockCodec.encode(stored));
-                    write(db);
-                }
-                if (remaining.size() == before) {
+                List<HistoryRecord> stored = block == null ? List.of() : BlockCodec.decode(block, _ -> true);
+                if (stored.stream().noneMatch(old -> isNext(remaining, old))) {
                     throw new StoreException("the record to replace is missing", null);
                 }
+                stored.replaceAll(old -> isNext(remaining, old) ? remaining.removeFirst() : old);
+                batch.put(key, BlockCodec.encode(stored));
+                write(db);
             }
         });
     }
