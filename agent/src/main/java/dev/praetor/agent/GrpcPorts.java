@@ -3,7 +3,7 @@ package dev.praetor.agent;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.grpc.GrpcServer;
-import dev.praetor.agent.grpc.PeerEntrance;
+import dev.praetor.agent.grpc.PeerAcceptor;
 import dev.praetor.agent.http.BindErrors;
 import dev.praetor.agent.http.UnixSocketFile;
 import dev.praetor.agent.start.StartException;
@@ -84,7 +84,7 @@ final class GrpcPorts implements AutoCloseable {
             if (server == null) {
                 server =
                         new GrpcServer(loops, this::service, () -> config.http().httpsHandshakeTimeout());
-                server.acceptPeers(this::entrance);
+                server.acceptPeers(this::peerAcceptor);
             }
             boolean unix = address.startsWith(UNIX);
             String displayAddress = unix ? address.substring(UNIX.length()) : GoHostPort.join(address, port);
@@ -124,9 +124,9 @@ final class GrpcPorts implements AutoCloseable {
         return created;
     }
 
-    private @Nullable PeerEntrance entrance() {
+    private @Nullable PeerAcceptor peerAcceptor() {
         PeerPort port = peers.get();
-        return port == null ? null : new PeerEntrance(port, () -> peerService(port));
+        return port == null ? null : new PeerAcceptor(port, () -> peerService(port));
     }
 
     private synchronized ChannelTakeover peerService(PeerPort port) {

@@ -32,7 +32,7 @@ public record HostContext(
         ClusterEnvironment environment) {
 
     /** Returns a context that uses the real clock and network. */
-    public static HostContext ofMachine(
+    public static HostContext system(
             Runnable ready, Runnable left, Reload.Action reload, FatalErrorHandler fatal, LogSystem logs) {
         return new HostContext(
                 ready,
@@ -40,7 +40,7 @@ public record HostContext(
                 reload,
                 fatal,
                 logs,
-                Time.ofMachine(),
+                Time.system(),
                 Executors.newThreadPerTaskExecutor(
                         Thread.ofVirtual().name("blocking-", 0).factory()),
                 Network.INSTANCE);

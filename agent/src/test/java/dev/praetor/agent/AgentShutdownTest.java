@@ -28,7 +28,7 @@ class AgentShutdownTest {
     private static final List<String> SHARED = List.of("ForkJoinPool-", "VirtualThread-", "globalEventExecutor-");
 
     private static Agent start(RuntimeConfig config) throws Exception {
-        HostContext host = HostContext.ofMachine(() -> {}, () -> {}, () -> {}, (_, _) -> {}, LogSystem.current());
+        HostContext host = HostContext.system(() -> {}, () -> {}, () -> {}, (_, _) -> {}, LogSystem.current());
         return Agent.start(config, ID, host);
     }
 

@@ -72,7 +72,7 @@ class AgentTest {
     private final AtomicBoolean left = new AtomicBoolean();
 
     private HostContext hostContext() {
-        return HostContext.ofMachine(
+        return HostContext.system(
                 () -> {}, () -> left.set(true), () -> {}, (message, cause) -> {}, LogSystem.current());
     }
 

@@ -34,7 +34,7 @@ class EndpointRowsTest {
     @Test
     void everyEndpointHasARowAndEveryRowAnEndpoint() throws Exception {
         HostContext host =
-                HostContext.ofMachine(() -> {}, () -> {}, () -> {}, (message, cause) -> {}, LogSystem.current());
+                HostContext.system(() -> {}, () -> {}, () -> {}, (message, cause) -> {}, LogSystem.current());
         try (Agent agent = Agent.start(client(), "11111111-2222-3333-4444-555555555555", host)) {
             assertThat(agent.routes().names()).containsExactlyInAnyOrderElementsOf(endpoints());
         }

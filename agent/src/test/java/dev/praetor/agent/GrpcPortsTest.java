@@ -47,7 +47,7 @@ final class GrpcPortsTest {
     private static final String ID = "11111111-2222-3333-4444-555555555555";
 
     private static HostContext hostContext() {
-        return HostContext.ofMachine(() -> {}, () -> {}, () -> {}, (message, cause) -> {}, LogSystem.current());
+        return HostContext.system(() -> {}, () -> {}, () -> {}, (message, cause) -> {}, LogSystem.current());
     }
 
     /** A DNS query for the addresses of {@code consul.service.consul}. */

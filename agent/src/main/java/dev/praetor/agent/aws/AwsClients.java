@@ -75,7 +75,7 @@ public final class AwsClients {
                 .build();
     }
 
-    /** Returns an error's message. That of the default chain fills a page, so it is replaced. */
+    /** Returns an error's message. The default credential chain's message is a page long, so it is replaced. */
     public static String describe(SdkException failure) {
         String message = String.valueOf(failure.getMessage());
         return message.startsWith("Unable to load credentials from any")

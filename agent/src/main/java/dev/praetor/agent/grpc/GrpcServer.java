@@ -47,7 +47,7 @@ public final class GrpcServer implements AutoCloseable {
     private final Supplier<ChannelTakeover> service;
     private final Supplier<Duration> handshakeTimeout;
     private final ListeningSockets listeners;
-    private volatile Supplier<@Nullable PeerEntrance> peers = () -> null;
+    private volatile Supplier<@Nullable PeerAcceptor> peers = () -> null;
     /** Also closes channels that are added after shutdown. */
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
@@ -80,9 +80,9 @@ public final class GrpcServer implements AutoCloseable {
         listeners.bind(socket, owner, bootstrap(tls));
     }
 
-    /** Sets the source of the entrance for peers, which supplies null on a client agent. */
-    public void acceptPeers(Supplier<@Nullable PeerEntrance> entrance) {
-        peers = entrance;
+    /** Sets the supplier of the peer acceptor, which returns null on a client agent. */
+    public void acceptPeers(Supplier<@Nullable PeerAcceptor> acceptor) {
+        peers = acceptor;
     }
 
     private ServerBootstrap bootstrap(@Nullable Supplier<ServerTls> tls) {
@@ -112,16 +112,16 @@ public final class GrpcServer implements AutoCloseable {
                 return;
             }
             connections.add(channel);
-            PeerEntrance entrance = tls == null ? null : peers.get();
+            PeerAcceptor acceptor = tls == null ? null : peers.get();
             PeeringCertificate certificate =
-                    entrance == null ? null : entrance.port().certificate();
-            if (entrance == null || certificate == null) {
+                    acceptor == null ? null : acceptor.port().certificate();
+            if (acceptor == null || certificate == null) {
                 serve(channel);
                 return;
             }
             channel.pipeline().addLast(new ServerNameSwitch(handshakeTimeout.get(), name -> {
                 if (name.equalsIgnoreCase(certificate.serverName())) {
-                    servePeer(channel, entrance, certificate);
+                    servePeer(channel, acceptor, certificate);
                 } else {
                     serve(channel);
                 }
@@ -132,9 +132,9 @@ public final class GrpcServer implements AutoCloseable {
             serve(channel, tls == null ? null : tls.get(), service);
         }
 
-        private void servePeer(Channel channel, PeerEntrance entrance, PeeringCertificate certificate) {
+        private void servePeer(Channel channel, PeerAcceptor acceptor, PeeringCertificate certificate) {
             try {
-                serve(channel, entrance.port().tls(certificate), entrance.service());
+                serve(channel, acceptor.port().tls(certificate), acceptor.service());
             } catch (TlsException unusable) {
                 Tasks.failed("peering_certificate", unusable);
                 channel.close();

@@ -13,6 +13,9 @@ import java.util.function.Function;
 /** Responds to gateway queries during an upgrade from a release without gateways. */
 public final class GatewayFallback {
 
+    /** A service name that never matches. No request can contain it, because unprintable characters are rejected. */
+    private static final String NO_SERVICE = "\u0000";
+
     private GatewayFallback() {}
 
     /** Returns an empty list if a call failed because some server is too old, and otherwise the failure. */
@@ -24,7 +27,7 @@ public final class GatewayFallback {
         CommonParameters common = api.parameters();
         ServiceSpecificRequest call = new ServiceSpecificRequestBuilder()
                 .datacenter(common.datacenter(request))
-                .serviceName(Absent.NAME)
+                .serviceName(NO_SERVICE)
                 .options(QueryOptionsBuilder.from(common.options(request))
                         .filter("")
                         .build())

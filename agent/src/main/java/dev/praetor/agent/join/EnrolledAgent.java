@@ -49,7 +49,7 @@ public record EnrolledAgent(
         jobs.add(blocking.submit(() -> token.repeat("failed to replace the agent's ACL token")));
         jobs.add(blocking.submit(() -> certificate.repeat("failed to renew the agent's certificate")));
         if (config.get().node().server()) {
-            jobs.add(blocking.submit(() -> new AuthorityUpkeep(this, files).repeat("failed to store the cluster CA")));
+            jobs.add(blocking.submit(() -> new ClusterCaManager(this, files).repeat("failed to store the cluster CA")));
         }
         return () -> jobs.forEach(job -> job.cancel(true));
     }

@@ -173,7 +173,7 @@ public final class AgentProcess {
         CompletableFuture<ShutdownMode> shutdown = new CompletableFuture<>();
         ServiceManager manager = ServiceManager.of(System.getenv());
         Reloads reloads = new Reloads(this::load, logs, manager, config.autoReload());
-        HostContext host = HostContext.ofMachine(
+        HostContext host = HostContext.system(
                 () -> Thread.startVirtualThread(manager::ready),
                 () -> shutdown.complete(ShutdownMode.left()),
                 reloads,

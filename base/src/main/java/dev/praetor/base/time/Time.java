@@ -8,7 +8,7 @@ package dev.praetor.base.time;
 public record Time(Clock clock, OwnedTimers timers) {
 
     /** Returns the system clock with a new timer thread. */
-    public static Time ofMachine() {
+    public static Time system() {
         return new Time(Clock.SYSTEM, new SleepingTimers("timers"));
     }
 }

@@ -52,7 +52,9 @@ record FaultRun(String title, Layout layout, Duration time, long seed, Predicate
                 nemesis.inject(cluster, new FaultContext(random.split(), message -> print(started, message)));
                 cluster.heal();
                 Duration recovery = cluster.awaitWritable(RECOVERY_LIMIT);
-                print(started, nemesis.name() + " is over, writes everywhere after " + recovery.toMillis() + " ms");
+                print(
+                        started,
+                        nemesis.name() + " ended; all servers accepted writes after " + recovery.toMillis() + " ms");
                 recoveries.add(recovery);
                 faults.count(nemesis.name());
             } while (System.nanoTime() - started < time.toNanos());

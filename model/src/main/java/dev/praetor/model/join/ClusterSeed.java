@@ -3,7 +3,7 @@ package dev.praetor.model.join;
 import dev.praetor.model.wire.GoStruct;
 
 /**
- * What {@code praetor init} leaves for the first server, which moves it into the Raft log.
+ * The initial state that {@code praetor init} creates. The first server moves it into the Raft log.
  *
  * @param managementToken the secret of the initial management token
  */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * try {
  *     client.keys().put("app/colour", "blue");
  * } catch (PraetorException failure) {
- *     System.err.println("The colour stays as it was: " + failure.getMessage());
+ *     System.err.println("Failed to set the colour: " + failure.getMessage());
  * }
  * }
  *

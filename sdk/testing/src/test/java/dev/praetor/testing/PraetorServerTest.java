@@ -24,7 +24,7 @@ class PraetorServerTest {
     }
 
     @Test
-    void beginsEmpty(PraetorServer server, PraetorClient client, URI uri) {
+    void startsEmpty(PraetorServer server, PraetorClient client, URI uri) {
         assertThat(server).hasNoService("web").hasNoKey("a");
         client.keys().put("a", "1");
         assertThat(server.client()).isSameAs(client);
@@ -33,7 +33,7 @@ class PraetorServerTest {
     }
 
     @Test
-    void beginsEmptyAgain(PraetorServer server, PraetorClient client) {
+    void startsEmptyAgain(PraetorServer server, PraetorClient client) {
         assertThat(server).hasNoKey("a");
         client.keys().put("a", "1");
     }

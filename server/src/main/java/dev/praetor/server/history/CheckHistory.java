@@ -58,7 +58,7 @@ public final class CheckHistory implements AutoCloseable {
         this.timers = timers;
         this.blocking = blocking;
         this.file = new HistoryFile(directory);
-        KeptHistory saved = file.read();
+        SavedCheckHistory saved = file.read();
         this.times = new IndexTimes(saved.moments() == null ? List.of() : saved.moments());
         this.statuses = new StatusIndexes(
                 saved.statuses() == null ? List.of() : saved.statuses(), saved.known(), saved.floor());
@@ -119,10 +119,10 @@ public final class CheckHistory implements AutoCloseable {
     }
 
     private void save() {
-        KeptHistory saved;
+        SavedCheckHistory saved;
         synchronized (this) {
             save = null;
-            saved = new KeptHistory(
+            saved = new SavedCheckHistory(
                     times.moments(), statuses.statuses(), statuses.lastIndex(), statuses.floor(), clock.wallMillis());
         }
         file.write(saved);

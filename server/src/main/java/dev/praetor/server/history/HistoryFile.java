@@ -23,31 +23,31 @@ record HistoryFile(@Nullable Path directory) {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
     private static final String NAME = "check-history";
 
-    KeptHistory read() {
+    SavedCheckHistory read() {
         if (directory == null) {
-            return KeptHistory.NONE;
+            return SavedCheckHistory.NONE;
         }
         try {
-            return MsgpackReader.decode(Files.readAllBytes(directory.resolve(NAME)), KeptHistoryCodec.INSTANCE);
+            return MsgpackReader.decode(Files.readAllBytes(directory.resolve(NAME)), SavedCheckHistoryCodec.INSTANCE);
         } catch (NoSuchFileException none) {
-            return KeptHistory.NONE;
+            return SavedCheckHistory.NONE;
         } catch (IOException | MsgpackException unusable) {
             LOG.atWarn()
                     .addKeyValue("file", directory.resolve(NAME))
                     .addKeyValue("error", unusable.getMessage())
                     .log("cannot read the check history, starting a new one");
-            return KeptHistory.NONE;
+            return SavedCheckHistory.NONE;
         }
     }
 
-    void write(KeptHistory history) {
+    void write(SavedCheckHistory history) {
         if (directory == null) {
             return;
         }
         Path file = directory.resolve(NAME);
         Path next = directory.resolve(NAME + ".tmp");
         try {
-            Files.write(next, MsgpackWriter.encode(history, KeptHistoryCodec.INSTANCE));
+            Files.write(next, MsgpackWriter.encode(history, SavedCheckHistoryCodec.INSTANCE));
             PrivateFiles.restrictFile(next);
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException cause) {

@@ -48,7 +48,7 @@ public final class PeeringLeader implements LeaderTask {
     private final ServerContext context;
     private final Executor executor;
     private final Supplier<PeerStreams.@Nullable Factory> factory;
-    private final SerialOperations upkeep;
+    private final SerialOperations maintenance;
 
     /** Written under this object's lock. */
     private volatile @Nullable PeerStreams streams;
@@ -66,7 +66,7 @@ public final class PeeringLeader implements LeaderTask {
         this.context = context;
         this.executor = executor;
         this.factory = factory;
-        this.upkeep = new SerialOperations(executor);
+        this.maintenance = new SerialOperations(executor);
     }
 
     /** Returns the streams, or null unless this server leads a cluster with peerings. */
@@ -186,7 +186,7 @@ public final class PeeringLeader implements LeaderTask {
      * Issues the servers' certificate if there is none, its root is no longer active, or half of its lifetime is over.
      */
     public Reply<Boolean> ensureCertificate() {
-        return upkeep.submit(() -> context.meshCa().roots().then(roots -> {
+        return maintenance.submit(() -> context.meshCa().roots().then(roots -> {
             String name = PeeringCertificate.serverName(context.datacenter(), roots.trustDomain());
             PeeringCertificate stored = certificate();
             boolean current = stored != null

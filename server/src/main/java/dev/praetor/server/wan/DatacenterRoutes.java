@@ -38,7 +38,7 @@ public final class DatacenterRoutes implements AutoCloseable {
                 server -> {
                     throw new IllegalStateException("no network connection to " + server.hostAndPort());
                 },
-                new Unconnected(),
+                new NoRemoteDatacenters(),
                 () -> {});
     }
 

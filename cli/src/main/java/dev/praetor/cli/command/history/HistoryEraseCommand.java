@@ -10,7 +10,7 @@ import dev.praetor.cli.terminal.Terminal;
 public final class HistoryEraseCommand extends JournalCommand {
 
     private final Setting<Boolean> all = flags.bool("all", "Selects every key.");
-    private final Setting<Boolean> yes = flags.bool("yes", "Confirms that the values are to be erased for good.");
+    private final Setting<Boolean> yes = flags.bool("yes", "Confirms that the values should be erased permanently.");
 
     public HistoryEraseCommand() {
         super("erasing history", "Selects one key.");
@@ -22,7 +22,7 @@ public final class HistoryEraseCommand extends JournalCommand {
         String keys =
                 all.get() ? "all keys" : (names.isName() ? "key " : "the keys under ") + Change.quote(names.value());
         if (!yes.get()) {
-            throw new ClientException("the past values of " + keys + " could not be recovered. Add -yes to confirm");
+            throw new ClientException("erasing the past values of " + keys + " cannot be undone. Add -yes to confirm");
         }
         Target target = names.applyTo(requests.inDatacenter(HistoryPage.PATH)).with("kind", "key");
         if (!HistoryPage.requireSuccess(client.delete(target)).text().strip().equals("true")) {

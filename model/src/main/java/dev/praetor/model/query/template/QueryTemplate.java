@@ -84,7 +84,7 @@ public final class QueryTemplate {
     private static Formula formula(String path, String text, Expression expression, Scope scope) {
         try {
             NameChecker.check(expression);
-            Formula formula = Typing.of(expression);
+            Formula formula = TypeChecker.of(expression);
             formula.evaluate(scope);
             return formula;
         } catch (TemplateException invalid) {

@@ -77,7 +77,7 @@ public final class OidcMethod implements AuthMethod {
         }
         Map<String, @Nullable Object> claims = new TreeMap<>(provider.userInfo(tokens.accessToken()));
         if (!claims.isEmpty() && !subject.equals(claims.get("sub"))) {
-            throw new MethodException("the UserInfo response is for another subject than the ID token");
+            throw new MethodException("the UserInfo response and the ID token have different subjects");
         }
         claims.putAll(verified.all());
         claims.remove("nonce");

@@ -139,7 +139,7 @@ final class ListHistory implements ServiceMethod<HistoryRequest, IndexedHistory>
             throw HistoryException.invalid("Cannot specify ?follow with ?diff, or without ?since");
         }
         if (request.diff() && (request.since().isEmpty() || request.oldestFirst())) {
-            throw HistoryException.invalid("A diff needs since, and lists the newest changes first");
+            throw HistoryException.invalid("A diff requires ?since and cannot be listed oldest first");
         }
     }
 

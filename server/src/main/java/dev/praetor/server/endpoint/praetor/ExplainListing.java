@@ -75,7 +75,7 @@ public final class ExplainListing implements ServiceMethod<ExplainListingRequest
                     Resource.SERVICE, Access.READ, instance.service().service());
         }
         boolean hadAgent = CatalogReads.check(state, node.node(), HealthCheck.SERF_HEALTH) != null;
-        Listed listed = new Listed(
+        ListingExplainer explainer = new ListingExplainer(
                 request.datacenter(),
                 node.node(),
                 instance == null ? null : instance.service(),
@@ -86,8 +86,8 @@ public final class ExplainListing implements ServiceMethod<ExplainListingRequest
                 node.node(),
                 instance == null ? "" : instance.service().id(),
                 instance == null ? "" : instance.service().service(),
-                listed.agent(),
-                listed.reason(),
+                explainer.agent(),
+                explainer.reason(),
                 remaining.isZero()
                         ? ""
                         : Instant.ofEpochMilli(clock.wallMillis())
@@ -95,7 +95,7 @@ public final class ExplainListing implements ServiceMethod<ExplainListingRequest
                                 .truncatedTo(ChronoUnit.SECONDS)
                                 .toString(),
                 instance == null ? "" : deregisterAfter(state, instance),
-                listed.removal());
+                explainer.removal());
     }
 
     /**

@@ -192,7 +192,7 @@ class OidcMethodTest {
         assertThatThrownBy(this::complete).isInstanceOf(IOException.class);
 
         server.respondJson("/me", "{\"sub\":\"eve\",\"team\":\"ops\"}");
-        assertThatThrownBy(this::complete).hasMessageContaining("another subject");
+        assertThatThrownBy(this::complete).hasMessageContaining("different subjects");
     }
 
     @Test

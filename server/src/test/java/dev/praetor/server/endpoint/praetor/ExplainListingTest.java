@@ -39,7 +39,7 @@ class ExplainListingTest {
         -      | -      | web    | until a client deregisters it | catalog     | praetor services deregister -datacenter=dc2 -node=n1 -id='a b'
         """)
     void explainsHowToRemoveIt(String status, String role, String service, String reason, String by, String command) {
-        Listed listed = new Listed(
+        ListingExplainer explainer = new ListingExplainer(
                 "dc2",
                 "n1",
                 service == null
@@ -48,8 +48,8 @@ class ExplainListingTest {
                 status == null ? null : member(status, role),
                 false,
                 Duration.ZERO);
-        assertThat(listed.reason()).contains(reason).endsWith(".");
-        Removal removal = listed.removal();
+        assertThat(explainer.reason()).contains(reason).endsWith(".");
+        Removal removal = explainer.removal();
         assertThat(removal.by()).isEqualTo(by);
         assertThat(removal.command())
                 .isEqualTo(command.startsWith("curl") ? command : command + " -token=\"$CONSUL_HTTP_TOKEN\"");

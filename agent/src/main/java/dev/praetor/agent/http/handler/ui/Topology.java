@@ -14,7 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Computes which services connect to each other without intentions, for servers that lack the mesh. A service
+ * Computes the service topology for servers whose release lacks the mesh. It ignores intentions. A service
  * connects to its proxy's upstreams. A native service, or one with a transparent proxy, may connect to every service.
  * Remote upstreams are treated as the local service of the same name. Pure.
  */

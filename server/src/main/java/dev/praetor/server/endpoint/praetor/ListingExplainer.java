@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param hadAgent whether the catalog shows that the node had an agent
  * @param untilReaped the time until a failed agent is reaped
  */
-record Listed(
+record ListingExplainer(
         String datacenter,
         String node,
         @Nullable NodeService instance,

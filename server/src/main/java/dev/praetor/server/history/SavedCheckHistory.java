@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
  * @param floor the index of the last user snapshot restore
  * @param savedMillis when the history was saved, in epoch milliseconds
  */
-@GoStruct("KeptHistory")
-record KeptHistory(
+@GoStruct("SavedCheckHistory")
+record SavedCheckHistory(
         @Nullable List<Moment> moments,
         @Nullable List<CheckStatus> statuses,
         @Unsigned long known,
         @Unsigned long floor,
         long savedMillis) {
 
-    static final KeptHistory NONE = new KeptHistory(null, null, 0, 0, 0);
+    static final SavedCheckHistory NONE = new SavedCheckHistory(null, null, 0, 0, 0);
 }

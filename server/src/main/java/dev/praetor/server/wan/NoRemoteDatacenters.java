@@ -8,7 +8,7 @@ import dev.praetor.server.route.DatacenterCalls;
 import java.util.List;
 
 /** The RPC client of a server that knows no other datacenters. */
-record Unconnected() implements DatacenterCalls {
+record NoRemoteDatacenters() implements DatacenterCalls {
 
     @Override
     public List<String> names() {

@@ -5,8 +5,8 @@ import dev.praetor.rpc.ChannelTakeover;
 import java.util.function.Supplier;
 
 /**
- * The entrance for peers on a server's TLS port.
+ * Accepts peers on a server's TLS port.
  *
  * @param service accepts their connections; called for each one
  */
-public record PeerEntrance(PeerPort port, Supplier<ChannelTakeover> service) {}
+public record PeerAcceptor(PeerPort port, Supplier<ChannelTakeover> service) {}

@@ -18,10 +18,10 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * A server's duties for the cluster CA: its creation, its settings, and a copy that needs no quorum. Owned by one
+ * Creates the cluster CA, updates its settings, and keeps a local copy for signing without a quorum. Owned by one
  * thread.
  */
-record AuthorityUpkeep(EnrolledAgent agent, CredentialFiles files) implements Routine {
+record ClusterCaManager(EnrolledAgent agent, CredentialFiles files) implements Routine {
 
     private static final Duration STARTING_INTERVAL = Duration.ofMillis(100);
     private static final Duration INTERVAL = Duration.ofSeconds(2);

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Type-checks expressions and compiles them to formulas. */
-final class Typing {
+final class TypeChecker {
 
-    private Typing() {}
+    private TypeChecker() {}
 
     /**
      * Compiles an expression whose names have been checked.
