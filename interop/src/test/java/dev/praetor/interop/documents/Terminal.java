@@ -61,7 +61,8 @@ final class Terminal {
             mkdir own && mount -t tmpfs own own && mkdir own/etc own/lib && cp -a /etc/. own/etc
             mount --bind own/etc /etc && mount --bind own/lib /var/lib
             export PATH="$PWD/bin:$PATH" HOME="$PWD"
-            trap 'kill $(jobs -p) 2>/dev/null; wait' EXIT
+            # A background job that is killed right after its start also runs this trap.
+            trap 'if ((BASHPID == $$)); then kill $(jobs -p) 2>/dev/null; wait; fi' EXIT
             """);
     }
 
