@@ -117,7 +117,8 @@ final class LargePool {
             }
             members[member].start();
         }
-        network.advance(Formulas.pushPullInterval(members[0].context().settings.timings().pushPullInterval(), size));
+        network.advance(Formulas.pushPullInterval(
+                members[0].context().settings.timings().pushPullInterval(), size));
     }
 
     private Memberlist create(int member) {
