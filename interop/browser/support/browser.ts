@@ -2,7 +2,8 @@ import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import type { LaunchOptions } from '@playwright/test';
 
-const NAMES = ['chromium', 'chromium-browser', 'google-chrome'];
+/** In order of preference. The headless shell needs two thirds of the CPU time of the full browser. */
+const NAMES = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome'];
 
 function isExecutable(path: string): boolean {
     try {
@@ -13,11 +14,11 @@ function isExecutable(path: string): boolean {
     }
 }
 
-/** Returns the path in PRAETOR_CHROMIUM, or the first Chromium on the PATH. Never downloads a browser. */
+/** Returns the path in PRAETOR_CHROMIUM, or a Chromium on the PATH. Never downloads a browser. */
 function chromium(): string {
     const named = process.env.PRAETOR_CHROMIUM;
     const folders = (process.env.PATH ?? '').split(delimiter);
-    const found = named ?? folders.flatMap((folder) => NAMES.map((name) => join(folder, name))).find(isExecutable);
+    const found = named ?? NAMES.flatMap((name) => folders.map((folder) => join(folder, name))).find(isExecutable);
     if (found === undefined) {
         throw new Error('Chromium not found. Install it or set PRAETOR_CHROMIUM.');
     }

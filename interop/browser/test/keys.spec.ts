@@ -123,7 +123,7 @@ test('invalid JSON is saved only on explicit request', async ({ page, agent }) =
 test('an import explains an invalid file and masks secrets in its preview', async ({ page, agent }) => {
     await agent.put('/v1/kv/imported/password', 'hunter2');
     await page.goto(`${agent.url}/ui/dc1/kv/imported/`);
-    await page.getByRole('button', { name: 'Folder' }).click();
+    await page.getByRole('button', { name: 'Folder', exact: true }).click();
     await page.getByRole('menuitem', { name: 'Import' }).click();
     await page.getByRole('checkbox', { name: 'Add the prefix' }).check();
     const dialog = page.getByRole('dialog');
