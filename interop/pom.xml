@@ -197,7 +197,7 @@
       </build>
     </profile>
     <profile>
-      <!-- The packages on fresh Debian systems. Needs root and debootstrap. -->
+      <!-- The packages on fresh Debian systems. Needs root and mmdebstrap. -->
       <id>packages</id>
       <properties>
         <test.excluded/>
@@ -256,7 +256,9 @@
         <configuration>
           <environmentVariables>
             <!-- Halves the CPU time of a short-lived agent. AgentEnvironment.PRODUCTION overrides it. -->
-            <PRAETOR_JAVA_OPTIONS>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining</PRAETOR_JAVA_OPTIONS>
+            <PRAETOR_JAVA_OPTIONS>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:Tier0InvokeNotifyFreqLog=7</PRAETOR_JAVA_OPTIONS>
+            <!-- Maven has just built Praetor, and scanning the sources would slow down every command by a third. -->
+            <PRAETOR_SKIP_BUILD>1</PRAETOR_SKIP_BUILD>
           </environmentVariables>
         </configuration>
         <!-- The tests run in three groups, by how much CPU time they need and how well they tolerate other load. -->

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the Debian package and the archive with a bundled Java runtime on a fresh Debian system without Java. Runs only
- * in the {@code packages} profile, and is skipped without root or {@code debootstrap}. Each release has its own class,
+ * in the {@code packages} profile, and is skipped without root or {@code mmdebstrap}. Each release has its own class,
  * so that releases can run in parallel.
  */
 @Tag("slow")
@@ -31,7 +31,7 @@ abstract class DebianContract {
     void packageAndArchiveAreSelfContained(@TempDir Path directory)
             throws IOException, InterruptedException, URISyntaxException {
         Profile.require("packages");
-        HostSystem.require("/usr/sbin/debootstrap");
+        HostSystem.require("/usr/bin/mmdebstrap");
         Path root = HostSystem.debian(directory, release);
 
         Files.copy(HostSystem.builtPackage("_amd64.deb"), root.resolve("package.deb"));

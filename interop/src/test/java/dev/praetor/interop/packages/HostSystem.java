@@ -45,7 +45,7 @@ final class HostSystem {
      */
     static Path debian(Path directory, String release) {
         Path root = directory.resolve("system");
-        download(directory, Stream.of("debootstrap", "--variant=minbase", release, root.toString()));
+        download(directory, Stream.of("mmdebstrap", "--mode=root", "--variant=minbase", release, root.toString()));
         return root;
     }
 
