@@ -222,7 +222,6 @@
     <nullaway.version>0.14.3</nullaway.version>
     <!-- The number of JVMs that run a module's test classes in parallel. Modules whose tests mostly wait use more. -->
     <test.processes>2</test.processes>
-    <test.jit.level>1</test.jit.level>
     <!-- The JUnit tag to leave out. -->
     <test.excluded>slow</test.excluded>
     <!--
@@ -235,7 +234,7 @@
       junit.jupiter.extensions.autodetection.enabled=true
       junit.jupiter.extensions.autodetection.include=dev.praetor.build.*
     </test.junit>
-    <test.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.jit.level}</test.flags>
+    <test.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.flags>
   </properties>
 
   <dependencyManagement>

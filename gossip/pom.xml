@@ -8,10 +8,6 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>praetor-gossip</artifactId>
-  <properties>
-    <!-- The simulations run long enough to benefit from the optimizing compiler. -->
-    <test.jit.level>4</test.jit.level>
-  </properties>
   <dependencies>
     <dependency>
       <groupId>dev.praetor</groupId>

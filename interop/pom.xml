@@ -9,7 +9,7 @@
   </parent>
   <artifactId>praetor-interop</artifactId>
   <properties>
-    <test.processes>4</test.processes>
+    <test.processes>5</test.processes>
     <test.chosen>false</test.chosen>
   </properties>
   <dependencies>

@@ -40,7 +40,8 @@ class BrowserTest {
         Profile.require("browser");
         ExternalProgram.require("npm");
         if (System.getenv("PRAETOR_CHROMIUM") == null) {
-            ExternalProgram.requireOneOf(List.of("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"));
+            ExternalProgram.requireOneOf(
+                    List.of("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"));
         }
         Files.createDirectories(RESULTS);
         Path report = RESULTS.resolve("report.xml");
