@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 public final class Ports {
 
     private static final int FIRST = 20_000;
-    private static final int RANGES = 5;
-    private static final int RANGE_SIZE = 2_500;
+    private static final int RANGES = 6;
+    private static final int RANGE_SIZE = 2_000;
 
     /**
      * Holds the first port of this process's range until the process exits, so that no other process takes the range.
