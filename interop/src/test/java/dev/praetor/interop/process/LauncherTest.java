@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher's JVM options, locale handling and cache creation. */
@@ -68,6 +69,19 @@ final class LauncherTest {
         assertThat(shell("\"$0\" " + arguments, launcher).assertSuccess())
                 .contains("dev.praetor.cli.Main " + arguments)
                 .doesNotContain("+UseCompactObjectHeaders");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-XX:Tier3DelayOn=5, true", "-Xmx2g, true", "-XX:+UseG1GC, false", "-XX:-UseCompressedOops, false"})
+    void usesTheCacheOnlyWithCompatibleOptions(String option, boolean compatible) throws IOException {
+        stubJava("echo \"$@\"");
+        Files.createDirectory(home.resolve("cache"));
+        Files.copy(home.resolve("runtime/release"), home.resolve("cache/jdk"));
+        Files.createFile(home.resolve("cache/command.aot"));
+        String arguments = shell("PRAETOR_JAVA_OPTIONS=" + option + " \"$0\" version", launcher)
+                .assertSuccess();
+        assertThat(arguments).contains(option);
+        assertThat(arguments.contains("-XX:AOTCache=")).as(arguments).isEqualTo(compatible);
     }
 
     @ParameterizedTest
