@@ -2,8 +2,6 @@
 # maintainer-scripts.sh CHECKOUT SCENARIO: installs, upgrades and removes the package on a scratch system. Exits with 1 at the first failed check.
 set -eu
 checkout=$1
-# userdel refuses to remove a user who has processes, and those of other tests may have the same ID.
-mount -t proc proc /proc
 # shellcheck source=interop/src/test/resources/packages/scratch-system.sh
 . "${0%/*}/scratch-system.sh"
 scratch_system

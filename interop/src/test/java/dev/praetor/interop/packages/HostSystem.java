@@ -85,10 +85,13 @@ final class HostSystem {
         }
     }
 
-    /** Runs a script from the test resources in temporary mount, network and PID namespaces. */
+    /**
+     * Runs a script from the test resources in temporary mount, network and PID namespaces. It gets its own
+     * {@code /proc}, so that tools such as {@code userdel} do not see the processes of other tests.
+     */
     static String runInNamespaces(String script, Path directory, Path... arguments) throws URISyntaxException {
-        Stream<String> command =
-                Stream.of("unshare", "-mnpf", "sh", script(script).toString());
+        Stream<String> command = Stream.of(
+                "unshare", "-mnpf", "--mount-proc", "sh", script(script).toString());
         return runToExit(directory, Stream.concat(command, Stream.of(arguments).map(Path::toString)))
                 .assertSuccess();
     }
