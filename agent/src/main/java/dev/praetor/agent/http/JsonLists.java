@@ -7,7 +7,9 @@ import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.JsonWriter;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -22,16 +24,15 @@ public final class JsonLists {
 
     /** Encodes a list as JSON after applying {@code change} to each value, treating {@code null} as empty. */
     public static <T> byte[] encode(@Nullable List<T> values, Codec<T> codec, UnaryOperator<T> change) {
-        int count = values == null ? 0 : values.size();
-        JsonWriter out = new JsonWriter(64 + count * 256);
-        out.beginArray();
-        if (values != null) {
-            for (T value : values) {
-                out.value(change.apply(value), codec);
+        return JsonWriter.encode(out -> {
+            out.beginArray();
+            if (values != null) {
+                for (T value : values) {
+                    out.value(change.apply(value), codec);
+                }
             }
-        }
-        out.endArray();
-        return out.toByteArray();
+            out.endArray();
+        });
     }
 
     public static HealthCheck withTags(HealthCheck check) {
@@ -49,12 +50,11 @@ public final class JsonLists {
 
     /** Replaces the null lists of an instance with empty ones. */
     public static CheckServiceNode withEmptyDefaults(CheckServiceNode instance) {
-        List<HealthCheck> checks = instance.checks();
-        return new CheckServiceNode(
-                instance.node(),
-                withTags(instance.service()),
-                checks == null
-                        ? List.of()
-                        : checks.stream().map(JsonLists::withTags).toList());
+        List<HealthCheck> checks = Objects.requireNonNullElse(instance.checks(), List.of());
+        List<HealthCheck> completed = new ArrayList<>(checks.size());
+        for (HealthCheck check : checks) {
+            completed.add(withTags(check));
+        }
+        return new CheckServiceNode(instance.node(), withTags(instance.service()), completed);
     }
 }

@@ -5,92 +5,71 @@ import java.nio.charset.StandardCharsets;
 /** Indents compact JSON as Go's {@code json.Indent} does: empty objects and lists stay closed, a space after colons. */
 final class JsonIndent extends GrowingBuffer {
 
-    private final byte[] indentation;
-    private int depth;
+    private final String indentation;
 
-    private JsonIndent(byte[] indentation, byte[] buffer) {
+    /** A line break and the indentation of the deepest level so far. */
+    private byte[] lineStart = {};
+
+    private JsonIndent(String indentation, byte[] buffer) {
         super(buffer, true);
         this.indentation = indentation;
     }
 
+    /** @param indentation ASCII */
     static byte[] indent(byte[] json, String indentation) {
-        JsonIndent out = new JsonIndent(indentation.getBytes(StandardCharsets.UTF_8), SpareBuffer.take());
+        JsonIndent out = new JsonIndent(indentation, SpareBuffer.take());
         out.run(json);
         return out.finish();
     }
 
+    /** Copies the input one piece at a time, from one inserted space or line break to the next. */
     private void run(byte[] json) {
-        boolean opened = false;
-        for (int at = 0; at < json.length; at++) {
-            byte next = json[at];
-            if (opened && next != '}' && next != ']') {
-                depth++;
-                newLine();
-            }
-            boolean closesEmpty = opened;
-            opened = false;
-            switch (next) {
-                case '"' -> {
-                    int end = endOfString(json, at);
-                    append(json, at, end);
-                    at = end - 1;
-                }
-                case '{', '[' -> {
-                    opened = true;
-                    append(next);
-                }
-                case ',' -> {
-                    append(next);
-                    newLine();
-                }
+        int depth = 0;
+        int copied = 0;
+        int at = 0;
+        while (at < json.length) {
+            switch (json[at++]) {
+                case '"' -> at = endOfString(json, at);
                 case ':' -> {
-                    append(next);
-                    append((byte) ' ');
+                    // The piece is one byte longer, and the space replaces that byte.
+                    append(json, copied, at + 1);
+                    buffer[length - 1] = ' ';
+                    copied = at;
                 }
-                case '}', ']' -> {
-                    if (!closesEmpty) {
-                        depth--;
-                        newLine();
+                case ',' -> copied = breakLine(json, copied, at, depth);
+                case '{', '[' -> {
+                    if (json[at] == '}' || json[at] == ']') {
+                        at++;
+                    } else {
+                        copied = breakLine(json, copied, at, ++depth);
                     }
-                    append(next);
                 }
-                default -> {
-                    int end = endOfLiteral(json, at);
-                    append(json, at, end);
-                    at = end - 1;
-                }
+                case '}', ']' -> copied = breakLine(json, copied, at - 1, --depth);
+                default -> {}
             }
         }
+        append(json, copied, json.length);
     }
 
+    /** Returns the position after the closing quote, given the position after the opening one. */
     private static int endOfString(byte[] json, int start) {
-        int at = start + 1;
-        while (json[at] != '"') {
-            at += json[at] == '\\' ? 2 : 1;
-        }
-        return at + 1;
-    }
-
-    private static int endOfLiteral(byte[] json, int start) {
-        int at = start + 1;
-        while (at < json.length && json[at] != ',' && json[at] != '}' && json[at] != ']') {
-            at++;
+        int at = start;
+        for (byte next = json[at++]; next != '"'; next = json[at++]) {
+            if (next == '\\') {
+                at++;
+            }
         }
         return at;
     }
 
-    private void newLine() {
-        ensure(1 + depth * indentation.length);
-        buffer[length++] = '\n';
-        for (int level = 0; level < depth; level++) {
-            for (byte next : indentation) {
-                buffer[length++] = next;
-            }
+    /** Copies a piece of the input, starts a new line, and returns the end of the piece. */
+    private int breakLine(byte[] json, int start, int end, int depth) {
+        append(json, start, end);
+        int size = 1 + depth * indentation.length();
+        if (size > lineStart.length) {
+            lineStart = ("\n" + indentation.repeat(2 * depth + 4)).getBytes(StandardCharsets.US_ASCII);
         }
-    }
-
-    private void append(byte next) {
-        ensure(1);
-        buffer[length++] = next;
+        append(lineStart, 0, size);
+        return end;
     }
 }

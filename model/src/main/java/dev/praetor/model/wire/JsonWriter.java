@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +55,13 @@ public final class JsonWriter extends ValueWriter {
     public static <T> byte[] encode(T value, Codec<T> codec) {
         JsonWriter out = new JsonWriter(SpareBuffer.take());
         codec.writeJson(value, out);
+        return out.finish();
+    }
+
+    /** The compact JSON that an action writes. The action must not keep the writer. */
+    public static byte[] encode(Consumer<JsonWriter> action) {
+        JsonWriter out = new JsonWriter(SpareBuffer.take());
+        action.accept(out);
         return out.finish();
     }
 

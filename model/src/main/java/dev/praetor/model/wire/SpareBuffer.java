@@ -22,7 +22,7 @@ final class SpareBuffer {
         if (spare == null) {
             return new byte[INITIAL_BYTES];
         }
-        SPARE.remove();
+        SPARE.set(null);
         return spare;
     }
 

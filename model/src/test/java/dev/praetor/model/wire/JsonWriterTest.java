@@ -109,6 +109,27 @@ class JsonWriterTest {
     }
 
     @Test
+    void indentsDeepNestingAndLeavesScalarsAlone() {
+        StringBuilder expected = new StringBuilder();
+        for (int depth = 0; depth < 40; depth++) {
+            expected.append(" ".repeat(depth)).append("[\n");
+        }
+        expected.append(" ".repeat(40)).append("\"\\\\\"");
+        for (int depth = 39; depth >= 0; depth--) {
+            expected.append('\n').append(" ".repeat(depth)).append(']');
+        }
+
+        assertThat(indent("[".repeat(40) + "\"\\\\\"" + "]".repeat(40))).isEqualTo(expected.toString());
+        for (String scalar : List.of("", "null", "-1.5e3", "\"a:b\"", "[]", "{}")) {
+            assertThat(indent(scalar)).isEqualTo(scalar);
+        }
+    }
+
+    private static String indent(String json) {
+        return new String(JsonWriter.indent(json.getBytes(StandardCharsets.UTF_8), " "), StandardCharsets.UTF_8);
+    }
+
+    @Test
     void indentsAsGo() {
         byte[] json = "{\"a\":[],\"b\":{},\"c\":[1,{\"d\":\"x:,{[\\\"\"}]}".getBytes(StandardCharsets.UTF_8);
         assertThat(new String(JsonWriter.indent(json, "  "), StandardCharsets.UTF_8))
