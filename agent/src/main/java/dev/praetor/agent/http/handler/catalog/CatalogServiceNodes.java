@@ -18,7 +18,6 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
 import dev.praetor.protocol.CatalogMethods;
-import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.RpcResponse;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +38,8 @@ final class CatalogServiceNodes implements Handler {
     }
 
     private enum EncodingKey {
-        SERVICE_NODES
+        SERVICE_NODES,
+        IMPORTED_SERVICE_NODES
     }
 
     @Override
@@ -75,8 +75,8 @@ final class CatalogServiceNodes implements Handler {
     private static Response response(RpcResponse<IndexedServiceNodes> response, String peer, QueryOptions options) {
         List<ServiceNode> nodes = PeerRows.filter(response.value().serviceNodes(), peer, ServiceNode::peerName);
         return Response.json(
-                        peer.isEmpty() ? response.encodings() : Encodings.NONE,
-                        EncodingKey.SERVICE_NODES,
+                        response.encodings(),
+                        peer.isEmpty() ? EncodingKey.SERVICE_NODES : EncodingKey.IMPORTED_SERVICE_NODES,
                         () -> JsonLists.encode(
                                 nodes, ServiceNodeCodec.INSTANCE, CatalogServiceNodes::withEmptyDefaults))
                 .with(QueryMetaHeaders.headers(response.value().meta(), options));

@@ -27,7 +27,6 @@ import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
-import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.RpcResponse;
 import java.util.List;
@@ -35,8 +34,7 @@ import java.util.Set;
 
 /**
  * {@code GET /v1/health/service/<name>}, {@code /v1/health/connect/<name>} and {@code /v1/health/ingress/<name>}: a
- * service's instances, mesh endpoints or ingress gateways , with their nodes and checks; rows 81
- * to 83.
+ * service's instances, mesh endpoints or ingress gateways, with their nodes and checks; rows 81 to 83.
  */
 final class HealthService implements Handler {
     private final Api api;
@@ -65,7 +63,8 @@ final class HealthService implements Handler {
     private record CacheVariant(Kind kind, String service, boolean streaming) {}
 
     private enum EncodingKey {
-        INSTANCES
+        INSTANCES,
+        IMPORTED_INSTANCES
     }
 
     @Override
@@ -154,8 +153,8 @@ final class HealthService implements Handler {
                 instance -> instance.node() == null ? "" : instance.node().peerName());
         QueryMeta meta = response.value().meta();
         return Response.json(
-                        peer.isEmpty() ? response.encodings() : Encodings.NONE,
-                        EncodingKey.INSTANCES,
+                        response.encodings(),
+                        peer.isEmpty() ? EncodingKey.INSTANCES : EncodingKey.IMPORTED_INSTANCES,
                         () -> JsonLists.encode(nodes, CheckServiceNodeCodec.INSTANCE, JsonLists::withEmptyDefaults))
                 .with(
                         meta.backend() == StreamedHealth.STREAMING
