@@ -175,8 +175,7 @@ public final class Commands {
                 new Command(PeeringStateModule.TERMINATE, new PeeringId("id")),
                 new Command(PeeringStateModule.TRUST_BUNDLE, TrustBundleWriteCodec.ZERO),
                 new Command(PeeringStateModule.SECRETS, SecretsWriteCodec.ZERO),
-                new Command(
-                        PeeringStateModule.SYNC, new PeeringSync(PeeringSync.LIST, "id", null, List.of("web"), null)),
+                new Command(PeeringStateModule.SYNC, PeeringSync.ofList("id", List.of("web"))),
                 new Command(CaStateModule.CONNECT_CA_LEAF, CALeafRequest.INCREMENT_INDEX),
                 new Command(
                         MessageType.FEDERATION_STATE,

@@ -1,6 +1,5 @@
 package dev.praetor.grpc.peering;
 
-import dev.praetor.grpc.proto.MessageType;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.chain.CompiledDiscoveryChain;
 import dev.praetor.model.connect.CARoot;
@@ -31,7 +30,7 @@ final class ExportCatalog {
     private static final byte[] NO_INSTANCES = {};
 
     private final String datacenter;
-    private final Map<String, byte[]> services = new HashMap<>();
+    private final Map<String, EncodedService> services = new HashMap<>();
 
     /** The lowercase names of the services besides the exported ones whose instances affect an offer. */
     private final Set<String> infrastructure = new HashSet<>(Set.of("consul"));
@@ -59,14 +58,16 @@ final class ExportCatalog {
         for (String name : names) {
             if (!Names.lower(name).endsWith(ImportedService.PROXY_SUFFIX)) {
                 CompiledDiscoveryChain chain = chains.get(name);
-                resources.put(name, services.computeIfAbsent(Names.lower(name), key -> encode(state, key)));
+                resources.put(
+                        name,
+                        services.computeIfAbsent(Names.lower(name), key -> encode(state, key, EncodedService.EMPTY))
+                                .resource());
                 resources.put(
                         name + ImportedService.PROXY_SUFFIX,
                         chain == null
                                 ? NO_INSTANCES
-                                : encode(
-                                        StreamProto.INSTANCES,
-                                        ExportedInstances.ofChain(chain, gateways, peer, trustDomain)));
+                                : StreamProto.INSTANCES.encode(new StreamProto.Instances(
+                                        ExportedInstances.ofChain(chain, gateways, peer, trustDomain))));
             }
         }
         return new Offer(List.copyOf(names), resources);
@@ -74,7 +75,9 @@ final class ExportCatalog {
 
     /** Encodes a changed service again, and returns it unless no peer imports it. */
     byte @Nullable [] refresh(StateSnapshot state, String lowercaseName) {
-        return services.computeIfPresent(lowercaseName, (name, _) -> encode(state, name));
+        EncodedService service =
+                services.computeIfPresent(lowercaseName, (name, earlier) -> encode(state, name, earlier));
+        return service == null ? null : service.resource();
     }
 
     /** Forgets the services that are no longer exported. */
@@ -117,14 +120,7 @@ final class ExportCatalog {
         return gateways;
     }
 
-    private static byte[] encode(StateSnapshot state, String name) {
-        return encode(
-                StreamProto.PLAIN_INSTANCES,
-                ExportedInstances.ofService(
-                        new ListCheckServiceNodes(name, false).run(state).value()));
-    }
-
-    private static byte[] encode(MessageType<StreamProto.Instances> type, List<CheckServiceNode> instances) {
-        return instances.isEmpty() ? NO_INSTANCES : type.encode(new StreamProto.Instances(instances));
+    private static EncodedService encode(StateSnapshot state, String name, EncodedService earlier) {
+        return earlier.with(new ListCheckServiceNodes(name, false).run(state).value());
     }
 }

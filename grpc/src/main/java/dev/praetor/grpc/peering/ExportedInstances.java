@@ -117,11 +117,11 @@ final class ExportedInstances {
         return new CheckServiceNode(node, service, overallCheck(source, service));
     }
 
-    /** Returns one check with the worst status of an instance, or none if the instance has none. */
-    private static List<HealthCheck> overallCheck(CheckServiceNode source, NodeService service) {
-        List<HealthCheck> checks = Objects.requireNonNullElse(source.checks(), List.of());
+    /** Returns the worst status of an instance's checks, or an empty string if it has none. */
+    static String worstStatus(CheckServiceNode instance) {
+        List<HealthCheck> checks = Objects.requireNonNullElse(instance.checks(), List.of());
         if (checks.isEmpty()) {
-            return List.of();
+            return "";
         }
         int worst = WORST_FIRST.size() - 1;
         for (HealthCheck check : checks) {
@@ -129,11 +129,20 @@ final class ExportedInstances {
             // An unknown status counts as a warning: not critical, but not passing either.
             worst = Math.min(worst, rank < 0 ? 1 : rank);
         }
+        return WORST_FIRST.get(worst);
+    }
+
+    /** Returns one check with the worst status of an instance, or none if the instance has none. */
+    private static List<HealthCheck> overallCheck(CheckServiceNode source, NodeService service) {
+        String status = worstStatus(source);
+        if (status.isEmpty()) {
+            return List.of();
+        }
         return List.of(new HealthCheckBuilder()
                 .node(Objects.requireNonNull(source.node()).node())
                 .checkId(service.id() + ":overall-check")
                 .name("overall-check")
-                .status(WORST_FIRST.get(worst))
+                .status(status)
                 .serviceId(service.id())
                 .serviceName(service.service())
                 .build());

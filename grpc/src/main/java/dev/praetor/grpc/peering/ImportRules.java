@@ -1,13 +1,14 @@
 package dev.praetor.grpc.peering;
 
+import dev.praetor.base.Bytes;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.pki.PkiException;
 import dev.praetor.grpc.catalog.CatalogProto;
+import dev.praetor.grpc.peering.ReceivedService.Instance;
 import dev.praetor.grpc.proto.BadMessageException;
 import dev.praetor.grpc.proto.MessageReader;
 import dev.praetor.model.catalog.CheckServiceNode;
-import dev.praetor.model.catalog.CheckServiceNodeCodec;
 import dev.praetor.model.catalog.ConnectProxyConfigBuilder;
 import dev.praetor.model.catalog.ConnectProxyConfigCodec;
 import dev.praetor.model.catalog.HealthCheck;
@@ -23,7 +24,6 @@ import dev.praetor.model.catalog.ServiceConnectCodec;
 import dev.praetor.model.catalog.Weights;
 import dev.praetor.model.peering.ImportedService;
 import dev.praetor.model.peering.TrustBundle;
-import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.server.endpoint.Uuids;
 import dev.praetor.server.peering.PeeringTokens;
 import dev.praetor.state.catalog.ImportedCatalog;
@@ -52,18 +52,22 @@ final class ImportRules {
     private static final int MAX_ROOTS = 256;
     private static final int MAX_SETTINGS_BYTES = 256 * 1024;
 
-    /** The heap that an element of a list or map takes besides its characters. */
+    /** The heap that an element of a list or map takes besides its characters, like the next two constants. */
     private static final int ELEMENT_BYTES = 64;
+
+    private static final int INSTANCE_BYTES = 512;
+    private static final int CHECK_BYTES = 256;
 
     private static final Pattern TRUST_DOMAIN = Pattern.compile("[A-Za-z0-9._-]{1,255}");
 
-    /** A valid service, and its {@link #size(ImportedService)}. */
-    record SizedService(ImportedService service, long bytes) {}
-
     private ImportRules() {}
 
-    /** Decodes a service one instance at a time, so that an oversized one is rejected before it fills the heap. */
-    static SizedService service(String name, byte[] resource) {
+    /**
+     * Decodes a service one instance at a time, so that an oversized one is rejected before it fills the heap.
+     *
+     * @param earlier an earlier version of the service, whose instances need no decoding
+     */
+    static ReceivedService service(String name, byte[] resource, @Nullable ReceivedService earlier) {
         require(
                 !name.isEmpty() && name.length() <= MAX_NAME_LENGTH,
                 "a service name must have 1 to " + MAX_NAME_LENGTH + " characters");
@@ -72,25 +76,48 @@ final class ImportRules {
                 name.endsWith(ImportedService.PROXY_SUFFIX)
                         || !Names.lower(name).endsWith(ImportedService.PROXY_SUFFIX),
                 "the suffix " + ImportedService.PROXY_SUFFIX + " must be lowercase");
-        SortedSet<CheckServiceNode> instances = new TreeSet<>(ImportedCatalog.BY_NODE_AND_ID);
+        Map<Bytes, Instance> known = earlier == null ? Map.of() : earlier.byEncoding();
+        List<Instance> instances = new ArrayList<>();
         long size = 0;
         MessageReader in = new MessageReader(resource);
         for (int field = in.next(); field != 0; field = in.next()) {
             if (field == 1) {
-                byte[] encoded = in.bytes();
-                require(
-                        encoded.length <= MAX_INSTANCE_BYTES,
-                        "an instance exceeds the limit of " + MAX_INSTANCE_BYTES + " bytes");
-                CheckServiceNode instance = instance(name, CatalogProto.CHECK_SERVICE_NODE.decode(encoded));
+                Bytes encoded = Bytes.wrap(in.bytes());
+                Instance instance = known.get(encoded);
+                if (instance == null) {
+                    instance = decode(name, encoded);
+                }
                 // A duplicate is dropped, but counts toward the limits.
-                size += size(instance);
+                size += instance.bytes();
                 require(
                         size <= MAX_SERVICE_BYTES,
                         "the instances exceed the limit of " + MAX_SERVICE_BYTES + " bytes per service");
                 instances.add(instance);
             }
         }
-        return new SizedService(new ImportedService("", name, List.copyOf(instances), 0), size);
+        return new ReceivedService(name, sortedAndDistinct(instances), size);
+    }
+
+    /** Keeps the first of several instances with the same node and ID. */
+    private static List<Instance> sortedAndDistinct(List<Instance> instances) {
+        boolean ascending = true;
+        for (int position = 1; ascending && position < instances.size(); position++) {
+            ascending = Instance.compare(instances.get(position - 1), instances.get(position)) < 0;
+        }
+        if (ascending) {
+            return instances;
+        }
+        SortedSet<Instance> sorted = new TreeSet<>(Instance::compare);
+        sorted.addAll(instances);
+        return List.copyOf(sorted);
+    }
+
+    private static Instance decode(String name, Bytes encoded) {
+        require(
+                encoded.length() <= MAX_INSTANCE_BYTES,
+                "an instance exceeds the limit of " + MAX_INSTANCE_BYTES + " bytes");
+        CheckServiceNode instance = instance(name, CatalogProto.CHECK_SERVICE_NODE.decode(encoded.array()));
+        return new Instance(encoded, instance, size(instance, encoded.length()));
     }
 
     private static CheckServiceNode instance(String name, CheckServiceNode received) {
@@ -99,9 +126,9 @@ final class ImportRules {
         if (node == null || node.node().isEmpty() || service == null) {
             throw new BadMessageException("an instance needs a node and a service");
         }
-        require(
-                Names.same(service.service(), name),
-                "an instance belongs to the service " + GoQuote.quote(service.service()));
+        if (!Names.same(service.service(), name)) {
+            throw new BadMessageException("an instance belongs to the service " + GoQuote.quote(service.service()));
+        }
         boolean proxy = name.endsWith(ImportedService.PROXY_SUFFIX);
         require(
                 proxy
@@ -111,7 +138,9 @@ final class ImportRules {
                         : service.kind().isEmpty(),
                 "an instance has the wrong kind or destination");
         String problem = MetaLimits.problem(service.meta(), false);
-        require(problem == null, "invalid service metadata: " + problem);
+        if (problem != null) {
+            throw new BadMessageException("invalid service metadata: " + problem);
+        }
         Weights weights = service.weights();
         NodeService kept = NodeServiceBuilder.from(service)
                 .id(service.id().isEmpty() ? service.service() : service.id())
@@ -163,27 +192,37 @@ final class ImportRules {
 
     /** Estimates the heap that an imported service takes on every server. */
     static long size(ImportedService service) {
-        return service.all().stream().mapToLong(ImportRules::size).sum();
+        return service.all().stream()
+                .mapToLong(instance -> size(instance, CatalogProto.CHECK_SERVICE_NODE.encode(instance).length))
+                .sum();
     }
 
-    private static long size(CheckServiceNode instance) {
+    /** The encoded length covers every string, at two bytes per character. Each check has copies of some strings. */
+    private static long size(CheckServiceNode instance, int encodedBytes) {
         Node node = ImportedCatalog.node(instance);
         NodeService service = ImportedCatalog.service(instance);
         PeeringServiceMeta peerMeta =
                 Objects.requireNonNullElse(service.connect().peerMeta(), PeeringServiceMetaCodec.ZERO);
-        long elements =
-                count(service.tags()) * (1 + ImportedCatalog.checks(instance).size())
-                        + count(peerMeta.sni())
-                        + count(peerMeta.spiffeId())
-                        + 2
-                                * (count(node.meta())
-                                        + count(node.taggedAddresses())
-                                        + count(service.meta())
-                                        + count(service.taggedAddresses()));
-        return MsgpackWriter.sizeOf(instance, CheckServiceNodeCodec.INSTANCE) + elements * ELEMENT_BYTES;
+        long checks = ImportedCatalog.checks(instance).size();
+        long copied = (long) node.node().length()
+                + service.id().length()
+                + service.service().length();
+        for (String tag : Objects.requireNonNullElse(service.tags(), List.<String>of())) {
+            copied += tag.length();
+        }
+        long elements = count(service.tags()) * (1 + checks)
+                + count(service.ports())
+                + count(peerMeta.sni())
+                + count(peerMeta.spiffeId())
+                + 2
+                        * (count(node.meta())
+                                + count(node.taggedAddresses())
+                                + count(service.meta())
+                                + count(service.taggedAddresses()));
+        return INSTANCE_BYTES + checks * CHECK_BYTES + 2 * (encodedBytes + checks * copied) + elements * ELEMENT_BYTES;
     }
 
-    private static long count(@Nullable List<String> list) {
+    private static long count(@Nullable List<?> list) {
         return list == null ? 0 : list.size();
     }
 

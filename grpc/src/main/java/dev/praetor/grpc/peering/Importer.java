@@ -1,6 +1,8 @@
 package dev.praetor.grpc.peering;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.grpc.proto.BadMessageException;
+import dev.praetor.model.peering.ImportedChanges;
 import dev.praetor.model.peering.ImportedService;
 import dev.praetor.model.peering.Peering;
 import dev.praetor.model.peering.PeeringBuilder;
@@ -30,6 +32,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Turns one stream's resources into log commands, and enforces the peer's memory limit. It skips a resource that
  * changes nothing, so a reconnection writes only the differences. Confined to the leader's executor.
+ *
+ * <p>A peer sends all instances of a service whenever one changes. The importer remembers the services that change, and
+ * decodes and writes only their changed instances. The caller must therefore propose every command, in order, and drop
+ * the importer if one fails.
  */
 final class Importer {
 
@@ -38,6 +44,7 @@ final class Importer {
 
     private final Peering peering;
     private final Map<String, Long> sizes = new HashMap<>();
+    private final RecentServices recent = new RecentServices(MAX_PEER_BYTES / 8);
     private long totalBytes;
 
     /** The lowercase names of the latest list; null before the first. */
@@ -66,7 +73,7 @@ final class Importer {
     Command command(StreamProto.Update update, StateSnapshot state, boolean settled) {
         byte[] resource = update.resource().value();
         return switch (update.resourceUrl()) {
-            case StreamProto.SERVICE_URL -> service(ImportRules.service(update.resourceId(), resource), state, settled);
+            case StreamProto.SERVICE_URL -> service(update.resourceId(), resource, state, settled);
             case StreamProto.LIST_URL -> list(ImportRules.names(resource), state, settled);
             case StreamProto.BUNDLE_URL ->
                 bundle(
@@ -77,12 +84,40 @@ final class Importer {
         };
     }
 
-    private @Nullable Command service(ImportRules.SizedService received, StateSnapshot state, boolean settled) {
-        ImportedService service = received.service();
-        String key = Names.lower(service.name());
-        if (service.all().isEmpty() && !sizes.containsKey(key)) {
+    private @Nullable Command service(String name, byte[] resource, StateSnapshot state, boolean settled) {
+        String key = Names.lower(name);
+        ReceivedService earlier = recent.get(key);
+        ReceivedService received = ImportRules.service(name, resource, earlier);
+        boolean exists = sizes.containsKey(key);
+        if (received.instances().isEmpty() && !exists) {
             return null;
         }
+        admit(key, received.bytes());
+        // Mesh endpoints are few, and need a virtual IP when they are written.
+        if (exists && !received.instances().isEmpty() && !key.endsWith(ImportedService.PROXY_SUFFIX)) {
+            recent.put(key, received);
+        }
+        if (earlier != null) {
+            ImportedChanges changes = received.since(earlier);
+            if (changes.count() == 0) {
+                return null;
+            }
+            if (changes.count() < received.instances().size()) {
+                return sync(PeeringSync.ofChanges(peering.id(), changes));
+            }
+        }
+        ImportedService service = received.toImported();
+        return settled && ImportStore.isCurrent(state, peering.name(), service)
+                ? null
+                : sync(PeeringSync.ofService(peering.id(), service));
+    }
+
+    private static Command sync(PeeringSync command) {
+        return new Command(PeeringStateModule.SYNC, command);
+    }
+
+    /** Checks the export list and the peer's limits, and records the service's new size. */
+    private void admit(String key, long size) {
         // With a wildcard, Consul sends the mesh endpoints of discovery chains that it does not list.
         ImportRules.require(
                 listed == null || listed.contains(key) || key.endsWith(ImportedService.PROXY_SUFFIX),
@@ -91,17 +126,12 @@ final class Importer {
         ImportRules.require(
                 sizes.size() < 2 * ImportRules.MAX_SERVICES || sizes.containsKey(key),
                 "a peer may export at most " + ImportRules.MAX_SERVICES + " services");
-        long size = received.bytes();
         long growth = size - sizes.getOrDefault(key, 0L);
-        ImportRules.require(
-                growth <= 0 || totalBytes + growth <= MAX_PEER_BYTES,
-                "the imported services exceed the limit of " + MAX_PEER_BYTES + " bytes per peer");
+        if (growth > 0 && totalBytes + growth > MAX_PEER_BYTES) {
+            throw new BadMessageException(
+                    "the imported services exceed the limit of " + MAX_PEER_BYTES + " bytes per peer");
+        }
         resize(key, size);
-        return settled && ImportStore.isCurrent(state, peering.name(), service)
-                ? null
-                : new Command(
-                        PeeringStateModule.SYNC,
-                        new PeeringSync(PeeringSync.SERVICE, peering.id(), service, null, null));
     }
 
     private @Nullable Command list(List<String> received, StateSnapshot state, boolean settled) {
@@ -117,8 +147,7 @@ final class Importer {
                                 || ImportStore.unlisted(state, peering.name(), received)
                                         .isEmpty())
                 ? null
-                : new Command(
-                        PeeringStateModule.SYNC, new PeeringSync(PeeringSync.LIST, peering.id(), null, received, null));
+                : sync(PeeringSync.ofList(peering.id(), received));
     }
 
     private @Nullable Command bundle(TrustBundle bundle, StateSnapshot state, boolean settled) {
@@ -164,5 +193,8 @@ final class Importer {
     private void resize(String key, long size) {
         Long before = size == 0 ? sizes.remove(key) : sizes.put(key, size);
         totalBytes += size - (before == null ? 0 : before);
+        if (size == 0) {
+            recent.remove(key);
+        }
     }
 }

@@ -123,9 +123,14 @@ final class Outbox {
         topics.values().forEach(topic -> topic.subscribed = false);
     }
 
+    /** Returns whether a batch is due. */
+    boolean hasNext() {
+        return urgent || hasUnsentResources();
+    }
+
     /** Removes and returns the next batch of framed messages, which is empty if there is nothing to send. */
     byte[] next() {
-        if (!urgent && !hasUnsentResources()) {
+        if (!hasNext()) {
             return new byte[0];
         }
         urgent = false;

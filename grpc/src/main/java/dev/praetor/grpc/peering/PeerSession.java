@@ -16,7 +16,9 @@ import dev.praetor.state.peering.PeeringStateModule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,10 +51,13 @@ final class PeerSession {
     private final StreamActivity activity;
     private final Consumer<PeerSession> onEnd;
     private final Outbox outbox = new Outbox();
-    private final Importer importer;
+    private final SendSlot slot;
+
+    /** Null until the session has subscribed. */
+    private @Nullable Importer importer;
+
     private int proposals;
     private long proposedBytes;
-    private boolean sending;
     private boolean responded;
     private boolean frequentHeartbeats;
     private Instant lastHeartbeat;
@@ -73,11 +78,18 @@ final class PeerSession {
         this.inbox = inbox;
         this.activity = activity;
         this.onEnd = onEnd;
-        this.importer = new Importer(peering, leader.state());
+        this.slot = new SendSlot(() -> leader.executor().execute(this::flush));
         this.lastHeartbeat = leader.now();
     }
 
+    /** Resources are compared with the state, so the session waits for the writes of the peering's earlier streams. */
     void start() {
+        activity.afterProposals(this::subscribe);
+        leader.after(HEARTBEAT_INTERVAL, this::tick);
+    }
+
+    private void subscribe() {
+        importer = new Importer(peering, leader.state());
         SUBSCRIPTIONS.forEach(url -> outbox.add(Envelope.of(new Ack(peering.peerId(), "", url, null))));
         if (peering.dials()) {
             outbox.add(Envelope.of(new Ack(peering.peerId(), "", StreamProto.ADDRESSES_URL, null)));
@@ -85,7 +97,6 @@ final class PeerSession {
         // This raises the inbox's limit, so it must precede the subscriptions.
         inbox.onNews(() -> leader.executor().execute(this::receive));
         flush();
-        leader.after(HEARTBEAT_INTERVAL, this::tick);
     }
 
     /** Returns the peering as it was when the stream started. */
@@ -223,9 +234,10 @@ final class PeerSession {
     }
 
     private void store(StreamProto.Update update) {
+        Importer resources = Objects.requireNonNull(importer);
         Command command;
         try {
-            command = importer.command(update, leader.state(), proposals == 0);
+            command = resources.command(update, leader.state(), proposals == 0);
         } catch (BadMessageException invalid) {
             reject(
                     update,
@@ -236,7 +248,7 @@ final class PeerSession {
             return;
         }
         if (update.resourceUrl().equals(StreamProto.LIST_URL)) {
-            activity.imported = importer.names();
+            activity.imported = resources.names();
         }
         Ack ack = new Ack("", update.nonce(), update.resourceUrl(), null);
         Runnable stored = () -> {
@@ -255,6 +267,7 @@ final class PeerSession {
     /** The peer never repeats a resource, so a failed write ends the stream. The next stream sends everything again. */
     private void propose(Command command, long bytes, Runnable applied) {
         proposals++;
+        activity.proposalStarted();
         proposedBytes += bytes;
         leader.propose(command, error -> {
             proposals--;
@@ -265,6 +278,7 @@ final class PeerSession {
                 applied.run();
                 receive();
             }
+            activity.proposalFinished();
         });
     }
 
@@ -298,22 +312,20 @@ final class PeerSession {
 
     /** Sends the next batch unless one is outstanding. */
     void flush() {
-        if (sending || closed || finished) {
-            return;
-        }
-        byte[] batch = outbox.next();
-        if (batch.length > 0) {
-            sending = true;
-            activity.lastSend = leader.now();
-            link.send(
-                    batch,
-                    () -> leader.executor().execute(() -> {
-                        sending = false;
-                        flush();
-                    }));
-        } else if (terminating && proposals == 0) {
-            finished = true;
-            link.finish();
+        while (!closed && !finished && (outbox.hasNext() || (terminating && proposals == 0)) && slot.take()) {
+            if (!outbox.hasNext()) {
+                finished = true;
+                link.finish();
+                return;
+            }
+            byte[] batch = outbox.next();
+            if (batch.length == 0) {
+                // Only oversized resources were due.
+                slot.release();
+            } else {
+                activity.lastSend = leader.now();
+                link.send(batch, slot::release);
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import dev.praetor.model.peering.Peering;
 import dev.praetor.model.peering.PeeringBuilder;
 import dev.praetor.model.peering.StreamStatus;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,32 @@ final class StreamActivity {
     volatile @Nullable Instant lastHeartbeat;
     volatile @Nullable Instant lastReceive;
     volatile @Nullable Instant lastSend;
+
+    /** The unfinished proposals of all streams. Confined to the leader's executor, like the next field. */
+    private int proposals;
+
+    private final List<Runnable> awaitingProposals = new ArrayList<>(0);
+
+    void proposalStarted() {
+        proposals++;
+    }
+
+    void proposalFinished() {
+        if (--proposals == 0 && !awaitingProposals.isEmpty()) {
+            List<Runnable> actions = List.copyOf(awaitingProposals);
+            awaitingProposals.clear();
+            actions.forEach(Runnable::run);
+        }
+    }
+
+    /** Runs an action as soon as no proposal is unfinished. */
+    void afterProposals(Runnable action) {
+        if (proposals == 0) {
+            action.run();
+        } else {
+            awaitingProposals.add(action);
+        }
+    }
 
     /** Returns a stored peering with this activity. */
     Peering describe(Peering peering) {

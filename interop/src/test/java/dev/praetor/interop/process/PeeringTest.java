@@ -84,6 +84,9 @@ final class PeeringTest {
         awaitBody(ours, WEB, "critical");
         awaitBody(theirs, WEB, "critical");
 
+        changeSingleInstances(ours, theirs);
+        changeSingleInstances(theirs, ours);
+
         export(ours, "private");
         awaitBody(theirs, "/v1/health/service/private?peer=other", "private:overall-check");
         assertThat(body(theirs.get(WEB)).strip()).isEqualTo("[]");
@@ -197,6 +200,27 @@ final class PeeringTest {
                         "/v1/peering/establish",
                         "{\"PeerName\": \"other\", \"PeeringToken\": \"" + token.group(1) + "\"}")));
         return token.group(1);
+    }
+
+    /** Adds, changes and removes one instance at a time, next to the critical instance "web". */
+    private static void changeSingleInstances(TestAgent exporter, TestAgent importer) {
+        for (String id : List.of("c", "a", "b")) {
+            register(exporter, "{\"ID\": \"%s\", \"Service\": \"web\", \"Port\": 1}".formatted(id), "critical");
+            awaitBody(importer, WEB, "\"" + id + ":overall-check");
+        }
+        register(exporter, "{\"ID\": \"b\", \"Service\": \"web\", \"Port\": 2}", "critical");
+        awaitInstances(importer, "a:1", "b:2", "c:1", "web:80");
+        body(exporter.put("/v1/catalog/deregister", "{\"Node\": \"n1\", \"ServiceID\": \"a\"}"));
+        awaitInstances(importer, "b:2", "c:1", "web:80");
+    }
+
+    private static void awaitInstances(TestAgent importer, String... idsAndPorts) {
+        Pattern instance = Pattern.compile("(?s)\"Service\": ?\\{\\s*\"ID\": ?\"(\\w+)\".*?\"Port\": ?(\\d+)");
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(
+                                instance.matcher(body(importer.get(WEB))).results())
+                        .map(match -> match.group(1) + ":" + match.group(2))
+                        .containsExactly(idsAndPorts));
     }
 
     private static void register(TestAgent agent, String service, String status) {

@@ -15,10 +15,14 @@ public record PeeringSync(
         String peeringId,
         @Nullable ImportedService service,
         @Nullable List<String> names,
-        @Nullable PeeringCertificate certificate) {
+        @Nullable PeeringCertificate certificate,
+        @Nullable ImportedChanges changes) {
 
     /** Replaces all instances of an imported service. */
     public static final String SERVICE = "service";
+
+    /** Changes some instances of an imported service that is not a proxy. At least one instance remains. */
+    public static final String INSTANCES = "instances";
 
     /** Removes the imported services that are not among the names. */
     public static final String LIST = "list";
@@ -28,4 +32,16 @@ public record PeeringSync(
 
     /** Only loads the records of a restored snapshot, as every peering command does. */
     public static final String ADOPT = "adopt";
+
+    public static PeeringSync ofService(String peeringId, ImportedService service) {
+        return new PeeringSync(SERVICE, peeringId, service, null, null, null);
+    }
+
+    public static PeeringSync ofChanges(String peeringId, ImportedChanges changes) {
+        return new PeeringSync(INSTANCES, peeringId, null, null, null, changes);
+    }
+
+    public static PeeringSync ofList(String peeringId, List<String> names) {
+        return new PeeringSync(LIST, peeringId, null, names, null, null);
+    }
 }

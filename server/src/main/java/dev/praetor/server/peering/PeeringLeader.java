@@ -217,7 +217,7 @@ public final class PeeringLeader implements LeaderTask {
 
     private Reply<Boolean> write(String op, @Nullable PeeringCertificate certificate) {
         return context.proposals()
-                .propose(PeeringStateModule.SYNC, new PeeringSync(op, "", null, null, certificate), "")
+                .propose(PeeringStateModule.SYNC, new PeeringSync(op, "", null, null, certificate, null), "")
                 .map(_ -> true);
     }
 }

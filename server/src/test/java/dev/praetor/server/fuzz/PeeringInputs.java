@@ -3,6 +3,7 @@ package dev.praetor.server.fuzz;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.NodeBuilder;
 import dev.praetor.model.catalog.NodeServiceBuilder;
+import dev.praetor.model.peering.ImportedChanges;
 import dev.praetor.model.peering.ImportedService;
 import dev.praetor.model.peering.PeeringBuilder;
 import dev.praetor.model.peering.PeeringId;
@@ -35,12 +36,17 @@ final class PeeringInputs {
             case "PEERING_SECRETS_WRITE" ->
                 new SecretsWrite(id, SECRET, random.nextInt(4) == 0 ? "" : SECRET, RemoteInfoCodec.ZERO);
             case "PEERING_SYNC" ->
-                new PeeringSync(
-                        random.nextInt(4) == 0 ? PeeringSync.LIST : PeeringSync.SERVICE,
-                        id,
-                        service(random),
-                        List.of(),
-                        null);
+                switch (random.nextInt(5)) {
+                    case 0 -> PeeringSync.ofList(id, List.of());
+                    case 1, 2 ->
+                        PeeringSync.ofChanges(
+                                id,
+                                new ImportedChanges(
+                                        "web",
+                                        service(random).all(),
+                                        service(random).all()));
+                    default -> PeeringSync.ofService(id, service(random));
+                };
             default -> new PeeringId(id);
         };
     }

@@ -47,11 +47,19 @@ public final class ImportedCatalog {
     public static final Interest NAMES = new Interest.Subject(Scope.LOCAL, 'p', "");
 
     /** The order of instances within a service. */
-    public static final Comparator<CheckServiceNode> BY_NODE_AND_ID = Comparator.<CheckServiceNode, String>comparing(
-                    instance -> Names.lower(node(instance).node()))
-            .thenComparing(instance -> Names.lower(service(instance).id()));
+    public static final Comparator<CheckServiceNode> BY_NODE_AND_ID = ImportedCatalog::compare;
 
     private ImportedCatalog() {}
+
+    /** Compares instances by node name and service ID, ignoring case. */
+    public static int compare(CheckServiceNode left, CheckServiceNode right) {
+        int byNode =
+                Names.lower(node(left).node()).compareTo(Names.lower(node(right).node()));
+        return byNode != 0
+                ? byNode
+                : Names.lower(service(left).id())
+                        .compareTo(Names.lower(service(right).id()));
+    }
 
     public static byte[] key(String peer, String service) {
         return new KeyBuilder(Scope.ofPeer(peer)).name(service).build();
@@ -166,9 +174,26 @@ public final class ImportedCatalog {
         if (change.before() == null || change.after() == null) {
             visitor.accept(NAMES);
         }
-        Stream.concat(Stream.ofNullable(change.before()), Stream.ofNullable(change.after()))
-                .flatMap(row -> row.all().stream())
-                .forEach(instance -> visitor.accept(
-                        new Interest.Node(scope, Names.lower(node(instance).node()))));
+        List<CheckServiceNode> before = instancesOf(change.before());
+        List<CheckServiceNode> after = instancesOf(change.after());
+        nodeInterests(scope, before, after, visitor);
+        nodeInterests(scope, after, before, visitor);
+    }
+
+    private static List<CheckServiceNode> instancesOf(@Nullable ImportedService row) {
+        return row == null ? List.of() : row.all();
+    }
+
+    /** Visits the nodes of the instances, except those that the other version has at the same position. */
+    @SuppressWarnings("ReferenceEquality") // Visiting an equal instance is harmless.
+    private static void nodeInterests(
+            Scope scope, List<CheckServiceNode> instances, List<CheckServiceNode> other, Consumer<Interest> visitor) {
+        for (int position = 0; position < instances.size(); position++) {
+            CheckServiceNode instance = instances.get(position);
+            if (position >= other.size() || other.get(position) != instance) {
+                visitor.accept(
+                        new Interest.Node(scope, Names.lower(node(instance).node())));
+            }
+        }
     }
 }

@@ -48,21 +48,28 @@ public final class MetaLimits {
         if (meta.size() > MAX_PAIRS) {
             return "Node metadata cannot contain more than 64 key/value pairs";
         }
-        for (Map.Entry<String, String> pair : new TreeMap<>(meta).entrySet()) {
+        String firstKey = null;
+        String first = null;
+        for (Map.Entry<String, String> pair : meta.entrySet()) {
             String problem = problem(pair.getKey(), pair.getValue(), allowReserved);
-            if (problem != null) {
-                return "Couldn't load metadata pair ('" + pair.getKey() + "', '" + pair.getValue() + "'): " + problem;
+            if (problem != null && (firstKey == null || pair.getKey().compareTo(firstKey) < 0)) {
+                firstKey = pair.getKey();
+                first = problem;
             }
         }
-        return null;
+        return first == null
+                ? null
+                : "Couldn't load metadata pair ('" + firstKey + "', '" + meta.get(firstKey) + "'): " + first;
     }
 
     private static @Nullable String problem(String key, String value, boolean allowReserved) {
         if (key.isEmpty()) {
             return "Key cannot be blank";
         }
-        if (!key.chars().allMatch(MetaLimits::isKeyCharacter)) {
-            return "Key contains invalid characters";
+        for (int position = 0; position < key.length(); position++) {
+            if (!isKeyCharacter(key.charAt(position))) {
+                return "Key contains invalid characters";
+            }
         }
         if (key.length() > MAX_KEY_BYTES) {
             return "Key is too long (limit: 128 characters)";

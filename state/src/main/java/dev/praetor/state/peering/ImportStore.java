@@ -13,6 +13,7 @@ import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.ServiceAddress;
 import dev.praetor.model.mesh.ServiceVirtualIp;
+import dev.praetor.model.peering.ImportedChanges;
 import dev.praetor.model.peering.ImportedService;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.wire.Unsigned;
@@ -89,9 +90,7 @@ public final class ImportStore {
     }
 
     static void put(Transaction transaction, String peer, ImportedService received) {
-        if (received.all().stream().anyMatch(instance -> instance.node() == null || instance.service() == null)) {
-            throw new CommandRejectedException("an imported instance needs a node and a service");
-        }
+        requireComplete(received.all());
         if (received.all().isEmpty()) {
             remove(transaction, peer, received.name());
             return;
@@ -107,6 +106,61 @@ public final class ImportStore {
                     ImportedCatalog.SERVICES,
                     new ImportedService(peer, received.name(), instances, transaction.index()));
         }
+    }
+
+    /** Applies changes to a stored service. The other instances stay the same objects. */
+    static void update(Transaction transaction, String peer, ImportedChanges changes) {
+        List<CheckServiceNode> updated = requireComplete(changes.updated());
+        List<CheckServiceNode> removed = requireComplete(changes.removed());
+        ImportedService stored = ImportedCatalog.get(transaction, peer, changes.name());
+        if (stored == null || stored.name().endsWith(ImportedService.PROXY_SUFFIX)) {
+            throw new CommandRejectedException("the changes do not apply to an imported service");
+        }
+        List<CheckServiceNode> before = stored.all();
+        List<@Nullable CheckServiceNode> after = new ArrayList<>(before);
+        for (CheckServiceNode instance : removed) {
+            int position = Collections.binarySearch(before, instance, ImportedCatalog.BY_NODE_AND_ID);
+            if (position >= 0) {
+                after.set(position, null);
+            }
+        }
+        boolean added = false;
+        for (CheckServiceNode instance : updated) {
+            int position = Collections.binarySearch(before, instance, ImportedCatalog.BY_NODE_AND_ID);
+            if (position >= 0) {
+                after.set(position, merge(peer, before.get(position), instance, null, transaction.index()));
+            } else {
+                after.add(merge(peer, null, instance, null, transaction.index()));
+                added = true;
+            }
+        }
+        List<CheckServiceNode> instances = new ArrayList<>(after.size());
+        for (CheckServiceNode instance : after) {
+            if (instance != null) {
+                instances.add(instance);
+            }
+        }
+        if (instances.isEmpty()) {
+            throw new CommandRejectedException("the changes leave the imported service without instances");
+        }
+        if (added) {
+            instances.sort(ImportedCatalog.BY_NODE_AND_ID);
+        }
+        transaction.put(
+                ImportedCatalog.SERVICES,
+                new ImportedService(peer, changes.name(), List.copyOf(instances), transaction.index()));
+    }
+
+    private static List<CheckServiceNode> requireComplete(@Nullable List<CheckServiceNode> instances) {
+        if (instances == null) {
+            return List.of();
+        }
+        for (CheckServiceNode instance : instances) {
+            if (instance.node() == null || instance.service() == null) {
+                throw new CommandRejectedException("an imported instance needs a node and a service");
+            }
+        }
+        return instances;
     }
 
     private static boolean lacksVirtualIp(StateReader state, String peer, ImportedService service) {

@@ -185,6 +185,9 @@ final class PeeringStore {
             case PeeringSync.SERVICE ->
                 ImportStore.put(
                         transaction, live(transaction, command.peeringId()).name(), required(command.service()));
+            case PeeringSync.INSTANCES ->
+                ImportStore.update(
+                        transaction, live(transaction, command.peeringId()).name(), required(command.changes()));
             case PeeringSync.LIST ->
                 ImportStore.retain(
                         transaction,
