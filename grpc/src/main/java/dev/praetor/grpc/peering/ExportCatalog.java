@@ -24,7 +24,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes what this cluster exports. A service is encoded once for all peers. Confined to the leader's executor. */
+/** Encodes what this cluster exports. A service is encoded once for all peers. Confined to the streams' executor. */
 final class ExportCatalog {
 
     private static final byte[] NO_INSTANCES = {};

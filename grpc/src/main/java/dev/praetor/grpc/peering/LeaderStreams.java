@@ -12,6 +12,7 @@ import dev.praetor.model.peering.SecretsWrite;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.peering.LeaderTerm;
 import dev.praetor.server.peering.PeerStreams;
+import dev.praetor.server.peering.StreamExecutor;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogTables;
@@ -38,7 +39,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All replication streams of one leader term. Public methods are thread-safe; the rest runs on the leader's executor.
+ * All replication streams of one leader term. Public methods are thread-safe; the rest runs on the streams' executor.
  */
 public final class LeaderStreams implements PeerStreams {
 
@@ -69,7 +70,7 @@ public final class LeaderStreams implements PeerStreams {
     private volatile boolean closed;
 
     public LeaderStreams(ServerContext context, Executor executor, long term) {
-        leader = new LeaderTerm(context, executor, term);
+        leader = new LeaderTerm(context, new StreamExecutor(executor), term);
         connector = new PeerConnector(context.timers());
         catalog = new ExportCatalog(context.datacenter());
     }

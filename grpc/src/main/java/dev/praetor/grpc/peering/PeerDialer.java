@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps one stream open to a peer, trying its addresses in turn. Confined to the leader's executor. */
+/** Keeps one stream open to a peer, trying its addresses in turn. Confined to the streams' executor. */
 final class PeerDialer {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.peering");

@@ -17,13 +17,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One replication stream after its opening message, on either end. Confined to the leader's
+ * One replication stream after its opening message, on either end. Confined to the streams'
  * executor.
  *
  * <p>It sends a heartbeat every two seconds. A peer that does the same is considered lost after a few seconds of
@@ -94,8 +95,10 @@ final class PeerSession {
         if (peering.dials()) {
             outbox.add(Envelope.of(new Ack(peering.peerId(), "", StreamProto.ADDRESSES_URL, null)));
         }
+        // Only a dialed connection has an event loop that serves nothing but peering.
+        Executor receiver = peering.dials() ? leader.executor()::executeHere : leader.executor();
         // This raises the inbox's limit, so it must precede the subscriptions.
-        inbox.onNews(() -> leader.executor().execute(this::receive));
+        inbox.onNews(() -> receiver.execute(this::receive));
         flush();
     }
 
@@ -266,10 +269,13 @@ final class PeerSession {
 
     /** The peer never repeats a resource, so a failed write ends the stream. The next stream sends everything again. */
     private void propose(Command command, long bytes, Runnable applied) {
+        // A single small update pauses nothing, so its acknowledgment can wait for the next message or heartbeat.
+        boolean lazily =
+                proposals == 0 && bytes < MAX_PROPOSED_BYTES && command.type().equals(PeeringStateModule.SYNC);
         proposals++;
         activity.proposalStarted();
         proposedBytes += bytes;
-        leader.propose(command, error -> {
+        Consumer<String> done = error -> {
             proposals--;
             proposedBytes -= bytes;
             if (!error.isEmpty()) {
@@ -279,7 +285,12 @@ final class PeerSession {
                 receive();
             }
             activity.proposalFinished();
-        });
+        };
+        if (lazily) {
+            leader.proposeLazily(command, done);
+        } else {
+            leader.propose(command, done);
+        }
     }
 
     private void markConnected() {

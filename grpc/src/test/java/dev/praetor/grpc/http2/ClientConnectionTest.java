@@ -17,6 +17,9 @@ import dev.praetor.rpc.TransportSecurity;
 import dev.praetor.rpc.client.DialListener;
 import dev.praetor.rpc.client.Dialer;
 import io.netty.channel.Channel;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import java.io.IOException;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -94,6 +97,19 @@ final class ClientConnectionTest {
         return new MessageWriter()
                 .framed(message, (out, content) -> out.bytes(1, content))
                 .toByteArray();
+    }
+
+    @Test
+    void aBidirectionalCallCanReceiveAMegabytePerRoundTrip() {
+        EmbeddedChannel channel = new EmbeddedChannel();
+        ClientConnection.over(channel, "n").stream("test.Service/Hold", framed(new byte[1]), new Recorder());
+
+        Http2Connection http2 =
+                channel.pipeline().get(Http2ConnectionHandler.class).connection();
+        assertThat(http2.local().flowController().windowSize(http2.stream(1))).isEqualTo(1 << 20);
+        assertThat(http2.local().flowController().windowSize(http2.connectionStream()))
+                .isEqualTo(1 << 20);
+        channel.finishAndReleaseAll();
     }
 
     @Test

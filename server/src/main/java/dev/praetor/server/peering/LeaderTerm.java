@@ -7,15 +7,10 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/**
- * What the streams of one leader term share.
- *
- * @param executor runs one task at a time
- */
-public record LeaderTerm(ServerContext context, Executor executor, long term) {
+/** What the streams of one leader term share. */
+public record LeaderTerm(ServerContext context, StreamExecutor executor, long term) {
 
     public StateSnapshot state() {
         return context.consensus().snapshot();
@@ -35,5 +30,17 @@ public record LeaderTerm(ServerContext context, Executor executor, long term) {
         context.consensus()
                 .apply(command, term)
                 .whenDone(outcome -> executor.execute(() -> done.accept(Submission.error(outcome))));
+    }
+
+    /** Like {@link #propose}, but a success is reported only before the executor's next task. */
+    public void proposeLazily(Command command, Consumer<String> done) {
+        context.consensus().apply(command, term).whenDone(outcome -> {
+            String error = Submission.error(outcome);
+            if (error.isEmpty()) {
+                executor.defer(() -> done.accept(error));
+            } else {
+                executor.execute(() -> done.accept(error));
+            }
+        });
     }
 }
