@@ -103,16 +103,29 @@ final class BoundedRun {
         }
     }
 
-    /** Measures a change the first time and after a warm-up. Both results exclude the idle CPU time. */
-    void measureChange(String label, double budget, Load load, Change change) throws IOException {
+    /**
+     * Measures a change the first time and after a warm-up, and returns the second result in microseconds. Both results
+     * exclude the idle CPU time.
+     */
+    double measureChange(String label, double budget, Load load, Change change) throws IOException {
         phase("measuring the " + label);
         double idle = cpuMicrosPerSecond(IDLE_MILLIS);
         add("idle CPU per second", "us", idle, Double.NaN);
         add(label + ", CPU of the first", "us", repeat(change, Duration.ZERO, idle), Double.NaN);
         repeat(change, withinLimit(load.warmUp()), idle);
         int before = changes;
-        add(label + ", CPU", "us", repeat(change, withinLimit(load.time()), idle), budget);
+        double micros = repeat(change, withinLimit(load.time()), idle);
+        add(label + ", CPU", "us", micros, budget);
         add(label + ", rounds", "", changes - before, Double.NaN);
+        return micros;
+    }
+
+    /** Like {@link #measureChange}, but only returns the result. */
+    double warmCpuMicros(String label, Load load, Change change) throws IOException {
+        phase("measuring the " + label);
+        double idle = cpuMicrosPerSecond(IDLE_MILLIS);
+        repeat(change, withinLimit(load.warmUp()), idle);
+        return repeat(change, withinLimit(load.time()), idle);
     }
 
     /** Makes changes for the given time, at least one, and returns the CPU time of each in microseconds. */

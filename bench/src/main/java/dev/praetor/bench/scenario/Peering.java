@@ -43,7 +43,11 @@ record Peering(String name, int services, Load load) implements Scenario {
                 establish(run, exporter, importer);
                 run.settle();
                 replicate(run, target, exporter, importer);
-                run.measureChange("flap", 0.1, load, new Flap(run, exporter, importer));
+                double flap = run.measureChange("flap", 0.1, load, new Flap(run, exporter, importer, path(0)));
+                // The importer exports nothing, so this is the same write and the same query without peering.
+                CatalogData.register(importer, service(0), INSTANCES);
+                double local = run.warmCpuMicros("local flap", load, new Flap(run, importer, importer, localPath(0)));
+                run.add("flap, CPU beyond that of a local flap", "us", flap - local, Double.NaN);
             });
         }
     }
@@ -91,27 +95,29 @@ record Peering(String name, int services, Load load) implements Scenario {
         run.settle();
     }
 
-    /** Toggles one check, and waits for the result with one blocking query on the importer. */
+    /** Toggles one check, and waits for the result with one blocking query. */
     private static final class Flap implements BoundedRun.Change {
         private final BoundedRun run;
-        private final SimpleClient exporter;
-        private final SimpleClient importer;
+        private final SimpleClient writer;
+        private final SimpleClient reader;
+        private final String path;
         private long index;
 
-        Flap(BoundedRun run, SimpleClient exporter, SimpleClient importer) {
+        Flap(BoundedRun run, SimpleClient writer, SimpleClient reader, String path) {
             this.run = run;
-            this.exporter = exporter;
-            this.importer = importer;
+            this.writer = writer;
+            this.reader = reader;
+            this.path = path;
         }
 
         @Override
         public void apply(int number) throws IOException {
             boolean critical = number % 2 == 0;
-            exporter.mustCall(CatalogData.registration(service(0), 0, critical ? "critical" : "passing"));
+            writer.mustCall(CatalogData.registration(service(0), 0, critical ? "critical" : "passing"));
             SimpleClient.Result result;
             do {
                 run.checkLimit();
-                result = importer.mustCall(Requests.get(path(0) + "&wait=1s&index=" + index));
+                result = reader.mustCall(Requests.get(path + "&wait=1s&index=" + index));
                 index = result.index();
             } while (instances(result) != (critical ? INSTANCES - 1 : INSTANCES));
         }
@@ -123,7 +129,11 @@ record Peering(String name, int services, Load load) implements Scenario {
     }
 
     private static String path(int service) {
-        return "/v1/health/service/" + service(service) + "?peer=exporter&passing";
+        return localPath(service) + "&peer=exporter";
+    }
+
+    private static String localPath(int service) {
+        return "/v1/health/service/" + service(service) + "?passing";
     }
 
     private static String service(int number) {
