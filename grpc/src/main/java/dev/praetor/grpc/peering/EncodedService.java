@@ -5,7 +5,7 @@ import dev.praetor.state.catalog.ImportedCatalog;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 
-/** The resource of an exported service. A new version copies the bytes of the instances that did not change. Immutable. */
+/** The resource of an exported service. A new version copies the bytes of unchanged instances. Immutable. */
 final class EncodedService {
 
     static final EncodedService EMPTY = new EncodedService(List.of(), new int[1], new byte[0]);

@@ -36,8 +36,8 @@ final class Inbox implements ResponseListener {
     }
 
     /**
-     * Sets the listener, which must not block. It runs now, and whenever there is news after {@link #poll} returned
-     * null.
+     * Sets the listener. It runs now, and whenever there is news after {@link #poll} returned null. It runs under this
+     * object's lock, so it may poll but must not wait for another thread.
      */
     synchronized void onNews(Runnable news) {
         listener = news;

@@ -24,8 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One replication stream after its opening message, on either end. Confined to the streams'
- * executor.
+ * One replication stream after its opening message, on either end. Confined to the streams' executor.
  *
  * <p>It sends a heartbeat every two seconds. A peer that does the same is considered lost after a few seconds of
  * silence, so that the stream is replaced before TCP gives up. Consul sends one every 15 seconds and gets two minutes.

@@ -6,8 +6,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Runs the tasks of the peering streams one at a time, in the order of their submission. Waking a thread costs more than
- * importing a small change, so a task can also wait for a later one, or run on the submitting thread. Thread-safe.
+ * Runs the tasks of the peering streams one at a time, in the order of their submission. Waking a thread costs more
+ * than importing a small change, so a task can also wait for a later one, or run on the submitting thread. Thread-safe.
  */
 public final class StreamExecutor implements Executor {
 
@@ -34,7 +34,7 @@ public final class StreamExecutor implements Executor {
         tasks.add(task);
     }
 
-    /** Runs a task and all earlier ones on this thread, unless a task is running. Then it acts like {@link #execute}. */
+    /** Runs a task and all earlier ones on this thread. If a task is already running, acts like {@link #execute}. */
     public void executeHere(Runnable task) {
         if (!running.isHeldByCurrentThread() && running.tryLock()) {
             runThrough(submit(task));
