@@ -1,14 +1,11 @@
 package dev.praetor.agent.http;
 
-import dev.praetor.base.memory.Headroom;
 import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.wire.JsonWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -249,32 +246,11 @@ final class Dispatcher {
         return body.derived("gzip", () -> Gzip.compress(body.bytes()));
     }
 
-    /** Returns the body, indented if required. */
+    /** Returns the body, indented if required. As in Consul, only {@code ?pretty} adds a trailing newline. */
     private Body formatted(HttpRequest request, Response response) {
         boolean requested = request.parameters().has("pretty");
         boolean indented = Response.JSON.equals(response.contentType())
                 && (requested || settings.get().alwaysPretty());
-        return indented ? indented(response.body(), requested) : response.body();
-    }
-
-    /**
-     * Indents a body. Like Consul, adds a trailing newline for {@code ?pretty} but not when indentation is the default.
-     */
-    private static Body indented(Body compact, boolean newline) {
-        return compact.derived(newline ? "indented+newline" : "indented", () -> {
-            byte[] json = compact.encoder().get();
-            return json.length == 0 ? json : indent(json, newline);
-        });
-    }
-
-    private static byte[] indent(byte[] json, boolean newline) {
-        byte[] indented = JsonWriter.indent(json, "    ");
-        if (!newline) {
-            return indented;
-        }
-        Headroom.PROCESS.require(indented.length, "the response");
-        byte[] withNewline = Arrays.copyOf(indented, indented.length + 1);
-        withNewline[indented.length] = '\n';
-        return withNewline;
+        return indented ? response.body().indented(requested) : response.body();
     }
 }

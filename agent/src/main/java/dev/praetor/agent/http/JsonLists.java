@@ -19,20 +19,28 @@ public final class JsonLists {
 
     /** Encodes a list as JSON, treating {@code null} as empty. */
     public static <T> byte[] encode(@Nullable List<T> values, Codec<T> codec) {
-        return encode(values, codec, value -> value);
+        return JsonWriter.encode(out -> write(out, values, codec));
     }
 
     /** Encodes a list as JSON after applying {@code change} to each value, treating {@code null} as empty. */
     public static <T> byte[] encode(@Nullable List<T> values, Codec<T> codec, UnaryOperator<T> change) {
-        return JsonWriter.encode(out -> {
-            out.beginArray();
-            if (values != null) {
-                for (T value : values) {
-                    out.value(change.apply(value), codec);
-                }
+        return JsonWriter.encode(out -> write(out, values, codec, change));
+    }
+
+    /** Writes a list, treating {@code null} as empty. */
+    public static <T> void write(JsonWriter out, @Nullable List<T> values, Codec<T> codec) {
+        write(out, values, codec, value -> value);
+    }
+
+    /** Writes a list after applying {@code change} to each value, treating {@code null} as empty. */
+    public static <T> void write(JsonWriter out, @Nullable List<T> values, Codec<T> codec, UnaryOperator<T> change) {
+        out.beginArray();
+        if (values != null) {
+            for (T value : values) {
+                out.value(change.apply(value), codec);
             }
-            out.endArray();
-        });
+        }
+        out.endArray();
     }
 
     public static HealthCheck withTags(HealthCheck check) {

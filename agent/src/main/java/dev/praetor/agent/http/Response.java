@@ -5,7 +5,7 @@ import dev.praetor.protocol.Encodings;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,8 +42,8 @@ public record Response(
     }
 
     /** Returns a JSON response whose bytes are shared by all clients that get the same result. */
-    public static Response json(Encodings encodings, Object key, Supplier<byte[]> encoder) {
-        return new Response(200, JSON, List.of(), new Body(encodings, key, encoder));
+    public static Response json(Encodings encodings, Object key, Consumer<JsonWriter> writer) {
+        return new Response(200, JSON, List.of(), Body.json(encodings, key, writer));
     }
 
     /** Returns the ID of a written object as {@code {"ID":"…"}}. */

@@ -15,16 +15,19 @@ final class JsonIndent extends GrowingBuffer {
         this.indentation = indentation;
     }
 
-    /** @param indentation ASCII */
-    static byte[] indent(byte[] json, String indentation) {
+    /**
+     * @param indentation ASCII
+     * @param depth the nesting level of the line on which the value starts
+     */
+    static byte[] indent(byte[] json, String indentation, int depth) {
         JsonIndent out = new JsonIndent(indentation, SpareBuffer.take());
-        out.run(json);
+        out.run(json, depth);
         return out.finish();
     }
 
     /** Copies the input one piece at a time, from one inserted space or line break to the next. */
-    private void run(byte[] json) {
-        int depth = 0;
+    private void run(byte[] json, int initialDepth) {
+        int depth = initialDepth;
         int copied = 0;
         int at = 0;
         while (at < json.length) {

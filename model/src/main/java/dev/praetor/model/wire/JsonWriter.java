@@ -10,6 +10,7 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,14 @@ public final class JsonWriter extends ValueWriter {
     /** Whether the next value or key needs a comma in front. */
     private boolean comma;
 
+    /** The spaces per nesting level, or 0 for compact JSON. */
+    private int indentation;
+
+    private int depth;
+
+    /** Whether the next value follows its key on the same line. Used only with indentation. */
+    private boolean afterKey;
+
     public JsonWriter() {
         this(256);
     }
@@ -60,7 +69,13 @@ public final class JsonWriter extends ValueWriter {
 
     /** The compact JSON that an action writes. The action must not keep the writer. */
     public static byte[] encode(Consumer<JsonWriter> action) {
+        return encode(action, 0);
+    }
+
+    /** Equals {@link #indent} of the compact JSON, but takes a single pass. */
+    public static byte[] encode(Consumer<JsonWriter> action, int spacesPerLevel) {
         JsonWriter out = new JsonWriter(SpareBuffer.take());
+        out.indentation = spacesPerLevel;
         action.accept(out);
         return out.finish();
     }
@@ -84,10 +99,15 @@ public final class JsonWriter extends ValueWriter {
     private void open(char bracket) {
         beforeValue(1);
         buffer[length++] = (byte) bracket;
+        depth++;
         comma = false;
     }
 
     private void close(char bracket) {
+        depth--;
+        if (indentation > 0 && comma) {
+            breakLine();
+        }
         ensure(1);
         buffer[length++] = (byte) bracket;
         comma = true;
@@ -97,23 +117,27 @@ public final class JsonWriter extends ValueWriter {
     @SuppressWarnings("deprecation") // the name is ASCII, so the low bytes suffice
     public void key(String name) {
         int size = name.length();
-        ensure(size + 4);
-        if (comma) {
-            buffer[length++] = ',';
-        }
+        beforeValue(size + 4);
         buffer[length++] = '"';
         name.getBytes(0, size, buffer, length);
         length += size;
         buffer[length++] = '"';
-        buffer[length++] = ':';
-        comma = false;
+        endKey();
     }
 
     /** Writes a map key, which may be any string. */
     public void mapKey(String name) {
         string(name);
-        ensure(1);
+        ensure(2);
+        endKey();
+    }
+
+    private void endKey() {
         buffer[length++] = ':';
+        if (indentation > 0) {
+            buffer[length++] = ' ';
+            afterKey = true;
+        }
         comma = false;
     }
 
@@ -362,26 +386,42 @@ public final class JsonWriter extends ValueWriter {
         }
     }
 
-    /** JSON that is already encoded, compact. */
+    /** Writes a value that is already encoded as compact JSON. */
     public void raw(byte[] json) {
-        beforeValue(json.length);
-        append(json, 0, json.length);
-        comma = true;
+        literal(indentation == 0 ? json : JsonIndent.indent(json, " ".repeat(indentation), depth));
     }
 
     private void literal(byte[] text) {
-        raw(text);
+        beforeValue(text.length);
+        append(text, 0, text.length);
+        comma = true;
     }
 
     private void ascii(String text) {
-        raw(text.getBytes(StandardCharsets.US_ASCII));
+        literal(text.getBytes(StandardCharsets.US_ASCII));
     }
 
+    /** Writes the separator before a value or key, and reserves room for it. */
     private void beforeValue(int size) {
         ensure(size + 1);
         if (comma) {
             buffer[length++] = ',';
         }
+        if (indentation > 0) {
+            if (depth > 0 && !afterKey) {
+                breakLine();
+                ensure(size);
+            }
+            afterKey = false;
+        }
+    }
+
+    private void breakLine() {
+        int spaces = depth * indentation;
+        ensure(1 + spaces);
+        buffer[length++] = '\n';
+        Arrays.fill(buffer, length, length + spaces, (byte) ' ');
+        length += spaces;
     }
 
     /** Whether Go's {@code omitempty} keeps it. */
@@ -401,6 +441,6 @@ public final class JsonWriter extends ValueWriter {
 
     /** Compact JSON with line breaks and indentation, as Go's {@code json.Indent} with an empty prefix. */
     public static byte[] indent(byte[] json, String indentation) {
-        return JsonIndent.indent(json, indentation);
+        return JsonIndent.indent(json, indentation, 0);
     }
 }

@@ -19,6 +19,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,6 +141,63 @@ class JsonWriterTest {
             assertThat(indent(text)).isEqualTo(text);
             assertThat(indent("{%1$s:[%1$s,1]}".formatted(text)))
                     .isEqualTo("{\n %1$s: [\n  %1$s,\n  1\n ]\n}".formatted(text));
+        }
+    }
+
+    @Test
+    void indentingWhileWritingEqualsIndentingAfterward() {
+        Random random = new Random(11);
+        for (int round = 0; round < 2000; round++) {
+            long seed = random.nextLong();
+            Consumer<JsonWriter> document = out -> writeRandom(out, new Random(seed), 6);
+            int spaces = 1 + round % 4;
+
+            assertThat(JsonWriter.encode(document, spaces))
+                    .as("seed %d", seed)
+                    .isEqualTo(JsonWriter.indent(JsonWriter.encode(document), " ".repeat(spaces)));
+        }
+    }
+
+    /** A fresh thread has a small buffer, so each value crosses the end of that buffer at some offset. */
+    @Test
+    void indentsAcrossTheEndOfTheBuffer() throws Exception {
+        for (int padding = 900; padding < 1030; padding++) {
+            List<Object> value = List.of("x".repeat(padding), Map.of("key", List.of(Long.MIN_VALUE, "<é>", Map.of())));
+            FutureTask<byte[]> indented = new FutureTask<>(() -> JsonWriter.encode(out -> out.any(value), 4));
+            Thread.ofVirtual().start(indented);
+
+            assertThat(indented.get()).isEqualTo(JsonWriter.indent(JsonWriter.encode(out -> out.any(value)), "    "));
+        }
+    }
+
+    private static void writeRandom(JsonWriter out, Random random, int levels) {
+        switch (random.nextInt(levels == 0 ? 6 : 14)) {
+            case 0 -> out.nullValue();
+            case 1 -> out.uint64(random.nextLong());
+            case 2 -> out.string("{é\":,<".repeat(random.nextInt(4)));
+            case 3 -> out.rawString(Bytes.of("[a\n".repeat(random.nextInt(4))));
+            case 4 -> out.bytes(Bytes.wrap(new byte[random.nextInt(9)]));
+            case 5 -> out.float64(random.nextDouble());
+            case 6 -> out.raw(JsonWriter.encode(inner -> writeRandom(inner, random, levels - 1)));
+            case 7, 8, 9 -> {
+                out.beginArray();
+                for (int items = random.nextInt(5); items > 0; items--) {
+                    writeRandom(out, random, levels - 1);
+                }
+                out.endArray();
+            }
+            default -> {
+                out.beginObject();
+                for (int fields = random.nextInt(5); fields > 0; fields--) {
+                    if (random.nextBoolean()) {
+                        out.key("Field" + fields);
+                    } else {
+                        out.mapKey("<é" + fields);
+                    }
+                    writeRandom(out, random, levels - 1);
+                }
+                out.endObject();
+            }
         }
     }
 

@@ -35,14 +35,12 @@ final class CatalogNode {
         return Response.json(
                         response.encodings(),
                         EncodingKey.NODE,
-                        () -> encode(response.value().nodeServices()))
+                        out -> write(out, response.value().nodeServices()))
                 .with(QueryMetaHeaders.headers(response.value().meta(), options));
     }
 
-    private static byte[] encode(@Nullable NodeServices services) {
-        JsonWriter out = new JsonWriter();
+    private static void write(JsonWriter out, @Nullable NodeServices services) {
         out.nullable(services == null ? null : withTags(services), NodeServicesCodec.INSTANCE);
-        return out.toByteArray();
     }
 
     private static NodeServices withTags(NodeServices services) {

@@ -11,7 +11,6 @@ import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceList;
 import dev.praetor.model.catalog.NodeServiceListCodec;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.RpcResponse;
 import java.util.List;
@@ -35,8 +34,7 @@ final class CatalogNodeServices {
         return Response.json(
                         response.encodings(),
                         EncodingKey.NODE_SERVICES,
-                        () -> JsonWriter.encode(
-                                withTags(response.value().nodeServices()), NodeServiceListCodec.INSTANCE))
+                        out -> out.value(withTags(response.value().nodeServices()), NodeServiceListCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(response.value().meta(), options));
     }
 

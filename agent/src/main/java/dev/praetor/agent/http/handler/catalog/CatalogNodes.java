@@ -44,7 +44,7 @@ final class CatalogNodes implements Handler {
         return Response.json(
                         response.encodings(),
                         EncodingKey.NODES,
-                        () -> JsonLists.encode(response.value().nodes(), NodeCodec.INSTANCE))
+                        out -> JsonLists.write(out, response.value().nodes(), NodeCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(response.value().meta(), options));
     }
 }

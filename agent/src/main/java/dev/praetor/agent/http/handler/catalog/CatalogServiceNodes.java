@@ -77,8 +77,8 @@ final class CatalogServiceNodes implements Handler {
         return Response.json(
                         response.encodings(),
                         peer.isEmpty() ? EncodingKey.SERVICE_NODES : EncodingKey.IMPORTED_SERVICE_NODES,
-                        () -> JsonLists.encode(
-                                nodes, ServiceNodeCodec.INSTANCE, CatalogServiceNodes::withEmptyDefaults))
+                        out -> JsonLists.write(
+                                out, nodes, ServiceNodeCodec.INSTANCE, CatalogServiceNodes::withEmptyDefaults))
                 .with(QueryMetaHeaders.headers(response.value().meta(), options));
     }
 

@@ -54,13 +54,11 @@ final class CatalogServices implements Handler {
         return Response.json(
                         response.encodings(),
                         EncodingKey.SERVICES,
-                        () -> encode(response.value().services()))
+                        out -> write(out, response.value().services()))
                 .with(QueryMetaHeaders.headers(response.value().meta(), options));
     }
 
-    private static byte[] encode(@Nullable Map<String, List<String>> services) {
-        JsonWriter out = new JsonWriter();
+    private static void write(JsonWriter out, @Nullable Map<String, List<String>> services) {
         out.map(services == null ? Map.of() : services, Codecs.list(Codecs.STRING));
-        return out.toByteArray();
     }
 }

@@ -20,7 +20,6 @@ import dev.praetor.model.chain.DiscoveryChainResponse;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonException;
-import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.model.wire.LooseReader;
 import dev.praetor.protocol.DiscoveryChainMethods;
 import dev.praetor.protocol.RpcResponse;
@@ -91,7 +90,7 @@ final class DiscoveryChainRead implements Handler {
         return Response.json(
                         response.encodings(),
                         Form.CHAIN,
-                        () -> JsonWriter.encode(
+                        out -> out.value(
                                 Map.of(
                                         "Chain",
                                         Objects.requireNonNull(response.value().chain())),

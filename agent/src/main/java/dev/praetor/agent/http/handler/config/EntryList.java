@@ -46,7 +46,7 @@ final class EntryList implements Handler {
         return Response.json(
                         response.encodings(),
                         EncodingKey.ENTRIES,
-                        () -> JsonLists.encode(found.entries(), AnyEntryCodec.INSTANCE))
+                        out -> JsonLists.write(out, found.entries(), AnyEntryCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(found.meta()));
     }
 }

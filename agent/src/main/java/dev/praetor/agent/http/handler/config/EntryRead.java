@@ -13,7 +13,6 @@ import dev.praetor.model.config.ConfigEntryQuery;
 import dev.praetor.model.config.ConfigEntryResponse;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.RpcResponse;
 import java.util.Objects;
@@ -52,8 +51,7 @@ final class EntryRead implements Handler {
                 ? Response.text(
                         404,
                         "Config entry not found for " + GoQuote.quote(call.kind()) + " / " + GoQuote.quote(call.name()))
-                : Response.json(
-                        result.encodings(), EncodingKey.ENTRY, () -> JsonWriter.encode(entry, AnyEntryCodec.INSTANCE));
+                : Response.json(result.encodings(), EncodingKey.ENTRY, out -> out.value(entry, AnyEntryCodec.INSTANCE));
         return response.with(QueryMetaHeaders.headers(found.meta()));
     }
 }

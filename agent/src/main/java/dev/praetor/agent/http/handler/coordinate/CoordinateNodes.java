@@ -50,8 +50,8 @@ final class CoordinateNodes implements Handler {
         return Response.json(
                         response.encodings(),
                         new EncodingKey(segment),
-                        () -> JsonLists.encode(
-                                inSegment(segment, response.value().coordinates()), CoordinateCodec.INSTANCE))
+                        out -> JsonLists.write(
+                                out, inSegment(segment, response.value().coordinates()), CoordinateCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(response.value().meta()));
     }
 

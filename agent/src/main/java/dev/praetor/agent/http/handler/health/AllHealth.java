@@ -61,8 +61,8 @@ final class AllHealth implements Handler {
                 : Response.json(
                         response.encodings(),
                         EncodingKey.INSTANCES,
-                        () -> JsonLists.encode(
-                                page.nodes(), CheckServiceNodeCodec.INSTANCE, JsonLists::withEmptyDefaults));
+                        out -> JsonLists.write(
+                                out, page.nodes(), CheckServiceNodeCodec.INSTANCE, JsonLists::withEmptyDefaults));
         return Pages.withNext(body.with(QueryMetaHeaders.headers(page.meta(), call.options())), page.page());
     }
 }

@@ -21,8 +21,8 @@ final class CheckLists {
         return Response.json(
                         response.encodings(),
                         EncodingKey.CHECKS,
-                        () -> JsonLists.encode(
-                                response.value().healthChecks(), HealthCheckCodec.INSTANCE, JsonLists::withTags))
+                        out -> JsonLists.write(
+                                out, response.value().healthChecks(), HealthCheckCodec.INSTANCE, JsonLists::withTags))
                 .with(QueryMetaHeaders.headers(response.value().meta(), options));
     }
 }

@@ -155,7 +155,8 @@ final class HealthService implements Handler {
         return Response.json(
                         response.encodings(),
                         peer.isEmpty() ? EncodingKey.INSTANCES : EncodingKey.IMPORTED_INSTANCES,
-                        () -> JsonLists.encode(nodes, CheckServiceNodeCodec.INSTANCE, JsonLists::withEmptyDefaults))
+                        out -> JsonLists.write(
+                                out, nodes, CheckServiceNodeCodec.INSTANCE, JsonLists::withEmptyDefaults))
                 .with(
                         meta.backend() == StreamedHealth.STREAMING
                                 ? QueryMetaHeaders.streaming(meta, options)

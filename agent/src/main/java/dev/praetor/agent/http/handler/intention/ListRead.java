@@ -45,7 +45,7 @@ final class ListRead implements Handler {
         return Response.json(
                         response.encodings(),
                         EncodingKey.INTENTIONS,
-                        () -> JsonLists.encode(found.intentions(), IntentionCodec.INSTANCE))
+                        out -> JsonLists.write(out, found.intentions(), IntentionCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(found.meta()));
     }
 }

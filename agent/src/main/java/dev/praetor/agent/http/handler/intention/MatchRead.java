@@ -91,15 +91,15 @@ final class MatchRead implements Handler {
         if (matches == null || matches.size() != names.size()) {
             throw new HttpError(500, "internal error: match response count didn't match input count");
         }
-        return Response.json(response.encodings(), new EncodingKey(names), () -> encode(names, matches))
+        return Response.json(response.encodings(), new EncodingKey(names), out -> write(out, names, matches))
                 .with(QueryMetaHeaders.headers(response.value().meta(), options));
     }
 
-    private static byte[] encode(List<String> names, List<@Nullable List<Intention>> matches) {
+    private static void write(JsonWriter out, List<String> names, List<@Nullable List<Intention>> matches) {
         Map<String, List<Intention>> byName = new HashMap<>();
         for (int position = 0; position < names.size(); position++) {
             byName.put(names.get(position), matches.get(position));
         }
-        return JsonWriter.encode(byName, Codecs.map(Codecs.list(IntentionCodec.INSTANCE)));
+        out.map(byName, Codecs.list(IntentionCodec.INSTANCE));
     }
 }

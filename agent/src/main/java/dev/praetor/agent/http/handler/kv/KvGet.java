@@ -141,7 +141,8 @@ final class KvGet implements Handler {
         if (keys == null || keys.isEmpty()) {
             return prefix.isEmpty() ? Responses.EMPTY_LIST.with(QueryMetaHeaders.headers(meta)) : notFound(meta);
         }
-        return Response.json(response.encodings(), EncodingKey.KEYS, () -> JsonLists.encode(keys, Codecs.RAW_STRING))
+        return Response.json(
+                        response.encodings(), EncodingKey.KEYS, out -> JsonLists.write(out, keys, Codecs.RAW_STRING))
                 .with(QueryMetaHeaders.headers(meta));
     }
 
@@ -159,7 +160,7 @@ final class KvGet implements Handler {
         return Response.json(
                         response.encodings(),
                         EncodingKey.ENTRIES,
-                        () -> JsonLists.encode(entries, DirEntryCodec.INSTANCE))
+                        out -> JsonLists.write(out, entries, DirEntryCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(meta));
     }
 

@@ -60,7 +60,7 @@ public final class HistoryEndpoints {
             Response response = Response.json(
                             Encodings.NONE,
                             "history",
-                            () -> JsonLists.encode(history.records(), HistoryRecordCodec.INSTANCE))
+                            out -> JsonLists.write(out, history.records(), HistoryRecordCodec.INSTANCE))
                     .with(QueryMetaHeaders.headers(history.meta()))
                     .with("X-Praetor-Permissions", history.permissions());
             return history.next().isEmpty() ? response : response.with("X-Praetor-Next", history.next());

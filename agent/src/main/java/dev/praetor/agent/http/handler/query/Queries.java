@@ -32,7 +32,7 @@ final class Queries {
         return Response.json(
                         response.encodings(),
                         EncodingKey.QUERIES,
-                        () -> JsonLists.encode(queries, PreparedQueryCodec.INSTANCE))
+                        out -> JsonLists.write(out, queries, PreparedQueryCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(response.value().meta(), options));
     }
 

@@ -20,7 +20,10 @@ final class Sessions {
 
     static Response response(RpcResponse<IndexedSessions> response) {
         List<Session> sessions = response.value().sessions();
-        return Response.json(response.encodings(), EncodingKey.SESSIONS, () -> encode(sessions))
+        return Response.json(
+                        response.encodings(),
+                        EncodingKey.SESSIONS,
+                        out -> JsonLists.write(out, sessions, SessionCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(response.value().meta()));
     }
 

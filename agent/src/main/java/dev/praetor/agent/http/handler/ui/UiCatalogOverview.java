@@ -9,7 +9,6 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.CatalogSummaryCodec;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.InternalMethods;
 
 /**
@@ -39,6 +38,6 @@ final class UiCatalogOverview implements Handler {
                 .map(response -> Response.json(
                         response.encodings(),
                         EncodingKey.SUMMARY,
-                        () -> JsonWriter.encode(response.value(), CatalogSummaryCodec.INSTANCE)));
+                        out -> out.value(response.value(), CatalogSummaryCodec.INSTANCE)));
     }
 }

@@ -13,7 +13,6 @@ import dev.praetor.model.catalog.NodeInfo;
 import dev.praetor.model.catalog.NodeInfoCodec;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.InternalMethods;
 import dev.praetor.protocol.RpcResponse;
 import java.util.List;
@@ -53,7 +52,7 @@ final class UiNode implements Handler {
         return Response.json(
                         response.encodings(),
                         EncodingKey.NODE,
-                        () -> JsonWriter.encode(found.getFirst(), NodeInfoCodec.INSTANCE))
+                        out -> out.value(found.getFirst(), NodeInfoCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(response.value().meta()));
     }
 }

@@ -46,7 +46,8 @@ final class UiNodes implements Handler {
         return Response.json(
                         response.encodings(),
                         EncodingKey.NODES,
-                        () -> JsonLists.encode(
+                        out -> JsonLists.write(
+                                out,
                                 Stream.concat(
                                                 Stream.ofNullable(
                                                         response.value().dump()),

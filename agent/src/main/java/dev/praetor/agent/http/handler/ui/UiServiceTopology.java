@@ -97,7 +97,7 @@ final class UiServiceTopology implements Handler {
         return Response.json(
                         response.encodings(),
                         new EncodingKey(service, kind),
-                        () -> JsonWriter.encode(
+                        out -> out.value(
                                 new Topology(instances == null ? List.of() : instances)
                                         .summarize(service, kind.equals(INGRESS)),
                                 TopologySummaryCodec.INSTANCE))

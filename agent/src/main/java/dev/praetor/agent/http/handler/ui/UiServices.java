@@ -78,7 +78,7 @@ final class UiServices implements Handler {
         return Response.json(
                         response.encodings(),
                         EncodingKey.SUMMARIES,
-                        () -> JsonLists.encode(summaries(response.value()), ServiceSummaryCodec.INSTANCE))
+                        out -> JsonLists.write(out, summaries(response.value()), ServiceSummaryCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(response.value().meta()));
     }
 }
