@@ -4,7 +4,6 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Array;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes a record as its {@link FieldTable} declares. It reads the components through var handles, because
- * the JVM would generate a class for each field if they were lambdas or method handles. Immutable.
+ * the JVM would generate a class for each field if they were lambdas or method handles. Thread-safe.
  */
 final class RecordCodec {
 
@@ -30,7 +29,7 @@ final class RecordCodec {
 
     private final Binding[] bindings;
     private final int[] numbers;
-    private final Constructor<?> constructor;
+    private final RecordConstructor constructor;
 
     /** The constructor arguments for components without a field. */
     private final @Nullable Object[] defaults;
@@ -52,8 +51,7 @@ final class RecordCodec {
         bindings = new Binding[rows.size()];
         numbers = new int[rows.size()];
         try {
-            constructor = type.getDeclaredConstructor(types);
-            constructor.setAccessible(true);
+            constructor = new RecordConstructor(type, types);
             for (int index = 0; index < bindings.length; index++) {
                 bindings[index] = bind(type, components, rows.get(index));
                 numbers[index] = rows.get(index).field().number();
@@ -195,13 +193,6 @@ final class RecordCodec {
         if (sizeComponent >= 0) {
             arguments[sizeComponent] = partial.size;
         }
-        try {
-            return constructor.newInstance(arguments);
-        } catch (ReflectiveOperationException cause) {
-            if (cause.getCause() instanceof Error error) {
-                throw error;
-            }
-            throw new IllegalStateException("cannot create " + constructor.getDeclaringClass(), cause);
-        }
+        return constructor.create(arguments);
     }
 }
