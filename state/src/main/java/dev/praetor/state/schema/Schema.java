@@ -11,6 +11,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ public final class Schema {
 
     private final List<StateModule> modules;
     private final List<TableDescriptor> descriptors;
+    private final Map<Feature, List<TableDescriptor>> descriptorsByFeature;
     private final List<Table<?>> tables;
     private final List<CommandType> commands;
     private final Map<String, Table<?>> tablesByName = new HashMap<>();
@@ -31,6 +33,9 @@ public final class Schema {
                 .flatMap(module -> module.tables().stream())
                 .sorted(Comparator.comparingInt(descriptor -> descriptor.table().position()))
                 .toList();
+        descriptorsByFeature = descriptors.stream()
+                .collect(Collectors.groupingBy(
+                        descriptor -> descriptor.table().feature(), Collectors.toUnmodifiableList()));
         tables = descriptors.stream().<Table<?>>map(TableDescriptor::table).toList();
         commands = modules.stream()
                 .flatMap(module -> module.commands().stream())
@@ -91,9 +96,7 @@ public final class Schema {
 
     /** Returns the descriptors of a feature's tables, in position order. */
     public List<TableDescriptor> descriptors(Feature feature) {
-        return descriptors.stream()
-                .filter(descriptor -> descriptor.table().feature().equals(feature))
-                .toList();
+        return descriptorsByFeature.getOrDefault(feature, List.of());
     }
 
     public @Nullable Table<?> table(String name) {
