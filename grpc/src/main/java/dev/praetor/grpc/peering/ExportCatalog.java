@@ -29,6 +29,9 @@ final class ExportCatalog {
 
     private static final byte[] NO_INSTANCES = {};
 
+    /** About 100 typical instances. */
+    private static final int MAX_SMALL_BYTES = 16 * 1024;
+
     private final String datacenter;
     private final Map<String, EncodedService> services = new HashMap<>();
 
@@ -78,6 +81,12 @@ final class ExportCatalog {
         EncodedService service =
                 services.computeIfPresent(lowercaseName, (name, earlier) -> encode(state, name, earlier));
         return service == null ? null : service.resource();
+    }
+
+    /** Returns whether a change to a service is cheap enough to export on an event loop. */
+    boolean isSmall(String lowercaseName) {
+        return !isInfrastructure(lowercaseName)
+                && services.getOrDefault(lowercaseName, EncodedService.EMPTY).resource().length <= MAX_SMALL_BYTES;
     }
 
     /** Forgets the services that are no longer exported. */

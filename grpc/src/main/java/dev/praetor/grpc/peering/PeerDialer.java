@@ -12,6 +12,7 @@ import dev.praetor.state.peering.PeeringTables;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +46,11 @@ final class PeerDialer {
 
     private record Link(PeerConnector.Connection connection, ClientConnection.RequestStream stream)
             implements PeerLink {
+
+        @Override
+        public Executor loop() {
+            return connection.channel().eventLoop();
+        }
 
         @Override
         public void send(byte[] messages, Runnable written) {

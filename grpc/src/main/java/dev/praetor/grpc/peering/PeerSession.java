@@ -111,6 +111,10 @@ final class PeerSession {
         return outbox;
     }
 
+    Executor loop() {
+        return link.loop();
+    }
+
     Duration silence() {
         return inbox.silence();
     }

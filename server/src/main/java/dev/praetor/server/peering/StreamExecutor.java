@@ -43,6 +43,23 @@ public final class StreamExecutor implements Executor {
         }
     }
 
+    /** Runs a task on this thread if no other task is running or queued, and otherwise acts like {@link #execute}. */
+    public void executeHereIfIdle(Runnable task) {
+        if (running.isHeldByCurrentThread() || !running.tryLock()) {
+            execute(task);
+            return;
+        }
+        try {
+            if (tasks.isEmpty()) {
+                run(task);
+            } else {
+                execute(task);
+            }
+        } finally {
+            running.unlock();
+        }
+    }
+
     private Submitted submit(Runnable task) {
         Submitted submitted = new Submitted(task);
         tasks.add(submitted);

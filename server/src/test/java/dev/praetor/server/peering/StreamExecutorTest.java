@@ -41,14 +41,28 @@ class StreamExecutorTest {
     }
 
     @Test
+    void anIdleExecutorRunsATaskHereButNeverTheTasksOfOthers() {
+        executor.executeHereIfIdle(() -> ran.add("here"));
+        assertThat(leader).isEmpty();
+
+        executor.defer(() -> ran.add("deferred"));
+        executor.executeHereIfIdle(() -> ran.add("queued"));
+        assertThat(ran).containsExactly("here");
+
+        leader.remove().run();
+        assertThat(ran).containsExactly("here", "deferred", "queued");
+    }
+
+    @Test
     void tasksNeverNest() {
         executor.executeHere(() -> {
-            executor.executeHere(() -> ran.add("inner"));
+            executor.executeHereIfIdle(() -> ran.add("first"));
+            executor.executeHere(() -> ran.add("second"));
             ran.add("outer");
         });
-        leader.remove().run();
+        leader.forEach(Runnable::run);
 
-        assertThat(ran).containsExactly("outer", "inner");
+        assertThat(ran).containsExactly("outer", "first", "second");
     }
 
     @Test
