@@ -243,6 +243,24 @@ final class XdsTest {
     }
 
     @Test
+    void sendsATerminatingGatewayOnlyTheKeysThatItsStreamMayRead() throws InterruptedException {
+        put("/v1/config", ROOT, """
+            {"Kind": "terminating-gateway", "Name": "egress", "Services": [{"Name": "egress-sidecar-proxy"}, {"Name": "bank"}]}
+            """);
+        put("/v1/agent/service/register", ROOT, """
+            {"Kind": "terminating-gateway", "ID": "egress-sidecar-proxy", "Name": "egress", "Port": 8443}
+            """);
+        // A service identity also grants write access to the name of the service's sidecar.
+        try (RawCall call = subscribe("", "egress", tokenFor("egress"), LISTENER)) {
+            eventually(() ->
+                    assertThat(statuses("egress", ROOT)).contains("failed to read the leaf certificate of \\\"bank"));
+            assertThat(nextListeners(call, null))
+                    .contains("egress-sidecar-proxy.default.dc1")
+                    .doesNotContain("bank.default.dc1");
+        }
+    }
+
+    @Test
     void doesNotAdvertiseATlsPortWithoutACertificate(@TempDir Path directory) {
         List<Integer> ports = Ports.free(2);
         try (TestAgent dev = TestAgent.launch(

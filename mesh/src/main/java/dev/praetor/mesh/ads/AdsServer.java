@@ -51,7 +51,9 @@ public final class AdsServer implements BidiStreamHandler {
         context = new AdsStream.Context(
                 agent,
                 new Graphs(agent, pool),
-                new NameBudget(Runtime.getRuntime().maxMemory() / 8),
+                new NameBudget(
+                        Runtime.getRuntime().maxMemory() / 8,
+                        Runtime.getRuntime().maxMemory() / 32),
                 new UpdateLimiter(updatesPerSecond, agent.clock(), agent.timers()),
                 metrics.sample("xds.server.streamStart"),
                 metrics.counter("xds.server.rejected"));

@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One proxy's stream. Confined to the connection's event loop, except where noted. */
-final class AdsStream implements ProxyFeed.Listener {
+final class AdsStream implements ProxyFeed.Listener, NameBudget.Holder {
 
     private static final Logger log = LoggerFactory.getLogger("agent.envoy.xds");
 
@@ -49,16 +49,15 @@ final class AdsStream implements ProxyFeed.Listener {
     private final Instant connectedAt;
     private final long startNanos;
     private final ProxyFeed feed;
-    private final DeltaState delta = new DeltaState();
     private final Runnable onPermit = this::permitted;
 
+    private DeltaState delta = new DeltaState();
     private @Nullable ProxyKey proxy;
     private String envoyVersion = "";
     private @Nullable ProxyConfig latest;
     private List<Manifest.Problem> problems = List.of();
     private Timers.@Nullable Timeout batch;
     private @Nullable Instant lastAcceptedAt;
-    private long nameBytes;
     private boolean responded;
     private boolean throttled;
     private boolean closed;
@@ -122,14 +121,25 @@ final class AdsStream implements ProxyFeed.Listener {
     }
 
     private boolean chargeNames() {
-        long bytes = delta.retainedBytes();
-        Status exhausted = context.names().resize(nameBytes, bytes);
+        Status exhausted = context.names().resize(this, feed.isAuthorized(), delta.retainedBytes());
         if (exhausted != null) {
             end(exhausted);
-            return false;
         }
-        nameBytes = bytes;
-        return true;
+        return exhausted == null;
+    }
+
+    @Override
+    public void evict(Status reason) {
+        responder.loop().execute(() -> {
+            if (!closed && !feed.isAuthorized()) {
+                end(reason);
+            }
+        });
+    }
+
+    @Override
+    public void authorized() {
+        chargeNames();
     }
 
     @Override
@@ -322,7 +332,8 @@ final class AdsStream implements ProxyFeed.Listener {
         closed = true;
         cancelDelay();
         feed.close();
-        context.names().resize(nameBytes, 0);
-        nameBytes = 0;
+        // A client that stops reading can keep this object reachable.
+        delta = new DeltaState();
+        context.names().release(this);
     }
 }

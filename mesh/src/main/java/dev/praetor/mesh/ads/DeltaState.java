@@ -6,6 +6,7 @@ import static dev.praetor.envoy.resource.ResourceType.LISTENER;
 import static dev.praetor.envoy.resource.ResourceType.ROUTE;
 import static dev.praetor.envoy.resource.ResourceType.SECRET;
 
+import dev.praetor.envoy.resource.Resource;
 import dev.praetor.envoy.resource.ResourceType;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -13,7 +14,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  * between what the proxy has and the newest configuration.
  *
  * <p>Updates are ordered so that Envoy never routes to a cluster that it lacks. Secrets, clusters and endpoints go
- * first. Listeners and routes follow once those are acknowledged, and clusters are removed last. Not thread-safe.
+ * first. Listeners and routes follow once those are acknowledged, and clusters are removed last. A change of
+ * intentions is exempt from this order: Envoy does not acknowledge clusters while any of them is warming. Not
+ * thread-safe.
  */
 final class DeltaState {
 
@@ -36,10 +41,28 @@ final class DeltaState {
         if (type == LISTENER) {
             guard.receive(request, !subscriptions.containsKey(LISTENER));
         }
-        return type != null
+        boolean accepted = type != null
                 && subscriptions
-                        .computeIfAbsent(type, _ -> new TypeSubscription(type, request))
+                        .computeIfAbsent(type, _ -> new TypeSubscription(type, request, () -> awaited(type)))
                         .receive(request);
+        TypeSubscription routes = subscriptions.get(ROUTE);
+        if (accepted && type == CLUSTER && routes != null) {
+            routes.configChanged(); // Envoy may have rejected a route that overtook its cluster.
+        }
+        return accepted;
+    }
+
+    /** Returns the names without which one of the proxy's clusters or public listeners would never finish warming. */
+    private Set<String> awaited(ResourceType type) {
+        TypeSubscription parents = subscriptions.get(type == ENDPOINTS ? CLUSTER : LISTENER);
+        if (config == null || parents == null || (type != ENDPOINTS && type != ROUTE)) {
+            return Set.of();
+        }
+        return parents.heldResources(config.set(parents.type()))
+                .filter(parent -> type == ENDPOINTS
+                        || !Resource.policyOf(parent.version()).isEmpty())
+                .flatMap(parent -> parent.children().stream())
+                .collect(Collectors.toSet());
     }
 
     /** Sets the configuration to converge on. With {@code null}, the proxy keeps what it has. */
@@ -61,12 +84,16 @@ final class DeltaState {
         }
         List<DeltaResponse> responses = orderedUpdates(current);
         TypeSubscription listeners = subscriptions.get(LISTENER);
-        DeltaResponse correction = listeners == null || is(CLUSTER, TypeSubscription::isUnacknowledged)
-                ? null
-                : guard.correction(current, this::nextNonce);
+        DeltaResponse correction = listeners == null ? null : guard.correction(current, this::nextNonce);
         if (listeners != null && correction != null) {
             listeners.sent(correction);
             append(responses, correction);
+        }
+        // The old public listener keeps serving until the new one has its routes.
+        TypeSubscription routes = subscriptions.get(ROUTE);
+        DeltaResponse awaitedRoutes = routes == null ? null : routes.nextAwaited(current.set(ROUTE), this::nextNonce);
+        if (awaitedRoutes != null) {
+            append(responses, awaitedRoutes);
         }
         return responses;
     }

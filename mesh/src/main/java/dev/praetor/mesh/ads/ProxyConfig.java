@@ -6,6 +6,7 @@ import dev.praetor.envoy.resource.Derived;
 import dev.praetor.envoy.resource.Manifest;
 import dev.praetor.envoy.resource.Reader;
 import dev.praetor.envoy.resource.ResourceType;
+import dev.praetor.envoy.resource.UnavailableException;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,11 +33,18 @@ record ProxyConfig(
         public ProxyConfig compute(Reader reader) {
             String service = reader.get(new Input.Registration(proxy.node(), proxy.proxyId()))
                     .service();
-            Set<Manifest.Problem> problems =
-                    new LinkedHashSet<>(reader.get(proxy).problems());
+            Set<Manifest.Problem> problems = new LinkedHashSet<>();
+            boolean listed = true;
+            try {
+                problems.addAll(reader.get(proxy).problems());
+            } catch (UnavailableException e) {
+                // The proxy keeps its resources, but the policy still decides whether they are outdated.
+                problems.add(new Manifest.Problem(e.getMessage(), e.waiting()));
+                listed = false;
+            }
             Map<ResourceType, ResourceSet> sets = new EnumMap<>(ResourceType.class);
             for (ResourceType type : ResourceType.values()) {
-                ResourceSet set = reader.get(new ResourceSet.Of(proxy, type));
+                ResourceSet set = listed ? reader.get(new ResourceSet.Of(proxy, type)) : ResourceSet.UNKNOWN;
                 sets.put(type, set);
                 problems.addAll(set.unavailable().values());
             }

@@ -23,12 +23,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Delivers a proxy's configuration for as long as the stream's token has {@code service:write} on the service behind
  * it. The token is resolved again before each delivery. Inputs are read with the registration's token, or with the
- * stream's if the registration has none or it was deleted. Confined to the connection's event loop.
+ * stream's if the registration has none or it was deleted. Leaf certificates are always read with the stream's
+ * token, because the stream receives their keys. Confined to the connection's event loop.
  */
 final class ProxyFeed {
 
     /** Receives the feed's events on the event loop. */
     interface Listener {
+
+        /** The token has passed its first check. */
+        void authorized();
 
         void changed(Result<ProxyConfig> config);
 
@@ -55,16 +59,17 @@ final class ProxyFeed {
     private boolean resolveAgain;
     private boolean closed;
 
-    /** The configuration as one token reads it. */
+    /** The configuration as one pair of tokens reads it. */
     private final class Observation {
 
-        private final Grant grant;
+        private final Tokens grants;
         private final Watch watch;
 
-        Observation(Grant grant, ProxyKey observed) {
-            this.grant = grant;
+        Observation(Tokens grants, ProxyKey observed) {
+            this.grants = grants;
             this.watch = graphs.observe(
-                    grant,
+                    grants.reader(),
+                    grants.stream(),
                     new ProxyConfig.Of(observed),
                     result -> loop.execute(() -> computed(this, result)),
                     () -> loop.execute(ProxyFeed.this::authorize));
@@ -89,6 +94,10 @@ final class ProxyFeed {
     /** Returns the service behind the proxy, or an empty string until the stream has been authorized for it. */
     String service() {
         return registration == null || observation == null ? "" : registration.identity();
+    }
+
+    boolean isAuthorized() {
+        return observation != null;
     }
 
     private void registered(Optional<Registration> found) {
@@ -169,10 +178,12 @@ final class ProxyFeed {
         Observation previous = observation;
         Result<ProxyConfig> result = undelivered;
         undelivered = null;
-        if (previous == null || !previous.grant.equals(resolved.reader())) {
-            observation = new Observation(resolved.reader(), proxy);
+        if (previous == null || !previous.grants.equals(resolved)) {
+            observation = new Observation(resolved, proxy);
             if (previous != null) {
                 previous.watch.close();
+            } else {
+                listener.authorized();
             }
         } else if (result != null) {
             listener.changed(result);

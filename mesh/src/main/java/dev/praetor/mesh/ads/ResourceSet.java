@@ -24,6 +24,9 @@ record ResourceSet(
         boolean incomplete,
         boolean loading) {
 
+    /** Neither adds nor removes anything. */
+    static final ResourceSet UNKNOWN = new ResourceSet(Map.of(), Map.of(), true, true);
+
     /** The key of a resource set. */
     record Of(ProxyKey proxy, ResourceType type) implements Derived<ResourceSet> {
 

@@ -1,7 +1,10 @@
 package dev.praetor.mesh.ads;
 
+import dev.praetor.envoy.common.FixedResource;
+import dev.praetor.envoy.resource.Manifest;
 import dev.praetor.envoy.resource.Resource;
 import dev.praetor.envoy.resource.ResourceType;
+import dev.praetor.envoy.type.Message;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -11,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a proxy wants and has of one resource type. Not thread-safe. */
@@ -21,6 +25,7 @@ final class TypeSubscription {
 
     private final ResourceType type;
     private final boolean wildcard;
+    private final Supplier<Set<String>> awaited;
     private final Set<String> names = new LinkedHashSet<>();
     private final Map<String, Held> held = new HashMap<>();
 
@@ -51,8 +56,13 @@ final class TypeSubscription {
      */
     private record Held(String version, @Nullable Resource resource) {}
 
-    /** Creates a subscription from the first request of its type, which decides whether it covers all resources. */
-    TypeSubscription(ResourceType type, DeltaRequest first) {
+    /**
+     * Creates a subscription from the first request of its type, which decides whether it covers all resources.
+     *
+     * @param awaited the names that need a response even if their resources do not exist
+     */
+    TypeSubscription(ResourceType type, DeltaRequest first, Supplier<Set<String>> awaited) {
+        this.awaited = awaited;
         this.type = type;
         this.wildcard = first.subscribe().isEmpty();
         first.initialVersions().forEach((name, version) -> held.put(name, new Held(version, null)));
@@ -115,7 +125,7 @@ final class TypeSubscription {
 
     private @Nullable DeltaResponse difference(ResourceSet set, boolean withRemovals, Supplier<String> nonce) {
         // Envoy starts to serve after its first clusters and listeners, so those must be complete.
-        if (unacknowledged != null || (rejection != null && !changed) || (wildcard && !responded && set.loading())) {
+        if (isBlocked() || (wildcard && !responded && set.loading())) {
             return null;
         }
         List<Resource> updates = updates(set);
@@ -127,10 +137,34 @@ final class TypeSubscription {
             synced = withRemovals || !wildcard ? set : null;
             return null;
         }
+        return respond(updates, removed, nonce);
+    }
+
+    /** Like {@link #next}, but sends only the awaited resources, and does not wait for those that are loading. */
+    @Nullable
+    DeltaResponse nextAwaited(ResourceSet set, Supplier<String> nonce) {
+        if (isBlocked() || resend.isEmpty()) {
+            return null;
+        }
+        List<Resource> updates = awaited.get().stream()
+                .filter(resend::contains)
+                .sorted()
+                .flatMap(name -> Stream.ofNullable(
+                        set.available().containsKey(name) ? set.available().get(name) : substitute(name)))
+                .toList();
+        return updates.isEmpty() ? null : respond(updates, List.of(), nonce);
+    }
+
+    private boolean isBlocked() {
+        return unacknowledged != null || (rejection != null && !changed);
+    }
+
+    private DeltaResponse respond(List<Resource> updates, List<String> removed, Supplier<String> nonce) {
         responded = true;
         changed = false;
-        sent(new DeltaResponse(type, updates, removed, nonce.get()));
-        return unacknowledged;
+        DeltaResponse response = new DeltaResponse(type, updates, removed, nonce.get());
+        sent(response);
+        return response;
     }
 
     /** Records a response as sent. The previous one must have been acknowledged. */
@@ -150,11 +184,16 @@ final class TypeSubscription {
 
     private List<Resource> updates(ResourceSet set) {
         List<Resource> updates = new ArrayList<>();
+        Set<String> warmingClusters = type == ResourceType.ENDPOINTS && !resend.isEmpty() ? awaited.get() : Set.of();
         for (String name : wildcard ? set.available().keySet() : names) {
             Held last = held.get(name);
             Resource current = set.available().get(name);
-            if (current == null && last != null && set.unavailable().containsKey(name)) {
-                current = last.resource();
+            if (current == null) {
+                Manifest.Problem problem = set.unavailable().get(name);
+                boolean due = problem == null
+                        ? warmingClusters.contains(name)
+                        : last != null || (type == ResourceType.ENDPOINTS && !problem.waiting());
+                current = due ? substitute(name) : null;
             }
             if (current != null
                     && (last == null || !last.version().equals(current.version()) || resend.contains(name))) {
@@ -162,6 +201,26 @@ final class TypeSubscription {
             }
         }
         return updates;
+    }
+
+    /**
+     * Returns the last version of a missing resource, or an empty resource if the proxy has none. Returns {@code null}
+     * if the proxy has a version from an earlier stream, which it should keep.
+     */
+    private @Nullable Resource substitute(String name) {
+        Held last = held.get(name);
+        return last != null
+                ? last.resource()
+                : Resource.of(new FixedResource(type, Message.of(type.nameField(), name)), Message.EMPTY);
+    }
+
+    /** Returns the resources that the proxy has. Those from an earlier stream are looked up in the set. */
+    Stream<Resource> heldResources(ResourceSet set) {
+        return held.entrySet().stream()
+                .flatMap(entry -> Stream.ofNullable(
+                        entry.getValue().resource() == null
+                                ? set.available().get(entry.getKey())
+                                : entry.getValue().resource()));
     }
 
     private List<String> removals(ResourceSet set) {
@@ -193,6 +252,7 @@ final class TypeSubscription {
     /** Returns whether the proxy may still be using a version that the set has replaced. */
     boolean isBehind(ResourceSet set) {
         return unacknowledged != null
+                || rejection() != null
                 || set.loading()
                 || set.incomplete()
                 || (!set.unavailable().isEmpty()

@@ -12,25 +12,29 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** Keeps one graph for each audience that has observers. Different graphs run in parallel. Thread-safe. */
+/** Keeps one graph for each pair of audiences that has observers. Different graphs run in parallel. Thread-safe. */
 public final class Graphs {
 
     private final Environment agent;
     private final Executor pool;
-    private final Map<Grant.Audience, Shared> graphs = new HashMap<>();
+    private final Map<Audiences, Shared> graphs = new HashMap<>();
+
+    private record Audiences(Grant.Audience inputs, Grant.Audience leaves) {}
 
     private final class Shared {
 
         private final Executor executor = new SerialExecutor(pool);
         private final SharedTokens tokens;
+        private final SharedTokens leafTokens;
         private final Graph graph;
 
         /** Guarded by the lock of {@link Graphs}. */
         private int observers;
 
-        Shared(Grant.Audience audience) {
-            tokens = new SharedTokens(audience, agent.grants());
-            graph = new Graph(executor, new Sources(agent, executor, tokens));
+        Shared(Audiences audiences) {
+            tokens = new SharedTokens(audiences.inputs(), agent.grants());
+            leafTokens = new SharedTokens(audiences.leaves(), agent.grants());
+            graph = new Graph(executor, new Sources(agent, executor, tokens, leafTokens));
         }
     }
 
@@ -43,26 +47,29 @@ public final class Graphs {
      * Observes a key whose inputs are read with the given permissions. The callbacks run on the pool, and may still run
      * shortly after the watch is closed.
      *
-     * @param onSuspectToken called when the token may no longer have these permissions
+     * @param leafGrant reads the leaf certificates and their private keys
+     * @param onSuspectToken called when a token may no longer have these permissions
      */
     public synchronized <T> Watch observe(
-            Grant grant, Key<T> key, Consumer<Result<T>> listener, Runnable onSuspectToken) {
-        Shared shared = graphs.computeIfAbsent(grant.audience(), Shared::new);
+            Grant grant, Grant leafGrant, Key<T> key, Consumer<Result<T>> listener, Runnable onSuspectToken) {
+        Audiences audiences = new Audiences(grant.audience(), leafGrant.audience());
+        Shared shared = graphs.computeIfAbsent(audiences, Shared::new);
         shared.observers++;
-        List<Watch> held = new ArrayList<>(2);
+        List<Watch> held = new ArrayList<>(3);
         shared.executor.execute(() -> {
             held.add(shared.tokens.add(grant.token(), onSuspectToken));
+            held.add(shared.leafTokens.add(leafGrant.token(), onSuspectToken));
             held.add(shared.graph.observe(key, listener));
         });
         return () -> {
             shared.executor.execute(() -> held.forEach(Watch::close));
-            release(grant.audience(), shared);
+            release(audiences, shared);
         };
     }
 
-    private synchronized void release(Grant.Audience audience, Shared shared) {
+    private synchronized void release(Audiences audiences, Shared shared) {
         if (--shared.observers == 0) {
-            graphs.remove(audience);
+            graphs.remove(audiences);
         }
     }
 

@@ -20,13 +20,15 @@ final class Sources implements Inputs {
     private final GatewayQueries gateways;
     private final PeerQueries peers;
     private final InputWatch.Context context;
+    private final InputWatch.Context leafContext;
 
-    Sources(Environment agent, Executor executor, SharedTokens tokens) {
+    Sources(Environment agent, Executor executor, SharedTokens tokens, SharedTokens leafTokens) {
         this.agent = agent;
         this.queries = new InputQueries(agent);
         this.gateways = new GatewayQueries(queries);
         this.peers = new PeerQueries(queries);
         this.context = new InputWatch.Context(executor, tokens, agent.clock(), agent.timers(), agent.random());
+        this.leafContext = new InputWatch.Context(executor, leafTokens, agent.clock(), agent.timers(), agent.random());
     }
 
     @Override
@@ -60,8 +62,8 @@ final class Sources implements Inputs {
             case Input.Entry input -> query(input, queries.entry(input), sink);
             case Input.Entries input -> query(input, queries.entries(input), sink);
             case Input.Roots input -> query(input, queries.roots(input), sink);
-            case Input.Leaf input -> query(input, queries.leaf(input), sink);
-            case Input.GatewayLeaf input -> query(input, queries.gatewayLeaf(), sink);
+            case Input.Leaf input -> leaf(input, queries.leaf(input), sink);
+            case Input.GatewayLeaf input -> leaf(input, queries.gatewayLeaf(), sink);
             case Input.PeerBundles input -> query(input, peers.bundles(input), sink);
             case Input.BundleOfPeer input -> query(input, peers.bundle(input), sink);
             case Input.Imported input -> query(input, peers.imported(input), sink);
@@ -81,6 +83,10 @@ final class Sources implements Inputs {
 
     private <T> Watch query(Input<T> input, InputQuery<?, T> query, Consumer<?> sink) {
         return InputWatch.start(input, query, sinkOf(input, sink), context);
+    }
+
+    private <T> Watch leaf(Input<T> input, InputQuery<?, T> query, Consumer<?> sink) {
+        return InputWatch.start(input, query, sinkOf(input, sink), leafContext);
     }
 
     private static <T> Watch constant(Input<T> input, T value, Consumer<?> sink) {

@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Subscriptions, send order, acknowledgements and reconnects of the delta xDS protocol. */
@@ -328,5 +329,73 @@ final class DeltaStateTest {
         assertThat(publish()).isEmpty();
         policy = "deny";
         assertThat(publish()).containsExactly("LISTENER -custom");
+    }
+
+    private void addWarmingCluster() {
+        put(CLUSTER, "remote", 1);
+        lose(ENDPOINTS, "remote", true);
+        assertThat(publish()).containsExactly("CLUSTER +remote");
+        assertThat(subscribe(ENDPOINTS, "remote")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWarmingClusterDelaysNeitherNewIntentionsNorTheRoutesOfTheirListener(boolean routesLoaded) {
+        startWithPublicListener();
+        addWarmingCluster();
+        putPublicListener("deny");
+        put(ROUTE, "db", 2);
+        if (routesLoaded) {
+            put(ROUTE, "public", 1);
+        } else {
+            lose(ROUTE, "public", true);
+        }
+        assertThat(publish()).containsExactly("LISTENER +public");
+        assertThat(subscribe(ROUTE, "public")).containsExactly("ROUTE +public");
+        assertThat(ack(ROUTE)).isEmpty();
+    }
+
+    @Test
+    void endsTheWarmingOfAClusterWhoseEndpointsFail() {
+        start();
+        addWarmingCluster();
+        lose(ENDPOINTS, "remote", false);
+        assertThat(publish()).containsExactly("ENDPOINTS +remote");
+        assertThat(ack(ENDPOINTS)).isEmpty();
+        put(ENDPOINTS, "remote", 1);
+        assertThat(publish()).containsExactly("ENDPOINTS +remote");
+    }
+
+    @Test
+    void endsTheWarmingOfAClusterInOrderToRemoveIt() {
+        start();
+        addWarmingCluster();
+        remove(CLUSTER, "remote");
+        remove(ENDPOINTS, "remote");
+        assertThat(publish()).containsExactly("ENDPOINTS +remote");
+        assertThat(ack(ENDPOINTS)).isEmpty();
+        assertThat(ack(CLUSTER)).containsExactly("CLUSTER -remote");
+    }
+
+    @Test
+    void neverEmptiesTheEndpointsOfAReconnectingProxy() {
+        lose(ENDPOINTS, "db", false);
+        publish();
+        assertThat(subscribe(ENDPOINTS, Map.of("db", "x"), "db")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LISTENER", "ROUTE"})
+    void keepsAClusterWhileEnvoyRejectsTheUpdateThatStopsUsingIt(ResourceType type) {
+        start();
+        remove(CLUSTER, "db");
+        put(type, "db", 2);
+        assertThat(publish()).contains(type + " +db");
+        assertThat(reply(type, "bad")).isEmpty();
+        assertThat(ack(ROUTE)).isEmpty();
+        put(type, "db", 3);
+        assertThat(publish()).contains(type + " +db");
+        assertThat(ack(LISTENER)).isEmpty();
+        assertThat(ack(ROUTE)).containsExactly("CLUSTER -db");
     }
 }
