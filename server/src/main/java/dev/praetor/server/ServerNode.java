@@ -11,6 +11,7 @@ import dev.praetor.model.catalog.Node;
 import dev.praetor.protocol.Router;
 import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.SnapshotRpcHandler;
+import dev.praetor.server.admission.CheckedConsensus;
 import dev.praetor.server.auth.TokenResolver;
 import dev.praetor.server.autopilot.AutopilotOverview;
 import dev.praetor.server.backup.BackupModule;
@@ -88,7 +89,7 @@ public final class ServerNode implements AutoCloseable {
      */
     private static final long FIRST_INDEX_OFFSET = 10;
 
-    private final Consensus consensus;
+    private final CheckedConsensus consensus;
     private final Watches watches;
     private final SessionModule sessions;
     private final OperatorModule operator = new OperatorModule();
@@ -138,7 +139,7 @@ public final class ServerNode implements AutoCloseable {
                 nodeNames,
                 tools.clock(),
                 tools.leaderExecutor());
-        consensus = gate.consensus();
+        consensus = new CheckedConsensus(gate.consensus(), tools.watchExecutor());
         watches.attach(consensus);
 
         Replication replication = new Replication(
@@ -333,7 +334,7 @@ public final class ServerNode implements AutoCloseable {
     }
 
     /** Returns the Raft node, for metrics. */
-    public Consensus consensus() {
+    public CheckedConsensus consensus() {
         return consensus;
     }
 

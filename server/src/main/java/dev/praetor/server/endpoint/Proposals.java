@@ -6,6 +6,7 @@ import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.history.Author;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.server.admission.CheckedConsensus;
 import dev.praetor.server.auth.Authors;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.state.StateSnapshot;
@@ -14,22 +15,27 @@ import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.command.CommandType;
+import dev.praetor.state.precondition.Precondition;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Proposes client writes to the Raft log and reports failures in Consul's wording. Thread-safe. */
 public final class Proposals {
 
     private static final String LEADERSHIP_LOST = "leadership lost while committing log";
 
-    private final Consensus consensus;
+    private final CheckedConsensus consensus;
+    private final CheckedConsensus.Proposer proposer;
     private final Author author;
 
     /** Creates proposals that history attributes to the cluster; see {@link #by}. */
-    public Proposals(Consensus consensus) {
-        this(consensus, Author.CLUSTER);
+    public Proposals(CheckedConsensus consensus) {
+        this(consensus, command -> consensus.apply(command, Consensus.ANY_TERM), Author.CLUSTER);
     }
 
-    private Proposals(Consensus consensus, Author author) {
+    private Proposals(CheckedConsensus consensus, CheckedConsensus.Proposer proposer, Author author) {
         this.consensus = consensus;
+        this.proposer = proposer;
         this.author = author;
     }
 
@@ -40,7 +46,47 @@ public final class Proposals {
 
     /** Like {@link #by(Permissions)}, with another of the causes in {@link Author}. */
     public Proposals by(Permissions caller, String cause) {
-        return new Proposals(consensus, Authors.of(caller, cause));
+        return new Proposals(consensus, proposer, Authors.of(caller, cause));
+    }
+
+    /**
+     * Runs a write whose permission check or plan reads the state. The precondition's facts stay true until the write is
+     * applied; see {@link CheckedConsensus#holding}.
+     *
+     * @param write must propose only through its argument, and must not call this method again
+     */
+    public <T> Reply<T> holding(Precondition precondition, Function<Proposals, Reply<T>> write) {
+        return consensus.holding(precondition, held -> write.apply(new Proposals(consensus, held, author)));
+    }
+
+    /**
+     * Proposes a catalog command whose permission check still holds when it is applied.
+     *
+     * @param check throws if the caller may not change the rows of a state
+     */
+    public Reply<Submission.Applied> proposeToCatalog(
+            Command command, Permissions caller, Consumer<StateSnapshot> check) {
+        // A denied request must not delay other writes.
+        StateSnapshot checked = state();
+        check.accept(checked);
+        if (StoredPermissions.coverWholeCatalog(caller)) {
+            return by(caller).propose(command, "");
+        }
+        requireWithinLimits(command);
+        return by(caller).holding(Precondition.onCatalog(command), held -> {
+            if (state().index() != checked.index()) {
+                check.accept(state());
+            }
+            return held.propose(command, "");
+        });
+    }
+
+    private void requireWithinLimits(Command command) {
+        try {
+            CatalogLimits.check(command.request(), state());
+        } catch (CommandRejectedException tooLarge) {
+            throw new RpcException(tooLarge.text());
+        }
     }
 
     /** Returns this server's latest state, for validating a command. */
@@ -67,7 +113,7 @@ public final class Proposals {
         } catch (CommandRejectedException tooLarge) {
             return Reply.failed(new RpcException(tooLarge.text()));
         }
-        return consensus.apply(command.by(author), Consensus.ANY_TERM).map(submission -> switch (submission) {
+        return proposer.propose(command.by(author)).map(submission -> switch (submission) {
             case Submission.Applied applied -> requireSuccess(applied, errorPrefix);
             case Submission.NotAccepted notAccepted -> throw toException(notAccepted, errorPrefix);
             case Submission.Unknown unknown -> throw new RpcException(errorPrefix + LEADERSHIP_LOST);

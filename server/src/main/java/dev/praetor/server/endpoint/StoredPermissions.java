@@ -20,6 +20,12 @@ public record StoredPermissions(Permissions permissions, StateReader state) {
 
     private static final String CONNECT_PROXY = "connect-proxy";
 
+    /** Whether a token may write every node and service, so that the stored rows do not matter. */
+    public static boolean coverWholeCatalog(Permissions permissions) {
+        return permissions.authorizer().allowsAll(Resource.NODE, Access.WRITE)
+                && permissions.authorizer().allowsAll(Resource.SERVICE, Access.WRITE);
+    }
+
     /** Requires a permission that is granted by node name, for both the given and the stored spelling. */
     public void requireOnNode(Resource resource, Access access, String name) {
         permissions.require(resource, access, name);

@@ -97,7 +97,8 @@ public final class ApplyRegister implements CommandHandler<RegisterRequest> {
                 : service;
     }
 
-    private static Node node(RegisterRequest command) {
+    /** Returns the node that a registration describes. */
+    public static Node node(RegisterRequest command) {
         return new Node(
                 command.id(),
                 command.node(),

@@ -91,7 +91,13 @@ final class AclEndpoints {
         add(AclMethods.TOKEN_READ, reads::get);
         add(AclMethods.TOKEN_LIST, reads::list);
         add(AclMethods.TOKEN_BATCH_READ, reads::batch);
-        add(AclMethods.TOKEN_SET, (request, caller) -> new TokenWriter(tools.by(caller)).set(request, caller));
+        add(
+                AclMethods.TOKEN_SET,
+                (request, caller) -> tools.by(caller)
+                        .holding(
+                                AclTables.TOKENS,
+                                request.aclToken().accessorId(),
+                                held -> new TokenWriter(held).set(request, caller)));
         add(AclMethods.TOKEN_CLONE, (request, caller) -> new TokenWriter(tools.by(caller)).clone(request, caller));
         add(AclMethods.TOKEN_DELETE, (request, caller) -> new TokenWriter(tools.by(caller)).delete(request, caller));
     }
@@ -102,7 +108,13 @@ final class AclEndpoints {
         add(AclMethods.POLICY_READ, reads::get);
         add(AclMethods.POLICY_LIST, reads::list);
         add(AclMethods.POLICY_BATCH_READ, reads::batch);
-        add(AclMethods.POLICY_SET, (request, caller) -> new PolicyWriter(tools.by(caller)).set(request, caller));
+        add(
+                AclMethods.POLICY_SET,
+                (request, caller) -> tools.by(caller)
+                        .holding(
+                                AclTables.POLICIES,
+                                request.policy().id(),
+                                held -> new PolicyWriter(held).set(request, caller)));
         add(AclMethods.POLICY_DELETE, (request, caller) -> new PolicyWriter(tools.by(caller)).delete(request, caller));
     }
 
@@ -112,7 +124,13 @@ final class AclEndpoints {
         add(AclMethods.ROLE_READ, reads::get);
         add(AclMethods.ROLE_LIST, reads::list);
         add(AclMethods.ROLE_BATCH_READ, reads::batch);
-        add(AclMethods.ROLE_SET, (request, caller) -> new RoleWriter(tools.by(caller)).set(request, caller));
+        add(
+                AclMethods.ROLE_SET,
+                (request, caller) -> tools.by(caller)
+                        .holding(
+                                AclTables.ROLES,
+                                request.role().id(),
+                                held -> new RoleWriter(held).set(request, caller)));
         add(AclMethods.ROLE_DELETE, (request, caller) -> new RoleWriter(tools.by(caller)).delete(request, caller));
     }
 

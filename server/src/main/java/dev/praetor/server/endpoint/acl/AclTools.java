@@ -18,10 +18,13 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.GetAclRow;
 import dev.praetor.state.command.CommandType;
+import dev.praetor.state.precondition.Fact;
+import dev.praetor.state.precondition.Precondition;
 import dev.praetor.state.table.Index;
 import dev.praetor.state.table.Table;
 import java.time.Instant;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +71,22 @@ public record AclTools(
 
     /** Returns tools whose writes history attributes to a caller. */
     AclTools by(Permissions caller) {
-        return new AclTools(proposals.by(caller), clock, settings, tokens, nodeName, primary, primaryServers);
+        return with(proposals.by(caller));
+    }
+
+    /**
+     * Runs a write while no other write can change a row, so that an update cannot bring back a deleted object.
+     *
+     * @param id empty if the write generates the ID
+     */
+    <T> Reply<T> holding(Table<?> table, String id, Function<AclTools, Reply<T>> write) {
+        return id.isEmpty()
+                ? write.apply(this)
+                : proposals.holding(Precondition.on(Fact.row(table, id)), held -> write.apply(with(held)));
+    }
+
+    private AclTools with(Proposals target) {
+        return new AclTools(target, clock, settings, tokens, nodeName, primary, primaryServers);
     }
 
     Instant now() {

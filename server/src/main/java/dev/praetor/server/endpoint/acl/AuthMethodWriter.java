@@ -40,7 +40,12 @@ final class AuthMethodWriter {
     Reply<RpcResponse<ACLAuthMethod>> set(ACLAuthMethodSetRequest request, Permissions permissions) {
         ACLAuthMethod method = request.authMethod();
         requireValid(method);
-        return validators.runBlocking(() -> check(method)).then(checked -> write(checked));
+        return validators
+                .runBlocking(() -> check(method))
+                .then(checked -> tools.holding(AclTables.AUTH_METHODS, checked.name(), held -> {
+                    requireValid(checked);
+                    return write(held, checked);
+                }));
     }
 
     private void requireValid(ACLAuthMethod method) {
@@ -83,7 +88,7 @@ final class AuthMethodWriter {
         }
     }
 
-    private Reply<RpcResponse<ACLAuthMethod>> write(ACLAuthMethod method) {
+    private static Reply<RpcResponse<ACLAuthMethod>> write(AclTools tools, ACLAuthMethod method) {
         Command command = new Command(
                 MessageType.ACL_AUTH_METHOD_SET, new ACLAuthMethodBatchSetRequest(List.of(method)), feature(method));
         return tools.proposals()

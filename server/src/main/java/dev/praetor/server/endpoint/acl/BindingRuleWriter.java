@@ -50,7 +50,13 @@ final class BindingRuleWriter {
                             toBindingRule(toWrite), validators.of(method).emptyIdentity(), PolicyTemplates.INSTANCE);
                     return toWrite;
                 })
-                .then(this::write);
+                .then(checked -> tools.holding(
+                        AclTables.BINDING_RULES, request.bindingRule().id(), held -> {
+                            if (!request.bindingRule().id().isEmpty()) {
+                                requireReplaceable(checked);
+                            }
+                            return write(held, checked);
+                        }));
     }
 
     private void requireReplaceable(ACLBindingRule rule) {
@@ -72,7 +78,7 @@ final class BindingRuleWriter {
                 rule.bindVars() == null ? null : rule.bindVars().name());
     }
 
-    private Reply<RpcResponse<ACLBindingRule>> write(ACLBindingRule rule) {
+    private static Reply<RpcResponse<ACLBindingRule>> write(AclTools tools, ACLBindingRule rule) {
         return tools.write(
                 MessageType.ACL_BINDING_RULE_SET,
                 new ACLBindingRuleBatchSetRequest(List.of(rule)),

@@ -11,6 +11,7 @@ import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
+import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
 
 /** Deregisters a service, a check or a whole node. Succeeds even if it does not exist. */
@@ -33,7 +34,6 @@ public final class CatalogDeregister implements ServiceMethod<DeregisterRequest,
             permissions.require(Resource.NODE, Access.WRITE, request.node());
             return Reply.of(Responses.unshared(Nothing.INSTANCE));
         }
-        CatalogPermissions.require(permissions, request, proposals.state());
         DeregisterRequest command = new DeregisterRequest(
                 request.datacenter(),
                 request.node(),
@@ -42,8 +42,10 @@ public final class CatalogDeregister implements ServiceMethod<DeregisterRequest,
                 request.peerName(),
                 Responses.NO_TOKEN);
         return proposals
-                .by(permissions)
-                .propose(MessageType.DEREGISTER, command, "")
+                .proposeToCatalog(
+                        new Command(MessageType.DEREGISTER, command),
+                        permissions,
+                        state -> CatalogPermissions.require(permissions, request, state))
                 .map(applied -> RpcResponse.written(Nothing.INSTANCE, applied.index()));
     }
 }

@@ -1,6 +1,7 @@
 package dev.praetor.server.endpoint.catalog;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.consensus.Submission;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.NodeService;
@@ -11,6 +12,7 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.GatedFields;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.mesh.VirtualIpActivation;
@@ -32,11 +34,12 @@ public final class CatalogRegister implements ServiceMethod<RegisterRequest, Not
     @Override
     public Reply<RpcResponse<Nothing>> call(RegisterRequest request, Permissions permissions) {
         RegisterRequest prepared = prepare(request);
-        CatalogPermissions.require(permissions, prepared, proposals.state());
+        Reply<Submission.Applied> written = proposals.proposeToCatalog(
+                GatedFields.command(MessageType.REGISTER, prepared),
+                permissions,
+                state -> CatalogPermissions.require(permissions, prepared, state));
         return virtualIps
-                .after(
-                        proposals.by(permissions).propose(MessageType.REGISTER, prepared, ""),
-                        VirtualIpActivation.usesMesh(prepared.service()))
+                .after(written, VirtualIpActivation.usesMesh(prepared.service()))
                 .map(applied -> RpcResponse.written(Nothing.INSTANCE, applied.index()));
     }
 

@@ -4,21 +4,17 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ControlledEntry;
-import dev.praetor.model.request.RaftIndex;
-import dev.praetor.model.wire.Unsigned;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.config.GetConfigEntry;
 import dev.praetor.state.modules.MessageType;
+import dev.praetor.state.precondition.Precondition;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes and deletes config entries after checking permissions on the stored entry. If the token is limited to some
- * names, the command is a check-and-set against the entry that was checked, and is repeated on a conflict: a concurrent
- * write cannot make it overwrite a protected entry. Thread-safe.
- */
+/** Writes and deletes config entries after checking permissions on the stored entry. Thread-safe. */
 final class CheckedWrites {
 
     private final Proposals proposals;
@@ -34,34 +30,32 @@ final class CheckedWrites {
      * @return false if that check failed
      */
     Reply<Boolean> upsert(String datacenter, ConfigEntry entry, boolean cas, Permissions permissions) {
+        return holding(entry, permissions, held -> held.checkAndUpsert(datacenter, entry, cas, permissions));
+    }
+
+    private Reply<Boolean> checkAndUpsert(String datacenter, ConfigEntry entry, boolean cas, Permissions permissions) {
         StateSnapshot state = proposals.state();
         ConfigEntry stored = stored(entry, state);
         EntryPermissions.requireWriteStored(permissions, entry, stored, state);
         if (stored != null && isSame(entry, stored)) {
             return Reply.of(true);
         }
-        if (EntryPermissions.mayWriteAll(permissions, entry)) {
-            return propose(datacenter, cas ? ConfigEntryRequest.UPSERT_CAS : ConfigEntryRequest.UPSERT, entry);
-        }
-        return proposeAgainst(stored, datacenter, ConfigEntryRequest.UPSERT_CAS, entry, cas)
-                .then(succeeded ->
-                        succeeded || cas ? Reply.of(succeeded) : upsert(datacenter, entry, false, permissions));
+        return propose(datacenter, cas ? ConfigEntryRequest.UPSERT_CAS : ConfigEntryRequest.UPSERT, entry);
     }
 
     /** Deletes an entry, like {@link #upsert}. An entry that does not exist counts as deleted. */
     Reply<Boolean> delete(String datacenter, ConfigEntry entry, boolean cas, Permissions permissions) {
+        return holding(entry, permissions, held -> held.checkAndDelete(datacenter, entry, cas, permissions));
+    }
+
+    private Reply<Boolean> checkAndDelete(String datacenter, ConfigEntry entry, boolean cas, Permissions permissions) {
         StateSnapshot state = proposals.state();
         ConfigEntry stored = stored(entry, state);
         if (stored == null) {
             return Reply.of(true);
         }
         EntryPermissions.requireWriteStored(permissions, entry, stored, state);
-        if (EntryPermissions.mayWriteAll(permissions, entry)) {
-            return propose(datacenter, cas ? ConfigEntryRequest.DELETE_CAS : ConfigEntryRequest.DELETE, entry);
-        }
-        return proposeAgainst(stored, datacenter, ConfigEntryRequest.DELETE_CAS, entry, cas)
-                .then(succeeded ->
-                        succeeded || cas ? Reply.of(succeeded) : delete(datacenter, entry, false, permissions));
+        return propose(datacenter, cas ? ConfigEntryRequest.DELETE_CAS : ConfigEntryRequest.DELETE, entry);
     }
 
     private static @Nullable ConfigEntry stored(ConfigEntry entry, StateSnapshot state) {
@@ -74,13 +68,12 @@ final class CheckedWrites {
         return comparable.withHashAndIndex(stored.hash(), stored.raftIndex()).equals(stored);
     }
 
-    private Reply<Boolean> proposeAgainst(
-            @Nullable ConfigEntry checked, String datacenter, String operation, ConfigEntry entry, boolean cas) {
-        @Unsigned long index = checked == null ? 0 : checked.raftIndex().modifyIndex();
-        if (cas && entry.raftIndex().modifyIndex() != index) {
-            return Reply.of(false);
-        }
-        return propose(datacenter, operation, entry.withHashAndIndex(entry.hash(), new RaftIndex(0, index)));
+    private Reply<Boolean> holding(
+            ConfigEntry entry, Permissions permissions, Function<CheckedWrites, Reply<Boolean>> write) {
+        return EntryPermissions.mayWriteAll(permissions, entry)
+                ? write.apply(this)
+                : proposals.holding(
+                        Precondition.onEntry(entry.kind(), entry.name()), held -> write.apply(new CheckedWrites(held)));
     }
 
     private Reply<Boolean> propose(String datacenter, String operation, ConfigEntry entry) {

@@ -12,7 +12,6 @@ import dev.praetor.model.config.batch.ProxyImpact;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.rule.EntryException;
 import dev.praetor.model.config.rule.EntryRules;
-import dev.praetor.model.request.RaftIndex;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.auth.Permissions;
@@ -24,6 +23,7 @@ import dev.praetor.state.config.ApplyConfigBatch;
 import dev.praetor.state.config.ConfigEntryStateModule;
 import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.config.TrialState;
+import dev.praetor.state.precondition.Precondition;
 import dev.praetor.state.table.Names;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,17 +61,30 @@ final class ConfigEntryApplyBatch implements ServiceMethod<ConfigBatchRequest, C
 
     @Override
     public Reply<RpcResponse<ConfigBatchResponse>> call(ConfigBatchRequest request, Permissions permissions) {
-        return apply(request, permissions).map(Responses::unshared);
+        List<ConfigEntry> entries = entriesOf(request);
+        if (request.dryRun() || entries.stream().allMatch(entry -> EntryPermissions.mayWriteAll(permissions, entry))) {
+            return apply(proposals, request, permissions).map(Responses::unshared);
+        }
+        // Only a valid and permitted batch may delay other writes.
+        return Reply.<Plan>by(executor, () -> plan(request, permissions))
+                .then(plan -> plan.writes().isEmpty()
+                        ? Reply.of(plan.response())
+                        : proposals.holding(unchanged(plan.entries()), held -> apply(held, request, permissions)))
+                .map(Responses::unshared);
     }
 
-    /** Starts over if an entry changes between the permission check and the write; see {@link CheckedWrites}. */
-    private Reply<ConfigBatchResponse> apply(ConfigBatchRequest request, Permissions permissions) {
+    private static Precondition unchanged(List<ConfigEntry> entries) {
+        return Precondition.allOf(entries.stream()
+                .map(entry -> Precondition.onEntry(entry.kind(), entry.name()))
+                .toList());
+    }
+
+    private Reply<ConfigBatchResponse> apply(Proposals target, ConfigBatchRequest request, Permissions permissions) {
         return Reply.<Plan>by(executor, () -> plan(request, permissions)).then(plan -> {
             if (plan.writes().isEmpty()) {
                 return Reply.of(plan.response());
             }
-            return proposals
-                    .by(permissions)
+            return target.by(permissions)
                     .propose(ConfigEntryStateModule.CONFIG_BATCH, ConfigBatchRequest.command(plan.writes()), "")
                     .then(applied -> {
                         if (applied.result() instanceof ApplyConfigBatch.Rejection rejection) {
@@ -79,9 +92,7 @@ final class ConfigEntryApplyBatch implements ServiceMethod<ConfigBatchRequest, C
                                     plan.writes().get(rejection.position()).entry());
                             return Reply.of(rejected(plan.entries(), invalid, rejection));
                         }
-                        return Boolean.FALSE.equals(applied.result())
-                                ? apply(request, permissions)
-                                : Reply.of(plan.response());
+                        return Reply.of(plan.response());
                     });
         });
     }
@@ -108,7 +119,7 @@ final class ConfigEntryApplyBatch implements ServiceMethod<ConfigBatchRequest, C
             changes.add(same ? EntryOutcome.NONE : stored == null ? EntryOutcome.CREATE : EntryOutcome.UPDATE);
             if (!same) {
                 changed.add(entry);
-                writes.add(write(entry, stored, permissions));
+                writes.add(ConfigBatchRequest.upsert(entry));
             }
         }
         if (!errors.isEmpty()) {
@@ -160,16 +171,6 @@ final class ConfigEntryApplyBatch implements ServiceMethod<ConfigBatchRequest, C
             }
         }
         return errors;
-    }
-
-    private static ConfigEntryRequest write(ConfigEntry entry, @Nullable ConfigEntry checked, Permissions permissions) {
-        if (EntryPermissions.mayWriteAll(permissions, entry)) {
-            return ConfigBatchRequest.upsert(entry);
-        }
-        RaftIndex expected =
-                new RaftIndex(0, checked == null ? 0 : checked.raftIndex().modifyIndex());
-        return new ConfigEntryRequest(
-                "", ConfigEntryRequest.UPSERT_CAS, entry.withHashAndIndex(entry.hash(), expected), Responses.NO_TOKEN);
     }
 
     private EntryOutcome accepted(ConfigEntry entry, String change, StateSnapshot after) {

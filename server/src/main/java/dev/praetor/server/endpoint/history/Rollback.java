@@ -6,6 +6,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.config.AnyEntryCodec;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.EntryKind;
+import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.history.HistoryKind;
@@ -27,15 +28,14 @@ import dev.praetor.server.settings.PrimarySettings;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.modules.MessageType;
+import dev.praetor.state.precondition.Precondition;
 import java.util.Collection;
 
 /**
- * Restores keys or a config entry to their content at a point, in one write. The write is a check-and-set against the
- * state that it was planned on, and is planned again if it loses a race. It uses commands that every release knows.
+ * Restores keys or a config entry to their content at a point, in one write. Other writes to the selection
+ * wait while the final plan is made and applied. It uses commands that every release knows.
  */
 final class Rollback implements ServiceMethod<RollbackRequest, RollbackResponse> {
-
-    private static final int MAX_ATTEMPTS = 10;
 
     private final JournalReads reads;
     private final Proposals proposals;
@@ -51,31 +51,40 @@ final class Rollback implements ServiceMethod<RollbackRequest, RollbackResponse>
 
     @Override
     public Reply<RpcResponse<RollbackResponse>> call(RollbackRequest request, Permissions permissions) {
-        return attempt(request, permissions, 1).map(Responses::unshared);
+        // The first plan holds nothing, so that a denied or invalid request does not delay other writes.
+        return reads.read(true, view -> plan(view, request, permissions))
+                .then(first -> {
+                    Command command = first.command();
+                    if (command == null) {
+                        return apply(proposals, first);
+                    }
+                    return proposals.by(permissions, Author.ROLLBACK).holding(unchanged(request, command), held -> {
+                        Reply<RollbackPlan> current = held.state().index() == first.index()
+                                ? Reply.of(first)
+                                : reads.read(false, view -> plan(view, request, permissions));
+                        return current.then(plan -> apply(held, plan));
+                    });
+                })
+                .map(Responses::unshared);
     }
 
-    private Reply<RollbackResponse> attempt(RollbackRequest request, Permissions permissions, int number) {
-        return reads.read(true, view -> plan(view, request, permissions)).then(plan -> {
-            Command command = plan.command();
-            if (command == null) {
-                return Reply.of(new RollbackResponse(plan.index(), 0));
+    private static Precondition unchanged(RollbackRequest request, Command command) {
+        ConfigEntry entry = command.request() instanceof ConfigEntryRequest write ? write.entry() : null;
+        return entry == null ? Precondition.onKeys(request.names()) : Precondition.onEntry(entry.kind(), entry.name());
+    }
+
+    private static Reply<RollbackResponse> apply(Proposals proposals, RollbackPlan plan) {
+        Command command = plan.command();
+        if (command == null) {
+            return Reply.of(new RollbackResponse(plan.index(), 0));
+        }
+        return proposals.propose(command.type(), command.request(), "").map(applied -> {
+            if (Boolean.FALSE.equals(applied.result())
+                    || (applied.result() instanceof TxnResponse response && response.errors() != null)) {
+                throw JournalReads.toRpcError(HistoryException.conflict(
+                        "Nothing was rolled back: the objects changed after the rollback was planned"));
             }
-            return proposals
-                    .by(permissions, Author.ROLLBACK)
-                    .propose(command.type(), command.request(), "")
-                    .then(applied -> {
-                        boolean lostRace = Boolean.FALSE.equals(applied.result())
-                                || (applied.result() instanceof TxnResponse response && response.errors() != null);
-                        if (!lostRace) {
-                            return Reply.of(new RollbackResponse(applied.index(), plan.changed()));
-                        }
-                        if (number == MAX_ATTEMPTS) {
-                            throw JournalReads.toRpcError(HistoryException.conflict(
-                                    "Nothing was rolled back: the objects changed during each of " + MAX_ATTEMPTS
-                                            + " attempts"));
-                        }
-                        return attempt(request, permissions, number + 1);
-                    });
+            return new RollbackResponse(applied.index(), plan.changed());
         });
     }
 

@@ -8,8 +8,6 @@ import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
 import dev.praetor.model.config.rule.EntryException;
 import dev.praetor.model.config.rule.EntryRules;
-import dev.praetor.model.request.RaftIndex;
-import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Proposals;
@@ -18,11 +16,12 @@ import dev.praetor.server.endpoint.config.StoredNames;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.config.FindIntentions;
 import dev.praetor.state.modules.MessageType;
+import dev.praetor.state.precondition.Precondition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes one intention by rewriting its destination's config entry. The whole entry is proposed with check-and-set,
- * and the change is retried on a conflict. The state machine therefore needs to know only about config entries.
+ * Changes one intention by rewriting its destination's config entry, so the state machine needs to know only about
+ * config entries. Changes to one destination run one at a time.
  */
 final class EntryWrites {
 
@@ -51,10 +50,17 @@ final class EntryWrites {
      * Changes a service's entry.
      *
      * @param withIds whether the intentions keep their legacy IDs; a write by name removes all of them
-     * @param permissions checked against the stored name on every attempt
+     * @param permissions checked against the stored name
      * @return fails with {@link RpcException} if the change is rejected
      */
     Reply<Void> change(String destination, boolean withIds, Permissions permissions, Change change) {
+        return proposals.holding(
+                Precondition.onEntry(ServiceIntentionsConfigEntry.KIND, destination),
+                held -> write(held, destination, withIds, permissions, change));
+    }
+
+    private static Reply<Void> write(
+            Proposals proposals, String destination, boolean withIds, Permissions permissions, Change change) {
         StateSnapshot state = proposals.state();
         ServiceIntentionsConfigEntry current = FindIntentions.entry(state, destination);
         if (!StoredNames.mayWrite(permissions, Resource.INTENTION, destination, current, state)) {
@@ -64,27 +70,20 @@ final class EntryWrites {
         if (next == null) {
             return Reply.done();
         }
-        @Unsigned long index = current == null ? 0 : current.raftIndex().modifyIndex();
         boolean hasSources = next.sources() != null && !next.sources().isEmpty();
         ConfigEntry written = hasSources ? EntryHash.withHash(validate(next, withIds)) : next;
         if (current != null
                 && written.withHashAndIndex(current.hash(), current.raftIndex()).equals(current)) {
             return Reply.done();
         }
-        String operation = hasSources ? ConfigEntryRequest.UPSERT_CAS : ConfigEntryRequest.DELETE_CAS;
+        String operation = hasSources ? ConfigEntryRequest.UPSERT : ConfigEntryRequest.DELETE;
         return proposals
                 .by(permissions)
                 .propose(
                         MessageType.CONFIG_ENTRY,
-                        new ConfigEntryRequest(
-                                "",
-                                operation,
-                                written.withHashAndIndex(written.hash(), new RaftIndex(0, index)),
-                                Responses.NO_TOKEN),
+                        new ConfigEntryRequest("", operation, written, Responses.NO_TOKEN),
                         "")
-                .then(applied -> Boolean.TRUE.equals(applied.result())
-                        ? Reply.done()
-                        : change(destination, withIds, permissions, change));
+                .then(_ -> Reply.done());
     }
 
     private static ServiceIntentionsConfigEntry validate(ServiceIntentionsConfigEntry entry, boolean withIds) {

@@ -14,7 +14,11 @@ import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.modules.MessageType;
+import dev.praetor.state.precondition.Fact;
+import dev.praetor.state.precondition.Precondition;
 import dev.praetor.state.query.FindPreparedQuery;
+import dev.praetor.state.query.QueryTables;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -59,9 +63,26 @@ public final class PreparedQueryApply implements ServiceMethod<PreparedQueryRequ
         }
         PreparedQueryRequest command =
                 new PreparedQueryRequest(request.datacenter(), request.op(), query, Responses.NO_TOKEN);
-        return proposals
-                .propose(MessageType.PREPARED_QUERY, command, APPLY_FAILED)
-                .map(applied -> Responses.unshared(query.id()));
+        return proposals.holding(unchanged(id), held -> {
+            if (!isCreate) {
+                requireWrite(requireExisting(id), permissions);
+            }
+            return held.propose(MessageType.PREPARED_QUERY, command, APPLY_FAILED)
+                    .map(_ -> Responses.unshared(id));
+        });
+    }
+
+    /** A query is also deleted when its session ends. */
+    private static Precondition unchanged(String id) {
+        Fact query = Fact.row(QueryTables.QUERIES, id);
+        return new Precondition(
+                state -> {
+                    PreparedQuery stored = FindPreparedQuery.byId(state, id);
+                    return stored == null || stored.session().isEmpty()
+                            ? List.of(query)
+                            : List.of(query, Fact.SESSIONS);
+                },
+                List.of(query));
     }
 
     /** An unnamed query is protected only by its random ID. */

@@ -77,6 +77,6 @@ public final class CatalogRemove implements ServiceMethod<RemoveRequest, RemoveR
         if (CatalogReads.node(tools.proposals().state(), node) == null) {
             return Reply.of(RemoveReply.unknown(RemovalMessages.unknownNode(node)));
         }
-        return tools.deregister(node, "", permissions).map(applied -> RemoveReply.removed(RemoveReply.CATALOG, ""));
+        return tools.deregister(node, permissions).map(applied -> RemoveReply.removed(RemoveReply.CATALOG, ""));
     }
 }

@@ -7,13 +7,17 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.removal.RemoveReply;
 import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.endpoint.Proposals;
+import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.server.events.EventNames;
 import dev.praetor.server.members.PraetorTag;
 import dev.praetor.server.members.ServerMember;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;
+import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
+import dev.praetor.state.precondition.Precondition;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -54,8 +58,13 @@ final class InstanceRemoval {
         if (owner == RegistrationOwner.OTHER && !force) {
             return Reply.of(RemoveReply.refused(RemovalMessages.needsForce(node, id)));
         }
-        Reply<?> marked = mayFetchRemovals(member, node, state) ? mark(node, id) : Reply.done();
-        return marked.then(done -> tools.deregister(node, id, permissions))
+        Command deregistration = tools.deregistration(node, id);
+        return tools.proposals()
+                .holding(Precondition.onCatalog(deregistration), held -> {
+                    new StoredPermissions(permissions, held.state()).requireInstance(node, id);
+                    Reply<?> marked = mayFetchRemovals(member, node, state) ? mark(held, node, id) : Reply.done();
+                    return marked.then(_ -> held.by(permissions).propose(deregistration, ""));
+                })
                 .then(applied -> finish(node, id, owner, permissions));
     }
 
@@ -73,10 +82,10 @@ final class InstanceRemoval {
                 : PraetorTag.isSet(member);
     }
 
-    private Reply<?> mark(String node, String serviceId) {
+    private Reply<?> mark(Proposals proposals, String node, String serviceId) {
         Instant now = Instant.ofEpochMilli(tools.clock().wallMillis());
-        return tools.proposals()
-                .propose(MessageType.SYSTEM_METADATA, RemovalMarks.write(tools.datacenter(), node, serviceId, now), "");
+        return proposals.propose(
+                MessageType.SYSTEM_METADATA, RemovalMarks.write(tools.datacenter(), node, serviceId, now), "");
     }
 
     private Reply<RemoveReply> finish(String node, String id, RegistrationOwner owner, Permissions permissions) {

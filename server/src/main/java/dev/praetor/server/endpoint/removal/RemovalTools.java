@@ -5,6 +5,8 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.consensus.Submission;
 import dev.praetor.gossip.Member;
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.server.auth.Permissions;
@@ -14,6 +16,7 @@ import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.events.EventBroadcast;
 import dev.praetor.server.members.ForceLeave;
 import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.table.Names;
 import dev.praetor.state.table.StateReader;
@@ -39,14 +42,18 @@ public record RemovalTools(Proposals proposals, Pools pools, EventBroadcast even
         return null;
     }
 
-    /** Deregisters a service, or the whole node if the ID is empty. */
-    Reply<Submission.Applied> deregister(String node, String serviceId, Permissions caller) {
-        return proposals
-                .by(caller)
-                .propose(
-                        MessageType.DEREGISTER,
-                        new DeregisterRequest(datacenter, node, serviceId, "", "", Responses.NO_TOKEN),
-                        "");
+    /** Deregisters a node and everything on it. */
+    Reply<Submission.Applied> deregister(String node, Permissions caller) {
+        return proposals.proposeToCatalog(
+                deregistration(node, ""),
+                caller,
+                state -> caller.require(Resource.NODE, Access.WRITE, storedName(state, node)));
+    }
+
+    /** Returns the command that deregisters an instance, or the whole node if the ID is empty. */
+    Command deregistration(String node, String serviceId) {
+        return new Command(
+                MessageType.DEREGISTER, new DeregisterRequest(datacenter, node, serviceId, "", "", Responses.NO_TOKEN));
     }
 
     /**
@@ -56,6 +63,6 @@ public record RemovalTools(Proposals proposals, Pools pools, EventBroadcast even
     Reply<Submission.Applied> forceLeave(String node, Permissions caller) {
         PendingReply<Boolean> broadcast = new PendingReply<>();
         new ForceLeave(pools, datacenter).inBothPools(node, false).whenDone(outcome -> broadcast.succeed(true));
-        return broadcast.then(done -> deregister(node, "", caller));
+        return broadcast.then(done -> deregister(node, caller));
     }
 }

@@ -15,8 +15,12 @@ import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.state.modules.MessageType;
+import dev.praetor.state.precondition.CatalogFacts;
+import dev.praetor.state.precondition.Fact;
+import dev.praetor.state.precondition.Precondition;
 import dev.praetor.state.session.GetSession;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** Creates or destroys a session. New IDs are generated here, so that the log carries them. */
@@ -59,8 +63,7 @@ public final class SessionApply implements ServiceMethod<SessionRequest, String>
         if (requested.node().isEmpty()) {
             throw new RpcException("Must provide Node");
         }
-        new StoredPermissions(permissions, consensus.snapshot())
-                .requireOnNode(Resource.SESSION, Access.WRITE, requested.node());
+        requireNode(permissions, requested);
         String behavior = SessionRules.behavior(requested.behavior());
         SessionRules.requireValidTtl(requested.ttl(), minTtl);
         Session session = new Session(
@@ -74,7 +77,15 @@ public final class SessionApply implements ServiceMethod<SessionRequest, String>
                 requested.serviceChecks(),
                 requested.checks(),
                 requested.raftIndex());
-        return propose(permissions, request, session).map(applied -> {
+        Reply<Submission.Applied> created = permissions.authorizer().allowsAll(Resource.SESSION, Access.WRITE)
+                ? propose(proposals.by(permissions), request, session)
+                : proposals.holding(
+                        new Precondition(state -> CatalogFacts.ofNode(state, session.node()), List.of(Fact.SESSIONS)),
+                        held -> {
+                            requireNode(permissions, session);
+                            return propose(held.by(permissions), request, session);
+                        });
+        return created.map(applied -> {
             expiry.renew(session);
             return Responses.unshared(session.id());
         });
@@ -89,15 +100,20 @@ public final class SessionApply implements ServiceMethod<SessionRequest, String>
         if (existing != null) {
             permissions.require(Resource.SESSION, Access.WRITE, existing.node());
         }
-        return propose(permissions, request, request.session()).map(applied -> {
+        return propose(proposals.by(permissions), request, request.session()).map(applied -> {
             expiry.forget(id);
             return Responses.unshared("");
         });
     }
 
-    private Reply<Submission.Applied> propose(Permissions permissions, SessionRequest request, Session session) {
+    private void requireNode(Permissions permissions, Session session) {
+        new StoredPermissions(permissions, consensus.snapshot())
+                .requireOnNode(Resource.SESSION, Access.WRITE, session.node());
+    }
+
+    private static Reply<Submission.Applied> propose(Proposals proposals, SessionRequest request, Session session) {
         SessionRequest command = new SessionRequest(request.datacenter(), request.op(), session, Responses.NO_TOKEN);
-        return proposals.by(permissions).propose(MessageType.SESSION, command, ERROR_PREFIX);
+        return proposals.propose(MessageType.SESSION, command, ERROR_PREFIX);
     }
 
     private String unusedId() {

@@ -2,7 +2,6 @@ package dev.praetor.server.endpoint.txn;
 
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
@@ -78,7 +77,7 @@ final class TransactionRules {
         List<TxnOp> prepared = new ArrayList<>(operations.size());
         List<TxnError> errors = new ArrayList<>(0);
         DryRun dryRun = new DryRun(state);
-        boolean restricted = !canWriteWholeCatalog(permissions.authorizer());
+        boolean restricted = !StoredPermissions.coverWholeCatalog(permissions);
         for (int index = 0; index < operations.size(); index++) {
             try {
                 TxnOp operation = prepare(operations.get(index), new StoredPermissions(permissions, dryRun.state()));
@@ -91,11 +90,6 @@ final class TransactionRules {
             }
         }
         return new Prepared(List.copyOf(prepared), List.copyOf(errors));
-    }
-
-    private static boolean canWriteWholeCatalog(Authorizer authorizer) {
-        return authorizer.allowsAll(Resource.NODE, Access.WRITE)
-                && authorizer.allowsAll(Resource.SERVICE, Access.WRITE);
     }
 
     /** If an operation sets several types, the first one runs. */
@@ -184,7 +178,7 @@ final class TransactionRules {
     private static void requireOwner(HealthCheck check, StoredPermissions stored) {
         stored.requireInstance(check.node(), check.serviceId());
         if (CatalogReads.service(stored.state(), check.node(), check.serviceId()) == null
-                && !canWriteWholeCatalog(stored.permissions().authorizer())) {
+                && !StoredPermissions.coverWholeCatalog(stored.permissions())) {
             // Left to the state machine, the check could join an instance that is registered in the meantime.
             boolean hasNode = CatalogReads.node(stored.state(), check.node()) != null;
             throw new RpcException(hasNode ? "Missing service registration" : "Missing node registration");

@@ -12,9 +12,11 @@ import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.LockDelays;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
+import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.server.endpoint.mesh.VirtualIpActivation;
-import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
+import dev.praetor.state.precondition.Precondition;
 import dev.praetor.state.txn.DryRun;
 
 /** Runs a write transaction atomically. Failed operations are reported in the response and do not fail the call. */
@@ -34,21 +36,37 @@ public final class TxnApply implements ServiceMethod<TxnRequest, TxnResponse> {
 
     @Override
     public Reply<RpcResponse<TxnResponse>> call(TxnRequest request, Permissions permissions) {
-        StateSnapshot state = proposals.state();
-        TransactionRules.Prepared prepared = rules.prepare(request.ops(), permissions, state);
+        TransactionRules.Prepared prepared = rules.prepare(request.ops(), permissions, proposals.state());
+        TxnRequest command = new TxnRequest(request.datacenter(), prepared.operations(), Responses.NO_TOKEN);
+        boolean dependsOnCatalog = prepared.errors().isEmpty()
+                && !StoredPermissions.coverWholeCatalog(permissions)
+                && prepared.operations().stream().anyMatch(operation -> operation.kv() == null);
+        Reply<RpcResponse<TxnResponse>> written = dependsOnCatalog
+                ? proposals.holding(
+                        Precondition.onCatalog(new Command(MessageType.TXN, command)),
+                        held -> write(
+                                held, command, rules.prepare(request.ops(), permissions, held.state()), permissions))
+                : write(proposals, command, prepared, permissions);
+        boolean usesMesh = prepared.errors().isEmpty()
+                && prepared.operations().stream()
+                        .anyMatch(operation -> operation.service() != null
+                                && VirtualIpActivation.usesMesh(
+                                        operation.service().service()));
+        return virtualIps.after(written, usesMesh);
+    }
+
+    private static Reply<RpcResponse<TxnResponse>> write(
+            Proposals proposals, TxnRequest command, TransactionRules.Prepared prepared, Permissions permissions) {
         if (!prepared.errors().isEmpty()) {
             return Reply.of(Responses.unshared(new TxnResponse(null, prepared.errors())));
         }
         if (prepared.operations().stream().anyMatch(TxnApply::returnsStoredData)) {
             // Reject a response that is too large while nothing is written yet.
-            TransactionResults.visible(DryRun.response(state, prepared.operations()), permissions);
+            TransactionResults.visible(DryRun.response(proposals.state(), prepared.operations()), permissions);
         }
-        TxnRequest command = new TxnRequest(request.datacenter(), prepared.operations(), Responses.NO_TOKEN);
-        boolean usesMesh = prepared.operations().stream()
-                .anyMatch(operation -> operation.service() != null
-                        && VirtualIpActivation.usesMesh(operation.service().service()));
-        return virtualIps
-                .after(proposals.by(permissions).propose(MessageType.TXN, command, "raft apply failed: "), usesMesh)
+        return proposals
+                .by(permissions)
+                .propose(MessageType.TXN, command, "raft apply failed: ")
                 .map(applied -> RpcResponse.written(visible(response(applied), permissions), applied.index()));
     }
 

@@ -11,9 +11,7 @@ import dev.praetor.server.TestServer;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.state.config.FindIntentions;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -42,21 +40,17 @@ class EntryWritesTest {
 
     @Test
     void preservesConcurrentChanges() {
-        Deque<String> others = new ArrayDeque<>(List.of("b", "c"));
         List<Outcome<Void>> outcomes = new ArrayList<>();
         writes.change("db", false, Permissions.UNLIMITED, existing -> {
-                    String other = others.poll();
-                    if (other != null) {
-                        writes.change("db", false, Permissions.UNLIMITED, latest -> withSource(latest, other))
-                                .whenDone(outcomes::add);
-                    }
+                    writes.change("db", false, Permissions.UNLIMITED, latest -> withSource(latest, "b"))
+                            .whenDone(outcomes::add);
                     return withSource(existing, "a");
                 })
                 .whenDone(outcomes::add);
-        assertThat(outcomes).hasSize(3).hasOnlyElementsOfType(Outcome.Success.class);
+        assertThat(outcomes).hasSize(2).hasOnlyElementsOfType(Outcome.Success.class);
         assertThat(Objects.requireNonNull(FindIntentions.entry(proposals.state(), "db"))
                         .sources())
                 .extracting(SourceIntention::name)
-                .containsExactly("b", "c", "a");
+                .containsExactly("a", "b");
     }
 }

@@ -1,0 +1,100 @@
+package dev.praetor.server.admission;
+
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.Tasks;
+import dev.praetor.consensus.Consensus;
+import dev.praetor.consensus.ForwardingConsensus;
+import dev.praetor.consensus.Leadership;
+import dev.praetor.consensus.NotLeaderException;
+import dev.praetor.consensus.Submission;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.precondition.Effects;
+import dev.praetor.state.precondition.Precondition;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Enforces {@link Precondition}s. Every command of a term passes through its leader, which has applied all earlier
+ * terms, so the leader can keep a precondition true by delaying the commands that contradict it. The log holds ordinary
+ * commands, which every release applies alike.
+ *
+ * <p>A delayed command can be overtaken by later commands. Thread-safe.
+ */
+public final class CheckedConsensus extends ForwardingConsensus {
+
+    private static final String OVERLOADED =
+            "Raft is overloaded: " + WriteScheduler.MAX_WAITING + " writes are waiting for conflicting writes";
+
+    private final WriteScheduler scheduler;
+
+    /** Proposes commands. */
+    @FunctionalInterface
+    public interface Proposer {
+        Reply<Submission> propose(Command command);
+    }
+
+    /** @param executor starts the writes that had to wait */
+    public CheckedConsensus(Consensus raft, Executor executor) {
+        super(raft);
+        scheduler = new WriteScheduler(raft::snapshot, executor);
+    }
+
+    @Override
+    public Reply<Submission> apply(Command command, long expectedTerm) {
+        PendingReply<Submission> reply = new PendingReply<>();
+        boolean accepted = scheduler.submit(new WriteScheduler.Write(
+                null, () -> Effects.of(command), write -> run(write, () -> super.apply(command, expectedTerm), reply)));
+        return accepted ? reply : Reply.of(new Submission.NotAccepted(OVERLOADED));
+    }
+
+    /**
+     * Runs a write while no other command can change the facts that it relies on. Canceling the reply skips a write that
+     * has not started.
+     *
+     * @param body checks or plans on the latest state and proposes only through its argument. Its reply must not
+     *     complete before those proposals, and must not wait for other writes
+     * @return fails with {@link NotLeaderException} if the check must be repeated by the current leader
+     */
+    public <T> Reply<T> holding(Precondition precondition, Function<Proposer, Reply<T>> body) {
+        AtomicBoolean canceled = new AtomicBoolean();
+        PendingReply<T> reply = new PendingReply<>(() -> canceled.set(true));
+        Supplier<Reply<T>> start =
+                () -> canceled.get() ? Reply.failed(new CancellationException()) : body.apply(inCurrentTerm());
+        boolean accepted = scheduler.submit(new WriteScheduler.Write(
+                precondition.reliesOn(), precondition::effects, write -> run(write, start, reply)));
+        return accepted ? reply : Reply.failed(new RpcException(OVERLOADED));
+    }
+
+    /** In any other term, another leader may have changed the facts. */
+    private Proposer inCurrentTerm() {
+        Leadership checked = leadership();
+        if (!checked.leading()) {
+            throw new NotLeaderException("node is not the leader");
+        }
+        return command -> super.apply(command, checked.term()).map(submission -> {
+            if (submission instanceof Submission.NotAccepted rejected
+                    && leadership().term() != checked.term()) {
+                throw new NotLeaderException(rejected.reason());
+            }
+            return submission;
+        });
+    }
+
+    private <T> void run(WriteScheduler.Write write, Supplier<Reply<T>> action, PendingReply<T> reply) {
+        Reply<T> started;
+        try {
+            started = action.get();
+        } catch (RuntimeException | StackOverflowError failure) {
+            started = Reply.failed(failure);
+        }
+        started.whenDone(outcome -> {
+            scheduler.finish(write);
+            Tasks.run("raft_result", () -> reply.complete(outcome));
+        });
+    }
+}

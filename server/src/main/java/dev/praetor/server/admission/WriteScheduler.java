@@ -1,0 +1,153 @@
+package dev.praetor.server.admission;
+
+import dev.praetor.state.precondition.Fact;
+import dev.praetor.state.table.StateReader;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps two writes from being in flight together if one can contradict a fact that the other relies on. The later write
+ * waits, and all other writes start at once.
+ *
+ * <p>A write waits only for earlier or started writes, and a started write never waits, so there is no deadlock.
+ * Thread-safe; this object's lock guards all state and is never held while a write runs.
+ */
+final class WriteScheduler {
+
+    static final int MAX_WAITING = 16_384;
+
+    private final Supplier<? extends StateReader> state;
+    private final Executor executor;
+    private final FactIndex<Write> reliedOn = new FactIndex<>();
+    private final FactIndex<Write> established = new FactIndex<>();
+
+    /** Started writes whose effects are not derived yet, because no write relies on anything. */
+    private final Set<Write> unindexed = new LinkedHashSet<>();
+
+    private long arrivals;
+    private int waiting;
+
+    /** One write, from its arrival until {@link #finish}. */
+    static final class Write {
+        private final @Nullable Function<StateReader, List<Fact>> reliesOn;
+        private final Supplier<List<Fact>> deriveEffects;
+        private final Consumer<Write> action;
+        private final List<Write> waiters = new ArrayList<>();
+        private Collection<Fact> facts = List.of();
+        private List<Fact> effects = List.of();
+        private long arrival;
+        private boolean started;
+
+        /**
+         * @param reliesOn null for a write without a precondition
+         * @param action starts the write; must not throw, and must lead to a call of {@link #finish}
+         */
+        Write(
+                @Nullable Function<StateReader, List<Fact>> reliesOn,
+                Supplier<List<Fact>> effects,
+                Consumer<Write> action) {
+            this.reliesOn = reliesOn;
+            this.deriveEffects = effects;
+            this.action = action;
+        }
+    }
+
+    /** @param executor starts the writes that had to wait */
+    WriteScheduler(Supplier<? extends StateReader> state, Executor executor) {
+        this.state = state;
+        this.executor = executor;
+    }
+
+    /** Starts a write now or later. Returns false, and drops the write, if too many are waiting. */
+    boolean submit(Write write) {
+        synchronized (this) {
+            if (write.reliesOn == null && waiting == 0 && reliedOn.isEmpty()) {
+                write.started = true;
+                unindexed.add(write);
+            } else {
+                if (waiting >= MAX_WAITING) {
+                    return false;
+                }
+                unindexed.forEach(this::indexEffects);
+                unindexed.clear();
+                indexEffects(write);
+                write.arrival = ++arrivals;
+                waiting++;
+                if (!tryStart(write)) {
+                    return true;
+                }
+            }
+        }
+        write.action.accept(write);
+        return true;
+    }
+
+    /** Ends a started write. Its commands must be in the published state, or unable to commit in this term. */
+    void finish(Write write) {
+        synchronized (this) {
+            unindexed.remove(write);
+            reliedOn.remove(write.facts, write);
+            established.remove(write.effects, write);
+            if (write.waiters.isEmpty()) {
+                return;
+            }
+        }
+        executor.execute(() -> startWaiters(write).forEach(next -> next.action.accept(next)));
+    }
+
+    private void indexEffects(Write write) {
+        write.effects = write.deriveEffects.get();
+        established.add(write.effects, write);
+    }
+
+    private synchronized List<Write> startWaiters(Write finished) {
+        List<Write> started = new ArrayList<>();
+        Queue<Write> candidates = new ArrayDeque<>(finished.waiters);
+        finished.waiters.clear();
+        for (Write next = candidates.poll(); next != null; next = candidates.poll()) {
+            if (tryStart(next)) {
+                started.add(next);
+                // These may have waited for a fact that it no longer relies on.
+                candidates.addAll(next.waiters);
+                next.waiters.clear();
+            }
+        }
+        return started;
+    }
+
+    private boolean tryStart(Write write) {
+        Set<Fact> facts = new LinkedHashSet<>();
+        if (write.reliesOn != null) {
+            facts.addAll(write.reliesOn.apply(state.get()));
+            facts.add(Fact.EVERYTHING);
+        }
+        Predicate<Write> ahead = other -> other.started || other.arrival < write.arrival;
+        Write blocker = established.findContradiction(facts, ahead);
+        if (blocker == null) {
+            blocker = reliedOn.findContradiction(write.effects, ahead);
+        }
+        if (blocker == null) {
+            reliedOn.remove(write.facts, write);
+            write.started = true;
+            waiting--;
+        } else {
+            // Keeping the outdated facts stops writes with alternating values from overtaking this one forever.
+            facts.addAll(write.facts);
+            blocker.waiters.add(write);
+        }
+        write.facts = facts;
+        reliedOn.add(facts, write);
+        return write.started;
+    }
+}

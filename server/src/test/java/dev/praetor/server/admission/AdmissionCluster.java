@@ -1,0 +1,72 @@
+package dev.praetor.server.admission;
+
+import dev.praetor.base.Bytes;
+import dev.praetor.model.kv.DirEntry;
+import dev.praetor.model.kv.DirEntryBuilder;
+import dev.praetor.model.kv.KVSRequest;
+import dev.praetor.model.request.WriteRequest;
+import dev.praetor.model.wire.JsonMode;
+import dev.praetor.model.wire.JsonReader;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.KvMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.server.TestCluster;
+import dev.praetor.server.TestServer;
+import dev.praetor.server.auth.AclSettings;
+import dev.praetor.state.StateSnapshot;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.function.UnaryOperator;
+
+/** Three in-memory servers that deny by default, with requests written as JSON members in single quotes. */
+final class AdmissionCluster implements AutoCloseable {
+
+    static final String ROOT = "aaaaaaaa-0000-4000-8000-000000000001";
+
+    final TestCluster servers = new TestCluster(3);
+    final TestServer leader;
+
+    AdmissionCluster() {
+        servers.acl = new AclSettings(
+                true, false, "extend-cache", false, ROOT, UnaryOperator.identity(), Duration.ofMinutes(1));
+        leader = servers.start(0);
+        servers.start(1);
+        servers.start(2);
+        leader.advance(TestCluster.ELECTION.multipliedBy(2));
+    }
+
+    <Q, R> TestServer.Call<R> start(Method<Q, R> method, String secret, String members) {
+        byte[] json = ("{'Token': '" + secret + "', " + members + "}")
+                .replace('\'', '"')
+                .getBytes(StandardCharsets.UTF_8);
+        return leader.start(
+                method,
+                JsonReader.decode(
+                        json,
+                        method.requestCodec(),
+                        JsonMode.STRICT,
+                        method.requestCodec().zero()));
+    }
+
+    TestServer.Call<?> register(String secret, String members) {
+        return start(
+                CatalogMethods.REGISTER,
+                secret,
+                "'Node': 'n', 'Address': '127.0.0.1', 'SkipNodeUpdate': true, " + members);
+    }
+
+    TestServer.Call<Boolean> key(String operation, String key, String value) {
+        DirEntry entry =
+                new DirEntryBuilder().key(Bytes.of(key)).value(Bytes.of(value)).build();
+        return leader.start(KvMethods.APPLY, new KVSRequest("", operation, entry, new WriteRequest(ROOT)));
+    }
+
+    StateSnapshot state() {
+        return leader.node.consensus().snapshot();
+    }
+
+    @Override
+    public void close() {
+        servers.close();
+    }
+}
