@@ -1,5 +1,7 @@
 package dev.praetor.model.chain;
 
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.memory.Budget;
 import dev.praetor.model.catalog.EnvoyExtension;
 import dev.praetor.model.catalog.MeshGatewayConfig;
 import dev.praetor.model.catalog.TransparentProxyConfig;
@@ -44,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChainCompiler {
 
+    private static final int MAX_MEBIBYTES = 8;
     private static final Duration DEFAULT_CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     /**
@@ -58,7 +61,7 @@ public final class ChainCompiler {
     private final String service;
     private final String trustDomain;
     private final ChainOverrides overrides;
-    private final SizeBudget budget;
+    private final Budget budget;
     private final ChainGraph graph;
     private final ProxyConfigEntry proxyDefaults;
 
@@ -76,7 +79,7 @@ public final class ChainCompiler {
         this.service = service;
         this.trustDomain = trustDomain;
         this.overrides = overrides;
-        this.budget = new SizeBudget(service);
+        this.budget = budget(service);
         boolean routingEnabled = overrides.protocol().isEmpty() || Protocols.isHttp(overrides.protocol());
         this.graph = ChainGraph.forCompilation(entries, service, datacenter, routingEnabled, budget);
         this.proxyDefaults = Objects.requireNonNullElse(entries.proxyDefaults(), ProxyConfigEntryCodec.ZERO);
@@ -101,6 +104,19 @@ public final class ChainCompiler {
     public static Summary validate(EntryLookup entries, String service) {
         ChainGraph graph = ChainGraph.forValidation(entries, service);
         return new Summary(graph.protocol(), graph.routes());
+    }
+
+    /** Charges the part of validating a resolver that the size of the entry does not bound. */
+    public static void chargeValidation(ServiceResolverConfigEntry resolver, Budget budget) {
+        budget.charge(ChainGraph.ITEM_BYTES * FailoverVisits.repeats(resolver));
+    }
+
+    /** A compiled chain can be exponential in the size of its entries. */
+    private static Budget budget(String service) {
+        return new Budget(
+                (long) MAX_MEBIBYTES << 20,
+                () -> new ChainException("discovery chain " + GoQuote.quote(service) + " exceeds the limit of "
+                        + MAX_MEBIBYTES + " MiB; use fewer nested splitters or targets"));
     }
 
     private CompiledDiscoveryChain build(String datacenter) {
@@ -162,8 +178,9 @@ public final class ChainCompiler {
                         .build());
         List<DiscoveryRoute> routes = new ArrayList<>();
         for (ServiceRoute route : Objects.requireNonNullElse(router.routes(), List.<ServiceRoute>of())) {
-            routes.add(new DiscoveryRoute(
-                    route, node(graph.edge(route.destination())).key()));
+            String next = node(graph.edge(route.destination())).key();
+            budget.charge(next.length());
+            routes.add(new DiscoveryRoute(route, next));
         }
         routes.add(new DiscoveryRoute(catchAll, node(graph.edge(null)).key()));
         return add(new DiscoveryGraphNode(
@@ -309,7 +326,7 @@ public final class ChainCompiler {
     }
 
     private <T> T charged(T item, Codec<T> codec) {
-        budget.add(MsgpackWriter.sizeOf(item, codec));
+        budget.charge((long) ChainGraph.ITEM_BYTES + MsgpackWriter.sizeOf(item, codec));
         return item;
     }
 

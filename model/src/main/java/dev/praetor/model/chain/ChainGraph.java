@@ -1,6 +1,8 @@
 package dev.praetor.model.chain;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.memory.Budget;
+import dev.praetor.model.config.EntryId;
 import dev.praetor.model.config.EntryLookup;
 import dev.praetor.model.config.Protocols;
 import dev.praetor.model.config.chain.ServiceResolverConfigEntry;
@@ -13,6 +15,7 @@ import dev.praetor.model.config.chain.ServiceRouteDestination;
 import dev.praetor.model.config.chain.ServiceRouterConfigEntry;
 import dev.praetor.model.config.chain.ServiceSplit;
 import dev.praetor.model.config.chain.ServiceSplitterConfigEntry;
+import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ProxyConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
 import java.util.ArrayDeque;
@@ -25,6 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -40,7 +44,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChainGraph {
 
+    /** The approximate size of a split's or target's fixed fields. */
+    static final int ITEM_BYTES = 256;
+
+    private static final long DIAGNOSIS_BYTES = 8L << 20;
     private static final String TCP = "tcp";
+
+    private enum Mode {
+        COMPILE,
+        /** Decides whether the chain is valid. Datacenters do not affect that, so it skips equivalent failovers. */
+        VALIDATE,
+        /** Follows every failover from every subset and datacenter, which decides the order of several errors. */
+        DIAGNOSE
+    }
 
     /** Where a route or split leads: the service's splitter if {@code split}, otherwise the target's resolver. */
     record Edge(Target target, boolean split) {}
@@ -49,8 +65,9 @@ final class ChainGraph {
     private final String service;
     private final String datacenter;
     private final boolean routingEnabled;
-    /** Null during validation, which accepts a chain of any size. */
-    private final @Nullable SizeBudget budget;
+    private final Mode mode;
+    private final Budget budget;
+    private final FailoverVisits failoverVisits = new FailoverVisits();
 
     /** Maps each visited target to the one that its redirects and default subset lead to. */
     private final Map<Target, Target> resolved = new HashMap<>();
@@ -68,26 +85,33 @@ final class ChainGraph {
     private boolean routingIgnored;
 
     private ChainGraph(
-            EntryLookup entries,
-            String service,
-            String datacenter,
-            boolean routingEnabled,
-            @Nullable SizeBudget budget) {
-        this.entries = entries;
+            EntryLookup entries, String service, String datacenter, boolean routingEnabled, Mode mode, Budget budget) {
+        // A lookup takes time in proportion to the name, which all targets of a service share.
+        Map<EntryId, Optional<ConfigEntry>> found = new HashMap<>();
+        this.entries = (kind, name) -> found.computeIfAbsent(
+                        new EntryId(kind, name), _ -> Optional.ofNullable(entries.find(kind, name)))
+                .orElse(null);
+        this.mode = mode;
         this.service = service;
         this.datacenter = datacenter;
         this.routingEnabled = routingEnabled;
         this.budget = budget;
     }
 
+    /** Accepts a chain of any size. The budget of the diagnosis only selects among the errors of an invalid chain. */
     static ChainGraph forValidation(EntryLookup entries, String service) {
-        return new ChainGraph(entries, service, "", true, null).traverse();
+        try {
+            return new ChainGraph(entries, service, "", true, Mode.VALIDATE, Budget.unlimited()).traverse();
+        } catch (ChainException invalid) {
+            return new ChainGraph(entries, service, "", true, Mode.DIAGNOSE, new Budget(DIAGNOSIS_BYTES, () -> invalid))
+                    .traverse();
+        }
     }
 
     /** @param routingEnabled false to ignore routers and splitters */
     static ChainGraph forCompilation(
-            EntryLookup entries, String service, String datacenter, boolean routingEnabled, SizeBudget budget) {
-        return new ChainGraph(entries, service, datacenter, routingEnabled, budget).traverse();
+            EntryLookup entries, String service, String datacenter, boolean routingEnabled, Budget budget) {
+        return new ChainGraph(entries, service, datacenter, routingEnabled, Mode.COMPILE, budget).traverse();
     }
 
     String protocol() {
@@ -149,7 +173,7 @@ final class ChainGraph {
     }
 
     private boolean validating() {
-        return budget == null;
+        return mode != Mode.COMPILE;
     }
 
     private ChainGraph traverse() {
@@ -236,9 +260,7 @@ final class ChainGraph {
     }
 
     private void charge(Target target) {
-        if (budget != null) {
-            budget.add(target.id().length());
-        }
+        budget.charge(ITEM_BYTES + target.length());
     }
 
     /** As in Consul, a compiled chain applies a local resolver to a peer's service of the same name. */
@@ -261,6 +283,9 @@ final class ChainGraph {
 
     /** In a compiled chain, a target has either a datacenter or a peer. */
     private Target located(Target target) {
+        if (mode == Mode.VALIDATE) {
+            return new Target(target.service(), target.subset(), "", target.peer());
+        }
         if (validating() || target.isLocal() != target.datacenter().isEmpty()) {
             return target;
         }
@@ -299,11 +324,15 @@ final class ChainGraph {
         if (failovers.containsKey(target)) {
             return;
         }
-        ServiceResolverFailover failover = failoverOf(resolverOf(target), target);
-        List<Target> candidates = failover == null ? List.of() : candidates(target, failover);
+        ServiceResolverConfigEntry resolver = resolverOf(target);
+        ServiceResolverFailover failover = failoverOf(resolver, target);
+        if (resolver == null || failover == null || (mode == Mode.VALIDATE && !failoverVisits.add(target, resolver))) {
+            return;
+        }
+        List<Target> candidates = candidates(target, failover);
+        candidates.forEach(this::charge);
         failovers.put(target, candidates);
         schedule(candidates, candidate -> {
-            charge(candidate);
             Target result = resolve(candidate, target.service());
             if (validating()) {
                 visitFailover(result);

@@ -31,6 +31,11 @@ record Target(String service, String subset, String datacenter, String peer) {
                 : qualified(service) + ".external." + peer;
     }
 
+    /** Returns the total length of the names. */
+    long length() {
+        return (long) service.length() + subset.length() + datacenter.length() + peer.length();
+    }
+
     /** Returns the name in error messages. Like Consul, validation calls the local datacenter {@code dc1}. */
     String describe() {
         return isLocal() ? id() + (datacenter.isEmpty() ? "dc1" : "") : subsetPrefix() + id();

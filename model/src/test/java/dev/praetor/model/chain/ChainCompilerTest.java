@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.model.config.EntryLookup;
+import dev.praetor.model.config.chain.ServiceResolverConfigEntryBuilder;
+import dev.praetor.model.config.chain.ServiceResolverFailoverBuilder;
+import dev.praetor.model.config.chain.ServiceResolverFailoverTarget;
+import dev.praetor.model.config.chain.ServiceResolverSubset;
 import dev.praetor.model.config.chain.ServiceSplit;
 import dev.praetor.model.config.chain.ServiceSplitterConfigEntryBuilder;
 import dev.praetor.model.config.entry.ConfigEntry;
@@ -11,6 +15,7 @@ import dev.praetor.model.config.entry.HTTPHeaderModifiers;
 import dev.praetor.model.config.entry.ProxyConfigEntryBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -105,5 +110,33 @@ class ChainCompilerTest {
         }
 
         assertThat(compile(entries, "s0").targets()).containsOnlyKeys("s10000.default.default.dc1");
+    }
+
+    private static ConfigEntry failoverToEverySubsetAndDatacenter(int count, String lastSubset) {
+        Map<String, ServiceResolverSubset> subsets = new HashMap<>();
+        List<ServiceResolverFailoverTarget> targets = new ArrayList<>();
+        for (int n = 0; n < count; n++) {
+            subsets.put("s" + n, new ServiceResolverSubset("", false));
+            targets.add(new ServiceResolverFailoverTarget("", "s" + n, "", "", "", ""));
+            targets.add(new ServiceResolverFailoverTarget("", "", "", "", "d" + n, ""));
+        }
+        targets.add(new ServiceResolverFailoverTarget("", lastSubset, "", "", "", ""));
+        return new ServiceResolverConfigEntryBuilder()
+                .name("web")
+                .subsets(subsets)
+                .failover(Map.of(
+                        "*",
+                        new ServiceResolverFailoverBuilder().targets(targets).build()))
+                .build();
+    }
+
+    @Test
+    void validatesAFailoverOnceForAllSubsetsAndDatacenters() {
+        EntryLookup valid = EntryLookup.of(List.of(failoverToEverySubsetAndDatacenter(20_000, "s0")));
+        EntryLookup invalid = EntryLookup.of(List.of(failoverToEverySubsetAndDatacenter(20_000, "missing")));
+
+        assertThat(ChainCompiler.validate(valid, "web")).isEqualTo(new ChainCompiler.Summary("tcp", false));
+        assertThatThrownBy(() -> ChainCompiler.validate(invalid, "web"))
+                .hasMessage("service \"web\" does not have a subset named \"missing\"");
     }
 }

@@ -230,4 +230,33 @@ class ChainValidationTest {
     private <T> T pick(List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }
+
+    /** Mostly valid entries, so that a failover that validation wrongly skips is often the only error. */
+    @Test
+    void matchesEarlierReleasesOnFailoversWithinOneResolver() {
+        ServiceResolverSubset all = new ServiceResolverSubset("", false);
+        Supplier<String> self = () -> any("", "", "ab", "Ab", "aB");
+        Supplier<ServiceResolverFailover> failover = () -> new ServiceResolverFailoverBuilder()
+                .targets(some(
+                        () -> new ServiceResolverFailoverTarget(self.get(), subset(), "", "", datacenter(), peer())))
+                .build();
+        for (int round = 0; round < 4 * ROUNDS; round++) {
+            ConfigEntry resolver = new ServiceResolverConfigEntryBuilder()
+                    .name("ab")
+                    .defaultSubset(subset())
+                    .subsets(Map.of("v1", all, "v2", all))
+                    .redirect(
+                            random.nextInt(4) > 0
+                                    ? null
+                                    : new ServiceResolverRedirect(self.get(), subset(), "", "", datacenter(), "", ""))
+                    .failover(Map.of("*", failover.get(), any("v1", "unused"), failover.get()))
+                    .build();
+            Entries entries = new Entries(StateModules.SCHEMA.emptyState(), resolver, false);
+
+            assertThat(outcome(() -> ChainChecks.forSingleWrite().require(entries, "ab")))
+                    .as(resolver::toString)
+                    .isEqualTo(outcome(() -> new ChainCompiler.Summary(
+                            ReleasedChainCheck.follow(entries, "ab").protocol(), false)));
+        }
+    }
 }
