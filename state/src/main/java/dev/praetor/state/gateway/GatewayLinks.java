@@ -1,5 +1,7 @@
 package dev.praetor.state.gateway;
 
+import dev.praetor.base.memory.Budget;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.model.catalog.GatewayService;
 import dev.praetor.model.catalog.GatewayServiceBuilder;
 import dev.praetor.model.catalog.NodeService;
@@ -61,6 +63,8 @@ public final class GatewayLinks {
     /** Covers everything that links depend on. The protocol of a service depends on entries of several kinds. */
     static final Interest INTEREST = new Interest.AnyOf(ENTRIES_AND_INSTANCES);
 
+    private static final int LINK_BYTES = 256;
+
     private GatewayLinks() {}
 
     /** Returns the index of the last change that could have affected a link. */
@@ -81,9 +85,10 @@ public final class GatewayLinks {
 
     /** Returns the links of all gateways. */
     public static List<GatewayService> all(StateReader state) {
+        Budget budget = readBudget();
         return KINDS.stream()
                 .flatMap(kind -> FindEntries.ofKind(state, kind).stream())
-                .flatMap(entry -> of(state, entry).stream())
+                .flatMap(entry -> of(state, entry, budget).stream())
                 .toList();
     }
 
@@ -94,13 +99,24 @@ public final class GatewayLinks {
                 .toList();
     }
 
+    /** Wildcards multiply gateways and listeners by services. */
+    private static Budget readBudget() {
+        return Budget.of(HeapShare.of(8), "the list of gateway services", "use fewer wildcards; " + HeapShare.REMEDY);
+    }
+
     /** Returns the links that an entry defines, sorted by service and port. Empty for entries of other kinds. */
     public static List<GatewayService> of(StateReader state, @Nullable ConfigEntry entry) {
+        return of(state, entry, readBudget());
+    }
+
+    /** Like {@link #of(StateReader, ConfigEntry)}. A log command must pass an unlimited budget. */
+    public static List<GatewayService> of(StateReader state, @Nullable ConfigEntry entry, Budget budget) {
         SortedSet<GatewayService> links = new TreeSet<>(ORDER);
         if (entry instanceof IngressGatewayConfigEntry ingress) {
-            orEmpty(ingress.listeners()).forEach(listener -> addListener(state, ingress, listener, links));
+            orEmpty(ingress.listeners()).forEach(listener -> addListener(state, ingress, listener, links, budget));
         } else if (entry instanceof TerminatingGatewayConfigEntry terminating) {
             addTerminating(state, terminating, links);
+            budget.charge((long) LINK_BYTES * links.size());
         }
         return List.copyOf(links);
     }
@@ -145,7 +161,7 @@ public final class GatewayLinks {
 
     /** Adds the named services first, so that their settings take precedence over the wildcard's. */
     private static void addListener(
-            StateReader state, ConfigEntry entry, IngressListener listener, Set<GatewayService> links) {
+            StateReader state, ConfigEntry entry, IngressListener listener, Set<GatewayService> links, Budget budget) {
         Function<IngressService, GatewayServiceBuilder> link = service -> link(entry, service.name())
                 .port(listener.port())
                 .protocol(listener.protocol())
@@ -162,6 +178,7 @@ public final class GatewayLinks {
             return;
         }
         for (String name : wildcardMatches(state, INGRESS)) {
+            budget.charge(LINK_BYTES);
             if (hasProtocol(state, name, listener.protocol())) {
                 links.add(fromWildcard(state, entry, link.apply(wildcard), name));
             }

@@ -1,8 +1,10 @@
 package dev.praetor.state.mesh;
 
+import dev.praetor.base.memory.Budget;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.ServiceAddress;
+import dev.praetor.model.config.gateway.TerminatingGatewayConfigEntry;
 import dev.praetor.model.mesh.ServiceVirtualIp;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.state.catalog.CatalogTables;
@@ -16,30 +18,52 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the services that a terminating gateway lists a virtual IP, and publishes them as the gateway's tagged
  * addresses. Runs on the apply thread, once virtual IPs are enabled.
  */
-final class GatewayVirtualIps {
+public final class GatewayVirtualIps {
 
     private static final String TAG_PREFIX = ServiceVirtualIp.TAGGED_ADDRESS + ":";
 
+    /** The approximate size of a tagged address without its name. */
+    private static final int ADDRESS_BYTES = 192;
+
     private GatewayVirtualIps() {}
+
+    /** Charges the addresses that writing an entry would copy to the gateway's instances. Thread-safe. */
+    public static void charge(StateReader state, TerminatingGatewayConfigEntry entry, Budget budget) {
+        long instances = TerminatingGateways.instances(state, entry.name()).size();
+        GatewayLinks.listedNames(entry).forEach(name -> budget.charge(instances * (ADDRESS_BYTES + name.length())));
+    }
 
     /** Returns a gateway instance with the addresses of its services, which are assigned if needed. */
     static NodeService withAddresses(Transaction transaction, NodeService gateway) {
-        Map<String, ServiceAddress> before = Objects.requireNonNullElse(gateway.taggedAddresses(), Map.of());
-        Map<String, ServiceAddress> addresses = new TreeMap<>(before);
-        addresses.keySet().removeIf(tag -> tag.startsWith(TAG_PREFIX));
+        return withAddresses(gateway, assignAll(transaction, gateway.service()));
+    }
+
+    private static Map<String, ServiceAddress> assignAll(Transaction transaction, String gateway) {
+        Map<String, ServiceAddress> addresses = new TreeMap<>();
         for (String service :
-                GatewayLinks.listedNames(FindEntries.get(transaction, GatewayLinks.TERMINATING, gateway.service()))) {
+                GatewayLinks.listedNames(FindEntries.get(transaction, GatewayLinks.TERMINATING, gateway))) {
             ServiceVirtualIp assigned = VirtualIpStore.assign(transaction, service);
             if (assigned != null) {
                 addresses.put(TAG_PREFIX + service, new ServiceAddress(assigned.address(), 0));
             }
         }
+        return addresses;
+    }
+
+    private static NodeService withAddresses(NodeService gateway, Map<String, ServiceAddress> assigned) {
+        Map<String, ServiceAddress> before = Objects.requireNonNullElse(gateway.taggedAddresses(), Map.of());
+        Map<String, ServiceAddress> addresses = new TreeMap<>(before);
+        addresses.keySet().removeIf(tag -> tag.startsWith(TAG_PREFIX));
+        addresses.putAll(assigned);
         return addresses.equals(before)
                 ? gateway
                 : NodeServiceBuilder.from(gateway)
@@ -49,10 +73,9 @@ final class GatewayVirtualIps {
 
     /** Assigns the addresses of a gateway's services and updates its instances. */
     static void update(Transaction transaction, String gateway) {
-        GatewayLinks.listedNames(FindEntries.get(transaction, GatewayLinks.TERMINATING, gateway))
-                .forEach(service -> VirtualIpStore.assign(transaction, service));
+        Map<String, ServiceAddress> assigned = assignAll(transaction, gateway);
         for (ServiceInstance instance : TerminatingGateways.instances(transaction, gateway)) {
-            NodeService tagged = withAddresses(transaction, instance.service());
+            NodeService tagged = withAddresses(instance.service(), assigned);
             if (!tagged.equals(instance.service())) {
                 // Consul also replaces missing tags and metadata with empty ones here.
                 NodeService updated = NodeServiceBuilder.from(tagged)
@@ -65,10 +88,19 @@ final class GatewayVirtualIps {
         }
     }
 
-    /** Returns whether a terminating gateway lists a service by name. */
-    static boolean isListed(StateReader state, String service) {
-        return FindEntries.ofKind(state, GatewayLinks.TERMINATING).stream()
-                .flatMap(entry -> GatewayLinks.listedNames(entry).stream())
-                .anyMatch(name -> Names.same(name, service));
+    /** The services that terminating gateways list by name. Collected on first use, and valid for one command. */
+    static final class Listed {
+
+        private @Nullable Set<String> names;
+
+        boolean contains(StateReader state, String service) {
+            if (names == null) {
+                names = FindEntries.ofKind(state, GatewayLinks.TERMINATING).stream()
+                        .flatMap(entry -> GatewayLinks.listedNames(entry).stream())
+                        .map(Names::lower)
+                        .collect(Collectors.toSet());
+            }
+            return names.contains(Names.lower(service));
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.praetor.state.mesh;
 
+import dev.praetor.base.memory.Budget;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.ServiceNode;
@@ -139,7 +140,7 @@ public final class TerminatingGateways {
 
     private static List<String> linked(StateReader state, @Nullable ConfigEntry entry) {
         return VirtualIps.isEnabled(state)
-                ? GatewayLinks.of(state, entry).stream()
+                ? GatewayLinks.of(state, entry, Budget.unlimited()).stream()
                         .map(link -> link.service().name())
                         .toList()
                 : List.of();

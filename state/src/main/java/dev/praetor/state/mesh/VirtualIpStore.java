@@ -71,19 +71,20 @@ public final class VirtualIpStore {
         }
         List<Change<?>> changes = transaction.changes();
         int written = changes.size();
+        GatewayVirtualIps.Listed listed = new GatewayVirtualIps.Listed();
         for (int position = 0; position < written; position++) {
             Change<?> change = changes.get(position);
             if (change.row() instanceof TerminatingGatewayConfigEntry gateway) {
                 GatewayVirtualIps.update(transaction, gateway.name());
                 GatewayLinks.listedNames((ConfigEntry) change.before())
-                        .forEach(name -> releaseIfUnused(transaction, name));
+                        .forEach(name -> releaseIfUnused(transaction, listed, name));
             } else if (change.after() instanceof ConfigEntry entry && hasVirtualIp(entry)) {
                 assign(transaction, entry.name());
             } else if (change.before() instanceof ConfigEntry entry && hasVirtualIp(entry)) {
-                releaseIfUnused(transaction, entry.name());
+                releaseIfUnused(transaction, listed, entry.name());
             } else if (change.before() instanceof ServiceInstance instance) {
-                releaseIfUnused(transaction, instance.service().service());
-                releaseIfUnused(transaction, CatalogTables.destination(instance.service()));
+                releaseIfUnused(transaction, listed, instance.service().service());
+                releaseIfUnused(transaction, listed, CatalogTables.destination(instance.service()));
             }
         }
     }
@@ -133,8 +134,10 @@ public final class VirtualIpStore {
         return next;
     }
 
-    private static void releaseIfUnused(Transaction transaction, String service) {
-        if (VirtualIps.get(transaction, service) != null && !isUsed(transaction, service)) {
+    private static void releaseIfUnused(Transaction transaction, GatewayVirtualIps.Listed listed, String service) {
+        if (VirtualIps.get(transaction, service) != null
+                && !isUsed(transaction, service)
+                && !listed.contains(transaction, service)) {
             release(transaction, "", service);
         }
     }
@@ -152,7 +155,6 @@ public final class VirtualIpStore {
         TableReader<ServiceInstance> instances = state.table(CatalogTables.SERVICES);
         return instances.rows(CatalogTables.SERVICES_BY_NAME).hasPrefix(prefix)
                 || instances.rows(CatalogTables.SERVICES_BY_DESTINATION).hasPrefix(prefix)
-                || GatewayVirtualIps.isListed(state, service)
                 || ENTRY_KINDS.stream().anyMatch(kind -> FindEntries.get(state, kind, service) != null);
     }
 }

@@ -8,6 +8,10 @@ import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.ServiceAddress;
 import dev.praetor.model.catalog.ServiceName;
 import dev.praetor.model.central.PeeredServiceName;
+import dev.praetor.model.config.batch.ConfigBatchRequest;
+import dev.praetor.model.config.gateway.LinkedService;
+import dev.praetor.model.config.gateway.LinkedServiceBuilder;
+import dev.praetor.model.config.gateway.TerminatingGatewayConfigEntryBuilder;
 import dev.praetor.model.mesh.EnableVirtualIpsRequest;
 import dev.praetor.model.mesh.ManualVirtualIpsResponse;
 import dev.praetor.model.mesh.ServiceVirtualIp;
@@ -19,9 +23,11 @@ import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.config.FindEntries;
+import dev.praetor.state.modules.MessageType;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -140,5 +146,24 @@ class VirtualIpsTest {
                             new ServiceAddress(address(CatalogTables.destination(service)), service.port()));
         }
         return MeshInstances.all(state).size();
+    }
+
+    @Test
+    void rewritingALargeGatewayReleasesOnlyTheUnlistedService() {
+        enable(1);
+        for (int first = 0; first < 2; first++) {
+            String prefix = first == 0 ? "s" : "S";
+            List<LinkedService> services = IntStream.range(first, 30_000)
+                    .mapToObj(n -> new LinkedServiceBuilder().name(prefix + n).build())
+                    .toList();
+            machine.apply(
+                    MessageType.CONFIG_ENTRY,
+                    ConfigBatchRequest.upsert(new TerminatingGatewayConfigEntryBuilder()
+                            .name("egress")
+                            .services(services)
+                            .build()));
+        }
+
+        assertThat(List.of(address("s0"), address("s1"))).containsExactly("", "240.0.0.2");
     }
 }

@@ -34,6 +34,9 @@ public final class ConfigEntryApply implements ServiceMethod<ConfigEntryRequest,
         ConfigEntry entry = EntryHash.withHash(validate(request.entry()));
         EntryPermissions.requireWrite(permissions, entry);
         String error = SubmittedEntries.proxySettingsError(entry);
+        if (error.isEmpty()) {
+            error = DerivedWork.error(entry, proposals.state());
+        }
         if (!error.isEmpty()) {
             throw new RpcException(error);
         }

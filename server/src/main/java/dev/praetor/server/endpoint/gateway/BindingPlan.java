@@ -1,5 +1,7 @@
 package dev.praetor.server.endpoint.gateway;
 
+import dev.praetor.base.memory.Budget;
+import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.model.chain.ChainCompiler;
 import dev.praetor.model.chain.ChainException;
 import dev.praetor.model.config.ConfigEntryRequest;
@@ -19,6 +21,7 @@ import dev.praetor.state.table.Names;
 import dev.praetor.state.table.StateReader;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,6 +52,12 @@ final class BindingPlan {
         static final RouteBinding NONE = new RouteBinding(Set.of(), Set.of());
     }
 
+    /** Replaces the reads of a large chain, which would otherwise be recorded again for each of its routes. */
+    private static final EntryId ANY_ENTRY = new EntryId("", "");
+
+    private static final int MAX_READS = 64;
+    private static final int MAX_ERROR_LENGTH = 2048;
+
     private final Map<String, GatewayBinding> gateways = new TreeMap<>();
     private final Set<EntryId> certificates = new HashSet<>();
     private final Map<EntryId, RouteBinding> routes = new HashMap<>();
@@ -58,6 +67,9 @@ final class BindingPlan {
 
     private final boolean writeBound;
     private boolean valid;
+
+    /** Whether a gateway is full. A route's status then depends on the other routes, so every update rebuilds. */
+    private boolean full;
 
     /** @param writeBound false in a secondary datacenter, which replicates bound gateways from the primary */
     BindingPlan(boolean writeBound) {
@@ -72,6 +84,7 @@ final class BindingPlan {
     /** Makes the next update start from scratch. */
     void reset() {
         valid = false;
+        full = false;
         gateways.clear();
         certificates.clear();
         routes.clear();
@@ -98,6 +111,7 @@ final class BindingPlan {
     List<Write> updateRoutes(EntryLookup entries, Set<EntryId> changed, Instant now) {
         Set<EntryId> affected =
                 new TreeSet<>(Comparator.comparing(EntryId::kind).thenComparing(EntryId::name));
+        affected.addAll(dependents.getOrDefault(ANY_ENTRY, Set.of()));
         for (EntryId id : changed) {
             if (id.kind().equals(APIGatewayConfigEntry.KIND)
                     || id.kind().equals(BoundAPIGatewayConfigEntry.KIND)
@@ -142,14 +156,24 @@ final class BindingPlan {
         gateways.values().forEach(binding -> addStatus(binding.conditions().applyTo(binding.gateway(), now), statuses));
         List<Write> writes = writeBound ? boundGateways(state, entries) : new ArrayList<>();
         writes.addAll(statuses);
-        valid = true;
+        valid = !full;
         return writes;
     }
 
     /** Evaluates and records a route, and adds a write if its status is out of date. */
     private RouteBinding add(Route route, Function<String, Summary> chains, Instant now, List<Write> statuses) {
         Set<Attachment> attachments = new HashSet<>();
-        addStatus(bind(route, chains, attachments).applyTo(route.entry(), now), statuses);
+        Conditions conditions;
+        try {
+            conditions = bind(route, gateways::get, chains, attachments);
+            if (!valid) {
+                reserve(attachments);
+            }
+        } catch (MemoryLimitException exceeded) {
+            attachments.clear();
+            conditions = Conditions.of(exceeded);
+        }
+        addStatus(conditions.applyTo(route.entry(), now), statuses);
         Set<EntryId> reads = new HashSet<>();
         route.services().forEach(service -> reads.addAll(chains.apply(service).reads()));
         EntryId id = id(route.entry().kind(), route.entry().name());
@@ -158,6 +182,27 @@ final class BindingPlan {
         RouteBinding binding = new RouteBinding(Set.copyOf(attachments), Set.copyOf(reads));
         routes.put(id, binding);
         return binding;
+    }
+
+    private void reserve(Set<Attachment> attachments) {
+        try {
+            attachments.forEach(attachment ->
+                    Objects.requireNonNull(gateways.get(attachment.gateway())).reserve(attachment));
+        } catch (MemoryLimitException exceeded) {
+            full = true;
+            throw exceeded;
+        }
+    }
+
+    /** @throws MemoryLimitException if binding the route to the stored gateways exceeds the limit for one route */
+    static void requireBounded(Route route, EntryLookup entries) {
+        Map<String, GatewayBinding> parents = new HashMap<>();
+        for (ResourceReference parent : route.parents()) {
+            if (entries.find(APIGatewayConfigEntry.KIND, parent.name()) instanceof APIGatewayConfigEntry gateway) {
+                parents.computeIfAbsent(gateway.name(), _ -> new GatewayBinding(gateway, entries));
+            }
+        }
+        bind(route, parents::get, _ -> new Summary(route.protocol(), null, List.of()), new HashSet<>());
     }
 
     private RouteBinding remove(EntryId route) {
@@ -199,12 +244,24 @@ final class BindingPlan {
     }
 
     /** Parents match by exact name, because the permission to write the route was checked against that spelling. */
-    private Conditions bind(Route route, Function<String, Summary> chains, Set<Attachment> attachments) {
+    private static Conditions bind(
+            Route route,
+            Function<String, @Nullable GatewayBinding> gateways,
+            Function<String, Summary> chains,
+            Set<Attachment> attachments) {
+        Budget budget = Budget.of(
+                GatewayBinding.MAX_ENTRY_BYTES,
+                "binding the route",
+                "use fewer parents, listeners or services, or shorter names");
+        Map<String, BitSet> matched = new HashMap<>();
         Conditions conditions = new Conditions();
         boolean accepted = accept(route, chains, conditions);
         for (ResourceReference parent : route.parents()) {
-            GatewayBinding gateway = gateways.get(parent.name());
-            String error = gateway == null ? null : gateway.match(route, accepted, parent.sectionName(), attachments);
+            GatewayBinding gateway = gateways.apply(parent.name());
+            BitSet listeners = matched.computeIfAbsent(parent.name(), _ -> new BitSet());
+            String error =
+                    gateway == null ? null : gateway.match(route, accepted, parent.sectionName(), listeners, budget);
+            budget.charge((long) Conditions.CONDITION_BYTES + (error == null ? 0 : error.length()));
             if (gateway == null) {
                 conditions.set("Bound", false, "GatewayNotFound", "gateway was not found", parent);
             } else if (error != null) {
@@ -213,6 +270,13 @@ final class BindingPlan {
                 conditions.set("Bound", true, "Bound", "successfully bound route", parent);
             }
         }
+        Set<String> services = new HashSet<>(route.services());
+        matched.values().removeIf(BitSet::isEmpty);
+        matched.forEach((gateway, listeners) -> {
+            Attachment attachment = new Attachment(gateway, listeners, route.reference(), services);
+            budget.charge(attachment.bytes());
+            attachments.add(attachment);
+        });
         return conditions;
     }
 
@@ -255,13 +319,17 @@ final class BindingPlan {
                 .toList();
     }
 
+    private static List<EntryId> chainReads(RecordingLookup recording) {
+        return recording.reads().size() > MAX_READS ? List.of(ANY_ENTRY) : reads(recording);
+    }
+
     private static Summary summarize(EntryLookup entries, String service) {
         RecordingLookup recording = new RecordingLookup(entries);
         try {
             String protocol = ChainCompiler.validate(recording, service).protocol();
-            return new Summary(protocol, null, reads(recording));
+            return new Summary(protocol, null, chainReads(recording));
         } catch (ChainException invalid) {
-            return new Summary("", invalid.text(), reads(recording));
+            return new Summary("", Conditions.abbreviate(invalid.text(), MAX_ERROR_LENGTH), chainReads(recording));
         }
     }
 }

@@ -1,9 +1,11 @@
 package dev.praetor.server.endpoint.gateway;
 
+import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.EntryId;
 import dev.praetor.model.config.EntryLookup;
 import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.config.gateway.APIGatewayConfigEntry;
 import dev.praetor.model.config.gateway.BoundAPIGatewayConfigEntry;
 import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.table.StateReader;
@@ -34,5 +36,14 @@ public final class BoundGateways {
             EntryId id = BindingPlan.id(kind, name);
             return written.containsKey(id) ? written.get(id) : stored.find(kind, name);
         };
+    }
+
+    /** Throws a {@link MemoryLimitException} if a gateway or route is by itself too large for the controller. */
+    public static void requireBounded(ConfigEntry entry, StateReader state) {
+        if (entry instanceof APIGatewayConfigEntry gateway) {
+            GatewayBinding.requireBoundedStatus(gateway);
+        } else if (Route.isRouteKind(entry.kind())) {
+            BindingPlan.requireBounded(Route.of(entry), ConfigTables.lookup(state));
+        }
     }
 }

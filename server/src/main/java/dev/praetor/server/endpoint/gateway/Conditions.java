@@ -1,5 +1,6 @@
 package dev.praetor.server.endpoint.gateway;
 
+import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.model.config.entry.Condition;
 import dev.praetor.model.config.entry.ControlledEntry;
 import dev.praetor.model.config.entry.ResourceReference;
@@ -25,7 +26,26 @@ final class Conditions {
             .thenComparing(condition -> resource(condition).name())
             .thenComparing(condition -> resource(condition).sectionName());
 
+    /** The approximate size of a condition's fixed fields. */
+    static final int CONDITION_BYTES = 256;
+
     private final SortedSet<Condition> conditions = new TreeSet<>(ORDER);
+
+    /** Returns the status of an entry whose binding is too large. */
+    static Conditions of(MemoryLimitException exceeded) {
+        Conditions conditions = new Conditions();
+        conditions.set("Accepted", false, "LimitExceeded", String.valueOf(exceeded.getMessage()), SELF);
+        return conditions;
+    }
+
+    /** Shortens text that many conditions may repeat. */
+    static String abbreviate(String text, int maxLength) {
+        if (text.length() <= maxLength) {
+            return text;
+        }
+        // Half of a surrogate pair would not survive the log, and the stored status would never match.
+        return text.substring(0, Character.isLowSurrogate(text.charAt(maxLength)) ? maxLength - 1 : maxLength) + "...";
+    }
 
     void set(String type, boolean holds, String reason, String message, ResourceReference resource) {
         Condition condition = new Condition(type, holds ? "True" : "False", reason, message, resource, null);

@@ -1,6 +1,8 @@
 package dev.praetor.server.endpoint.gateway;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.memory.Budget;
+import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.model.config.EntryLookup;
 import dev.praetor.model.config.entry.ResourceReference;
 import dev.praetor.model.config.gateway.APIGatewayConfigEntry;
@@ -10,18 +12,37 @@ import dev.praetor.model.config.gateway.BoundAPIGatewayListener;
 import dev.praetor.model.config.gateway.BoundServices;
 import dev.praetor.model.request.RaftIndex;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Binds certificates and routes to the listeners of one API gateway. Not thread-safe. */
 final class GatewayBinding {
 
+    /** Bounds what is derived from one route, and a gateway's status. Fixed, so that all leaders agree. */
+    static final long MAX_ENTRY_BYTES = 4L << 20;
+
+    private static final long MAX_BOUND_BYTES = 8L << 20;
+    private static final int REFERENCE_BYTES = 64;
+    private static final int MAX_NAME_LENGTH = 256;
+
     private final APIGatewayConfigEntry gateway;
+    private final Budget boundSize;
+    private final @Nullable MemoryLimitException oversized;
+
+    /** A gateway with a missing certificate gets no routes, so that it never serves them without TLS. */
+    private final boolean accepted;
+
+    /** The positions of the listeners that each section name selects. */
+    private final Map<String, List<Integer>> sections = new HashMap<>();
+
     private final List<Listener> listeners = new ArrayList<>();
     private final Map<String, Set<ResourceReference>> services = new TreeMap<>();
 
@@ -35,9 +56,17 @@ final class GatewayBinding {
     /**
      * A route's place in a gateway. The bound entry and the gateway's status depend on routes only through these.
      *
-     * @param listener the position of the listener in the gateway
+     * @param listeners the positions of the listeners in the gateway
      */
-    record Attachment(String gateway, int listener, ResourceReference route, Set<String> services) {}
+    record Attachment(String gateway, BitSet listeners, ResourceReference route, Set<String> services) {
+
+        /** Returns the approximate size in the bound entry, which names the route for each listener and service. */
+        long bytes() {
+            return ((long) listeners.cardinality() + services.size())
+                            * (REFERENCE_BYTES + route.name().length())
+                    + services.stream().mapToLong(String::length).sum();
+        }
+    }
 
     GatewayBinding(APIGatewayConfigEntry gateway, EntryLookup entries) {
         this.gateway = gateway;
@@ -51,7 +80,30 @@ final class GatewayBinding {
                     found.add(certificate);
                 }
             }
+            sections.computeIfAbsent(listener.name(), _ -> new ArrayList<>()).add(listeners.size());
             listeners.add(new Listener(listener, found, missing, new LinkedHashSet<>()));
+        }
+        sections.put("", IntStream.range(0, listeners.size()).boxed().toList());
+        boundSize = Budget.of(
+                MAX_BOUND_BYTES, "the list of routes bound to gateway " + shorten(gateway.name()), "use more gateways");
+        MemoryLimitException exceeded = null;
+        try {
+            requireBoundedStatus(gateway);
+        } catch (MemoryLimitException e) {
+            exceeded = e;
+        }
+        oversized = exceeded;
+        accepted = exceeded == null && listeners.stream().allMatch(listener -> listener.missingCertificate() == null);
+    }
+
+    /** Each listener has two conditions, which name the gateway. */
+    static void requireBoundedStatus(APIGatewayConfigEntry gateway) {
+        Budget budget = Budget.of(MAX_ENTRY_BYTES, "the gateway's status", "use fewer listeners or shorter names");
+        for (APIGatewayListener listener : Route.orEmpty(gateway.listeners())) {
+            budget.charge(2L
+                    * (Conditions.CONDITION_BYTES
+                            + gateway.name().length()
+                            + listener.name().length()));
         }
     }
 
@@ -59,30 +111,31 @@ final class GatewayBinding {
         return gateway;
     }
 
-    /** A gateway with a missing certificate gets no routes, so that it never serves them without TLS. */
-    private boolean isAccepted() {
-        return listeners.stream().allMatch(listener -> listener.missingCertificate() == null);
+    private static String shorten(String name) {
+        return Conditions.abbreviate(name, MAX_NAME_LENGTH);
     }
 
     /**
-     * Adds an attachment for every listener that suits a route. Does not change this binding.
+     * Adds the position of every listener that suits a route to {@code matched}. Does not change this binding.
      *
      * @param section the name of the only listener to consider, or empty for all
      * @return null if any listener took the route, otherwise the reason
      */
     @Nullable
-    String match(Route route, boolean routeAccepted, String section, Set<Attachment> attachments) {
-        String failure = "failed to bind route " + route.entry().name() + " to gateway " + gateway.name();
-        String prefix = "failed to bind route to gateway " + gateway.name() + ": ";
-        String error = failure + " with listener '" + section + "'";
+    String match(Route route, boolean routeAccepted, String section, BitSet matched, Budget budget) {
+        String failure =
+                "failed to bind route " + shorten(route.entry().name()) + " to gateway " + shorten(gateway.name());
+        String prefix = "failed to bind route to gateway " + shorten(gateway.name()) + ": ";
+        String error = failure + " with listener '" + shorten(section) + "'";
         boolean bound = false;
-        for (int position = 0; position < listeners.size(); position++) {
+        for (int position : sections.getOrDefault(section, List.of())) {
             Listener listener = listeners.get(position);
-            String name = listener.config().name();
-            if (!section.isEmpty() && !section.equals(name)) {
-                continue;
-            }
-            if (!isAccepted()) {
+            String name = shorten(listener.config().name());
+            budget.charge(
+                    listener.config().hostname().isEmpty()
+                            ? 1
+                            : 1L + route.hostnames().size());
+            if (!accepted) {
                 return prefix + "gateway has not been accepted";
             }
             if (!routeAccepted) {
@@ -92,8 +145,7 @@ final class GatewayBinding {
                 // The grammar is Consul's; clients may match on the message.
                 error = prefix + "listener " + name + " is does not have any hostnames that match the route";
             } else if (listener.config().protocol().equals(route.protocol())) {
-                attachments.add(
-                        new Attachment(gateway.name(), position, route.reference(), Set.copyOf(route.services())));
+                matched.set(position);
                 bound = true;
             } else if (!section.isEmpty()) {
                 error = failure + ": listener " + name + " is not a " + route.protocol() + " listener";
@@ -102,8 +154,14 @@ final class GatewayBinding {
         return bound ? null : error;
     }
 
+    /** @throws MemoryLimitException if the bound entry is full */
+    void reserve(Attachment attachment) {
+        boundSize.charge(attachment.bytes());
+    }
+
     void attach(Attachment attachment) {
-        listeners.get(attachment.listener()).routes().add(attachment.route());
+        attachment.listeners().stream()
+                .forEach(position -> listeners.get(position).routes().add(attachment.route()));
         attachment
                 .services()
                 .forEach(service -> services.computeIfAbsent(service, _ -> new LinkedHashSet<>())
@@ -111,8 +169,11 @@ final class GatewayBinding {
     }
 
     Conditions conditions() {
+        if (oversized != null) {
+            return Conditions.of(oversized);
+        }
         Conditions conditions = new Conditions();
-        if (isAccepted()) {
+        if (accepted) {
             conditions.set("Accepted", true, "Accepted", "gateway is valid", Conditions.SELF);
         } else {
             conditions.set(

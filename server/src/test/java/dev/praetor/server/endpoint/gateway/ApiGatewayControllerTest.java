@@ -1,6 +1,7 @@
 package dev.praetor.server.endpoint.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.model.config.ConfigEntryQuery;
 import dev.praetor.model.config.ConfigEntryRequest;
@@ -30,6 +31,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -281,5 +283,63 @@ class ApiGatewayControllerTest {
         write("service-defaults", "other", Map.of());
 
         assertThat(entries.get()).isEqualTo(before);
+    }
+
+    private void gatewayWithListeners(String name, int count) {
+        write(
+                "api-gateway",
+                name,
+                Map.of(
+                        "Listeners",
+                        IntStream.range(0, count)
+                                .mapToObj(n -> Map.of("Name", "l" + n, "Port", 80L, "Protocol", "tcp"))
+                                .toList()));
+    }
+
+    @Test
+    void conditionsAbbreviateALongRouteName() {
+        String name = "r".repeat(80_000);
+        gatewayWithListeners("edge", 1);
+        write(
+                "http-route",
+                name,
+                Map.of(
+                        "Parents",
+                        IntStream.range(0, 4000)
+                                .mapToObj(n -> Map.of("Name", "edge", "SectionName", "s" + n))
+                                .toList()));
+
+        ControlledEntry route = (ControlledEntry) Objects.requireNonNull(entry("http-route", name));
+        assertThat(route.status().conditions())
+                .hasSize(4001)
+                .extracting(Condition::message)
+                .contains("failed to bind route " + "r".repeat(256) + "... to gateway edge with listener 's0'");
+    }
+
+    @Test
+    void anOversizedBindingIsRejectedOrFailsAlone() {
+        String stored = "r".repeat(80_000);
+        tcpRoute(stored);
+        tcpRoute("small");
+        gatewayWithListeners("edge", 100);
+
+        assertThat(reasons("tcp-route", stored)).containsExactly("LimitExceeded");
+        assertThat(boundRoutes()).containsExactly("small");
+        assertThatThrownBy(() -> tcpRoute(stored + "2"))
+                .hasMessageContaining("binding the route exceeds the limit of 4 MiB");
+        assertThatThrownBy(() -> gatewayWithListeners(stored, 100))
+                .hasMessageContaining("status exceeds the limit of 4 MiB");
+        assertThat(entry("tcp-route", stored + "2")).isNull();
+    }
+
+    @Test
+    void aRouteBindsOnceAFullGatewayHasRoom() {
+        String name = "r".repeat(30_000);
+        gatewayWithListeners("edge", 100);
+        List.of("1", "2", "3").forEach(suffix -> tcpRoute(name + suffix));
+        assertThat(reasons("tcp-route", name + "3")).containsExactly("LimitExceeded");
+
+        delete("tcp-route", name + "1");
+        assertThat(reasons("tcp-route", name + "3")).containsExactly("Accepted", "Bound");
     }
 }
