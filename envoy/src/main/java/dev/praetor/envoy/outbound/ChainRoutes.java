@@ -25,6 +25,7 @@ import dev.praetor.model.config.entry.HTTPHeaderModifiers;
 import dev.praetor.model.config.entry.MeshConfigEntry;
 import dev.praetor.model.config.gateway.RetryFilter;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -55,9 +56,14 @@ public record ChainRoutes(String name, Input.Chain chain) implements ResourceKey
     /** Returns the routes of a chain, of which the last matches every request. */
     public static List<Message> routes(CompiledDiscoveryChain compiled) {
         DiscoveryGraphNode start = compiled.node(compiled.startNode());
+        // Routes to the same node share its action, which can list many splits.
+        Map<String, Message> actions = new HashMap<>();
         return start.type().equals(DiscoveryGraphNode.ROUTER)
                 ? Lists.orEmpty(start.routes()).stream()
-                        .map(route -> route(compiled, route))
+                        .map(route -> route(
+                                route,
+                                actions.computeIfAbsent(
+                                        route.nextNode(), next -> action(compiled, compiled.node(next)))))
                         .toList()
                 : List.of(defaultRoute(compiled, start));
     }
@@ -77,10 +83,9 @@ public record ChainRoutes(String name, Input.Chain chain) implements ResourceKey
                 .with("route", action(compiled, start).with("timeout", timeout(requestTimeout)));
     }
 
-    private static Message route(CompiledDiscoveryChain compiled, DiscoveryRoute step) {
+    private static Message route(DiscoveryRoute step, Message action) {
         ServiceRoute definition = Objects.requireNonNullElse(step.definition(), new ServiceRoute(null, null));
-        Message route = Message.of("match", RouteMatches.of(definition.match()))
-                .with("route", action(compiled, compiled.node(step.nextNode())));
+        Message route = Message.of("match", RouteMatches.of(definition.match())).with("route", action);
         ServiceRouteDestination destination = definition.destination();
         if (destination == null) {
             return route;

@@ -1,5 +1,7 @@
 package dev.praetor.envoy.resource;
 
+import dev.praetor.envoy.type.Meter;
+
 /** A key whose value is a pure function of the key's components and of the values that it reads. */
 public interface Derived<T> extends Key<T> {
 
@@ -10,4 +12,9 @@ public interface Derived<T> extends Key<T> {
      * @throws UnavailableException if a value that it needs is unavailable, or the configuration is invalid
      */
     T compute(Reader reader);
+
+    /** Estimates the memory that a computed value holds. Except in a manifest, encoded bytes replace their tree. */
+    static long retainedBytes(Object value, Meter meter) {
+        return value instanceof Manifest || meter.encoded() == 0 ? meter.spent() : meter.encoded();
+    }
 }

@@ -1,5 +1,7 @@
 package dev.praetor.envoy.resource;
 
+import dev.praetor.base.memory.Budget;
+import dev.praetor.envoy.type.Meter;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
@@ -8,12 +10,24 @@ import org.jspecify.annotations.Nullable;
 /** Computes values from a fixed set of inputs, each at most once. Used by one thread. */
 public final class Evaluator implements Reader {
 
+    private static final int VALUE_BYTES = 128;
+
+    /** A failure holds no memory, but pays this fraction of its work, so that failures cannot repeat without end. */
+    private static final int FAILURE_DIVISOR = 16;
+
     private final Function<Key<?>, @Nullable Object> inputs;
+    private final Budget budget;
     private final Map<Key<?>, Object> outcomes = new HashMap<>();
 
     /** Creates an evaluator whose inputs come from a function, which returns null for an input that is loading. */
     public Evaluator(Function<Key<?>, @Nullable Object> inputs) {
+        this(inputs, Budget.unlimited());
+    }
+
+    /** @param budget pays for the values that the evaluator holds. Once it is used up, all further values fail */
+    public Evaluator(Function<Key<?>, @Nullable Object> inputs, Budget budget) {
         this.inputs = inputs;
+        this.budget = budget;
     }
 
     @Override
@@ -32,10 +46,24 @@ public final class Evaluator implements Reader {
 
     private Object evaluate(Key<?> key) {
         try {
-            Object value = key instanceof Derived<?> derived ? derived.compute(this) : inputs.apply(key);
+            budget.charge(VALUE_BYTES);
+            Object value = key instanceof Derived<?> derived ? compute(derived) : inputs.apply(key);
             return value == null ? UnavailableException.waitingFor(key) : value;
         } catch (RuntimeException e) {
             return UnavailableException.of(e);
         }
+    }
+
+    private Object compute(Derived<?> key) {
+        Meter meter = new Meter(Meter.LIMIT);
+        Object value;
+        try {
+            value = meter.run(() -> key.compute(this));
+        } catch (RuntimeException e) {
+            budget.charge(meter.spent() / FAILURE_DIVISOR);
+            throw e;
+        }
+        budget.charge(Derived.retainedBytes(value, meter));
+        return value;
     }
 }

@@ -1,5 +1,6 @@
 package dev.praetor.envoy.resource;
 
+import dev.praetor.envoy.type.Meter;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -44,20 +45,24 @@ public record Manifest(
     /** Collects a manifest. Used by one thread. */
     public static final class Builder {
 
+        private static final int ENTRY_BYTES = 64;
+
         private final Map<ResourceType, Map<String, ResourceKey>> resources = new EnumMap<>(ResourceType.class);
         private final Set<ResourceType> incomplete = EnumSet.noneOf(ResourceType.class);
         private final Set<Problem> problems = new LinkedHashSet<>();
 
         /** Adds a resource, unless an earlier one has its type and name. */
         public Builder add(ResourceKey key) {
-            resources.computeIfAbsent(key.type(), _ -> new TreeMap<>()).putIfAbsent(key.name(), key);
+            if (resources.computeIfAbsent(key.type(), _ -> new TreeMap<>()).putIfAbsent(key.name(), key) == null) {
+                Meter.charge((long) ENTRY_BYTES + key.name().length());
+            }
             return this;
         }
 
         public Builder addAll(Manifest other) {
             other.resources().values().forEach(keys -> keys.values().forEach(this::add));
             incomplete.addAll(other.incomplete());
-            problems.addAll(other.problems());
+            other.problems().forEach(this::report);
             return this;
         }
 
@@ -69,12 +74,13 @@ public record Manifest(
 
         /** Reports a setting that is ignored. */
         public Builder warn(String message) {
-            problems.add(new Problem(message, false));
-            return this;
+            return report(new Problem(message, false));
         }
 
         public Builder report(Problem problem) {
-            problems.add(problem);
+            if (problems.add(problem)) {
+                Meter.charge((long) ENTRY_BYTES + problem.message().length());
+            }
             return this;
         }
 
@@ -90,7 +96,7 @@ public record Manifest(
             } catch (RuntimeException e) {
                 UnavailableException cause = UnavailableException.of(e);
                 incomplete.addAll(types);
-                problems.add(new Problem(subject + ": " + cause.getMessage(), cause.waiting()));
+                report(new Problem(subject + ": " + cause.getMessage(), cause.waiting()));
             }
             return this;
         }

@@ -1,5 +1,6 @@
 package dev.praetor.envoy.resource;
 
+import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.envoy.type.EncodingException;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ public final class UnavailableException extends RuntimeException {
         return switch (e) {
             case UnavailableException unavailable -> unavailable;
             case EncodingException invalid -> failed(String.valueOf(invalid.getMessage()));
+            case MemoryLimitException exceeded -> failed(String.valueOf(exceeded.getMessage()));
             default -> new UnavailableException("internal error: " + e, false, e);
         };
     }

@@ -63,6 +63,7 @@ final class Decoder {
     }
 
     private static @Nullable Object single(Field field, ByteBuffer in) {
+        Meter.chargeField(null);
         return switch (field.kind()) {
             case MESSAGE -> message(TypeTable.message(field.typeName()), delimited(in));
             case STRING -> new String(bytes(in), StandardCharsets.UTF_8);
@@ -98,7 +99,9 @@ final class Decoder {
     }
 
     private static byte[] bytes(ByteBuffer in) {
-        byte[] bytes = new byte[(int) varint(in)];
+        int length = (int) varint(in);
+        Meter.charge(length);
+        byte[] bytes = new byte[length];
         in.get(bytes);
         return bytes;
     }

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A value is a {@code String} (also for enums), {@code Boolean}, {@code Number}, {@code Duration}, {@code Message},
  * {@link Encoded}, a {@code List} of values, or a {@code Map} with string keys for protobuf maps and structs. Lists and
- * maps must not change after they are passed in. A path is a field name, or several joined by dots.
+ * maps must not change after they are passed in. A path is a field name, or several joined by dots. Building a
+ * message charges the current {@link Meter}.
  */
 public final class Message {
 
@@ -40,6 +41,7 @@ public final class Message {
         SortedMap<String, Object> fields = new TreeMap<>();
         members.forEach((name, value) -> {
             if (value != null) {
+                Meter.chargeField(value);
                 fields.put(String.valueOf(name), value);
             }
         });
@@ -58,6 +60,7 @@ public final class Message {
         }
         SortedMap<String, Object> copy = new TreeMap<>(fields);
         int dot = path.indexOf('.');
+        Meter.chargeField(dot < 0 ? value : null);
         if (dot >= 0) {
             String parent = path.substring(0, dot);
             copy.put(parent, message(parent).with(path.substring(dot + 1), value));
@@ -76,6 +79,10 @@ public final class Message {
 
     /** Sets all top-level fields of another message. */
     public Message withAll(Message other) {
+        if (other.fields.isEmpty()) {
+            return this;
+        }
+        other.fields.forEach((_, _) -> Meter.chargeField(null));
         SortedMap<String, Object> copy = new TreeMap<>(fields);
         copy.putAll(other.fields);
         return new Message(copy);

@@ -68,6 +68,7 @@ final class WireBuffer {
     }
 
     byte[] toByteArray() {
+        Meter.chargeEncoded(size);
         return Arrays.copyOf(bytes, size);
     }
 
@@ -96,7 +97,9 @@ final class WireBuffer {
             throw new EncodingException("the encoded message exceeds the limit of " + MAX_BYTES + " bytes");
         }
         if (size + count > bytes.length) {
-            bytes = Arrays.copyOf(bytes, Math.max(size + count, 2 * bytes.length));
+            int capacity = Math.clamp(2L * bytes.length, size + count, MAX_BYTES);
+            Meter.charge((long) capacity - bytes.length);
+            bytes = Arrays.copyOf(bytes, capacity);
         }
     }
 }

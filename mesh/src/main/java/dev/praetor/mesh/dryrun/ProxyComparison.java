@@ -1,5 +1,6 @@
 package dev.praetor.mesh.dryrun;
 
+import dev.praetor.base.memory.Budget;
 import dev.praetor.envoy.input.Proxy;
 import dev.praetor.envoy.proxy.ProxyKey;
 import dev.praetor.envoy.resource.Evaluator;
@@ -8,10 +9,14 @@ import dev.praetor.envoy.resource.Resource;
 import dev.praetor.envoy.resource.ResourceKey;
 import dev.praetor.envoy.resource.ResourceType;
 import dev.praetor.envoy.resource.UnavailableException;
+import dev.praetor.model.chain.CompiledDiscoveryChain;
+import dev.praetor.model.chain.CompiledDiscoveryChainCodec;
 import dev.praetor.model.config.batch.ProxyChange;
 import dev.praetor.model.config.batch.ResourceChange;
+import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.state.catalog.ServiceInstance;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,12 +28,32 @@ import org.jspecify.annotations.Nullable;
 /** Computes the resources of proxies in two states and compares them. Used by one thread. */
 final class ProxyComparison {
 
+    private static final long ELEMENT_BYTES = 64;
+
     private final Evaluator before;
     private final Evaluator after;
+    private final Budget budget;
 
-    ProxyComparison(SnapshotInputs before, SnapshotInputs after) {
-        this.before = new Evaluator(before::get);
-        this.after = new Evaluator(after::get);
+    /** Proxies share resources, and a comparison decodes both versions. */
+    private final Map<Versions, ResourceChange> diffs = new HashMap<>();
+
+    private record Versions(
+            @Nullable Resource before, @Nullable Resource after) {}
+
+    ProxyComparison(SnapshotInputs before, SnapshotInputs after, Budget budget) {
+        this.budget = budget;
+        this.before = new Evaluator(key -> charged(before.get(key)), budget);
+        this.after = new Evaluator(key -> charged(after.get(key)), budget);
+    }
+
+    /** Chains and lists are built for each key. Other inputs mostly refer to the state. */
+    private Object charged(Object input) {
+        if (input instanceof CompiledDiscoveryChain chain) {
+            budget.charge(MsgpackWriter.sizeOf(chain, CompiledDiscoveryChainCodec.INSTANCE));
+        } else if (input instanceof List<?> list) {
+            budget.charge(ELEMENT_BYTES * list.size());
+        }
+        return input;
     }
 
     /** A proxy's resources in one state, and the reasons for those that are missing. */
@@ -72,7 +97,11 @@ final class ProxyComparison {
                 : proxy.service().service();
     }
 
-    /** Returns the changes to a proxy, or null if there are none. */
+    /**
+     * Returns the changes to a proxy, or null if there are none.
+     *
+     * @throws dev.praetor.base.memory.MemoryLimitException if the budget is used up
+     */
     @Nullable
     ProxyChange compare(ServiceInstance proxy) {
         ProxyKey key = new ProxyKey(proxy.node(), proxy.service().id());
@@ -86,13 +115,15 @@ final class ProxyComparison {
                 Resource current = from.resource(type, name);
                 Resource next = to.resource(type, name);
                 if (!Objects.equals(current, next) && (next != null || to.removes(type, name))) {
-                    changes.add(ResourceDiff.of(type, name, current, next));
+                    changes.add(diffs.computeIfAbsent(
+                            new Versions(current, next), _ -> ResourceDiff.of(type, name, current, next)));
                 }
             }
         }
         List<String> problems = to.problems().stream()
                 .filter(problem -> !from.problems().contains(problem))
                 .toList();
+        budget.charge(problems.stream().mapToLong(String::length).sum());
         return changes.isEmpty() && problems.isEmpty()
                 ? null
                 : new ProxyChange(proxy.node(), proxy.service().id(), service(proxy), changes, problems);

@@ -1,6 +1,10 @@
 package dev.praetor.mesh.dryrun;
 
+import dev.praetor.base.memory.Budget;
+import dev.praetor.base.memory.HeapShare;
+import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.envoy.input.Proxy;
+import dev.praetor.mesh.source.Environment;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
@@ -27,6 +31,16 @@ public final class ProxyImpactAnalyzer implements ImpactAnalyzer {
     private static final Set<String> KINDS = Set.of(
             Proxy.SIDECAR, Proxy.API_GATEWAY, Proxy.INGRESS_GATEWAY, Proxy.MESH_GATEWAY, Proxy.TERMINATING_GATEWAY);
 
+    private final long maxBytes;
+
+    public ProxyImpactAnalyzer() {
+        this(HeapShare.of(4));
+    }
+
+    ProxyImpactAnalyzer(long maxBytes) {
+        this.maxBytes = maxBytes;
+    }
+
     @Override
     public ProxyImpact compare(StateSnapshot before, StateSnapshot after, Environment environment, Authorizer caller) {
         List<ServiceInstance> proxies =
@@ -36,7 +50,8 @@ public final class ProxyImpactAnalyzer implements ImpactAnalyzer {
                         .toList();
         ProxyComparison comparison = new ProxyComparison(
                 new SnapshotInputs(before, before, environment, caller),
-                new SnapshotInputs(after, before, environment, caller));
+                new SnapshotInputs(after, before, environment, caller),
+                Budget.of(maxBytes, "the memory for the dry run", HeapShare.REMEDY));
         List<ProxyChange> changes = new ArrayList<>();
         int checked = 0;
         int resources = 0;
@@ -44,8 +59,19 @@ public final class ProxyImpactAnalyzer implements ImpactAnalyzer {
             if (checked == MAX_PROXIES || resources >= MAX_RESOURCE_CHANGES) {
                 break;
             }
+            ProxyChange change;
+            try {
+                change = comparison.compare(proxy);
+            } catch (MemoryLimitException exceeded) {
+                changes.add(new ProxyChange(
+                        proxy.node(),
+                        proxy.service().id(),
+                        ProxyComparison.service(proxy),
+                        List.of(),
+                        List.of("not compared: " + exceeded.getMessage())));
+                break;
+            }
             checked++;
-            ProxyChange change = comparison.compare(proxy);
             if (change != null) {
                 changes.add(change);
                 resources += Objects.requireNonNull(change.resources()).size();

@@ -1,8 +1,10 @@
 package dev.praetor.mesh.dryrun;
 
+import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.envoy.resource.Resource;
 import dev.praetor.envoy.resource.ResourceType;
 import dev.praetor.envoy.type.Message;
+import dev.praetor.envoy.type.Meter;
 import dev.praetor.model.config.batch.ResourceChange;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,11 +33,17 @@ final class ResourceDiff {
         if (before == null || after == null) {
             return new ResourceChange(label, name, before == null ? "add" : "remove", null, listener && after == null);
         }
-        Message from = before.decode();
-        Message to = after.decode();
-        List<String> fields = new ArrayList<>();
-        collect("", from, to, fields);
-        return new ResourceChange(label, name, "update", fields, listener && drains(from, to));
+        try {
+            return new Meter(Meter.LIMIT).run(() -> {
+                Message from = before.decode();
+                Message to = after.decode();
+                List<String> fields = new ArrayList<>();
+                collect("", from, to, fields);
+                return new ResourceChange(label, name, "update", fields, listener && drains(from, to));
+            });
+        } catch (MemoryLimitException tooLargeToDecode) {
+            return new ResourceChange(label, name, "update", List.of(), listener);
+        }
     }
 
     /**

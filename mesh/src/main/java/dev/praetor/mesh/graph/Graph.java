@@ -5,10 +5,12 @@ import dev.praetor.envoy.resource.Derived;
 import dev.praetor.envoy.resource.Key;
 import dev.praetor.envoy.resource.Reader;
 import dev.praetor.envoy.resource.UnavailableException;
+import dev.praetor.envoy.type.Meter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * its reads turns out to differ. So no computation sees a mix of old and new values, and an equal value ends the work.
  * Equal keys share one node, which lives while something reads or observes it.
  *
+ * <p>Every computation is metered. A value that does not fit in memory fails, and is computed again once others have
+ * released enough.
+ *
  * <p>Confined to its executor, which must run tasks one at a time.
  */
 public final class Graph {
@@ -35,6 +40,13 @@ public final class Graph {
     private final Map<Key<?>, Node<?>> nodes = new HashMap<>();
     private final Queue<Node<?>> outdated = new ArrayDeque<>();
     private final Queue<Node<?>> possiblyUnused = new ArrayDeque<>();
+    private final GraphMemory memory;
+    private final Runnable onRelease;
+
+    /** The values that did not fit in memory, with their sizes. */
+    private final Map<Node<?>, Long> starved = new LinkedHashMap<>();
+
+    private long heldBytes;
     private long computations;
     private boolean scheduled;
 
@@ -54,6 +66,7 @@ public final class Graph {
         private Result<T> result;
         private State state = State.CURRENT;
         private Watch input = Watch.NONE;
+        private long bytes;
         private boolean freed;
 
         Node(Key<T> key) {
@@ -74,6 +87,12 @@ public final class Graph {
     }
 
     public Graph(Executor executor, Inputs inputs) {
+        this(executor, inputs, new GraphMemory());
+    }
+
+    public Graph(Executor executor, Inputs inputs, GraphMemory memory) {
+        this.memory = memory;
+        this.onRelease = () -> executor.execute(this::retryStarved);
         this.executor = executor;
         this.inputs = inputs;
     }
@@ -145,6 +164,7 @@ public final class Graph {
 
     private void propagate() {
         scheduled = false;
+        long heldBefore = heldBytes;
         for (Node<?> node = outdated.poll(); node != null; node = outdated.poll()) {
             deliver(node);
         }
@@ -155,8 +175,38 @@ public final class Graph {
                 nodes.remove(node.key);
                 replaceReads(node, List.of());
                 node.input.close();
+                starved.remove(node);
+                resize(node, 0);
             }
         }
+        if (!starved.isEmpty()) {
+            memory.await(onRelease);
+        }
+        if (heldBytes < heldBefore) {
+            memory.released();
+        }
+    }
+
+    private void retryStarved() {
+        long claimed = 0;
+        for (Map.Entry<Node<?>, Long> entry : starved.entrySet()) {
+            long size = entry.getValue();
+            if (claimed + size <= memory.available(size)) {
+                claimed += size;
+                entry.getKey().state = State.DIRTY;
+                markReaders(entry.getKey(), State.SUSPECT);
+            }
+        }
+        schedule();
+    }
+
+    private boolean resize(Node<?> node, long bytes) {
+        if (!memory.resize(node.bytes, bytes)) {
+            return false;
+        }
+        heldBytes += bytes - node.bytes;
+        node.bytes = bytes;
+        return true;
     }
 
     @SuppressWarnings("ReferenceEquality") // A node keeps its result instance until the value differs.
@@ -193,7 +243,7 @@ public final class Graph {
         computations++;
         node.state = State.COMPUTING;
         RecordingReader reader = new RecordingReader(node.reads);
-        Result<T> result = compute((Derived<T>) node.key, reader);
+        Result<T> result = computeWithinLimits(node, reader);
         if (!reader.reads.equals(node.reads)) {
             replaceReads(node, List.copyOf(reader.reads));
         }
@@ -207,9 +257,27 @@ public final class Graph {
         }
     }
 
-    private static <T> Result<T> compute(Derived<T> key, Reader reader) {
+    private <T> Result<T> computeWithinLimits(Node<T> node, Reader reader) {
+        starved.remove(node);
+        Meter meter = new Meter(Meter.LIMIT);
+        Result<T> result = compute((Derived<T>) node.key, reader, meter);
+        if (result instanceof Result.Available<T>(T value)) {
+            long bytes = Derived.retainedBytes(value, meter);
+            if (resize(node, bytes)) {
+                return result;
+            }
+            starved.put(node, bytes);
+            result = Result.failed(memory.error());
+        } else if (meter.starved()) {
+            starved.put(node, 0L);
+        }
+        resize(node, 0);
+        return result;
+    }
+
+    private static <T> Result<T> compute(Derived<T> key, Reader reader, Meter meter) {
         try {
-            return Result.of(key.compute(reader));
+            return Result.of(meter.run(() -> key.compute(reader)));
         } catch (RuntimeException e) {
             UnavailableException reason = UnavailableException.of(e);
             if (reason.getCause() != null && !(e instanceof UnavailableException)) {

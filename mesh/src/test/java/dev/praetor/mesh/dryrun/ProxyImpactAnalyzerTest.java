@@ -2,6 +2,7 @@ package dev.praetor.mesh.dryrun;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.RuleSet;
 import dev.praetor.model.acl.rule.RulesException;
@@ -15,6 +16,7 @@ import dev.praetor.model.catalog.UpstreamBuilder;
 import dev.praetor.model.central.CentralConfig;
 import dev.praetor.model.config.EntryLookup;
 import dev.praetor.model.config.EntryReader;
+import dev.praetor.model.config.batch.ProxyChange;
 import dev.praetor.model.config.batch.ProxyImpact;
 import dev.praetor.model.config.batch.ResourceChange;
 import dev.praetor.model.config.entry.ConfigEntry;
@@ -219,5 +221,21 @@ class ProxyImpactAnalyzerTest {
         assertThat(changes(impact(state(), redirect, token(WEB + "service \"db\" { policy = \"read\" }"))))
                 .anyMatch(change ->
                         change.name().startsWith("vault.") && change.change().equals("add"));
+    }
+
+    @Test
+    void stopsAtItsMemoryLimit() {
+        ProxyImpact impact = new ProxyImpactAnalyzer(1000)
+                .compare(
+                        state(),
+                        state(protocol("db", "http")),
+                        new ImpactAnalyzer.Environment("dc1", "consul", true),
+                        Authorizer.everything());
+
+        String problem =
+                "not compared: the memory for the dry run exceeds the limit of 1000 bytes; " + HeapShare.REMEDY;
+        assertThat(impact)
+                .isEqualTo(new ProxyImpact(
+                        List.of(new ProxyChange("n1", "web-proxy", "web", List.of(), List.of(problem))), 0, 1));
     }
 }

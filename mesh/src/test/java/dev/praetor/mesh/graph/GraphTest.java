@@ -7,6 +7,7 @@ import dev.praetor.envoy.resource.Evaluator;
 import dev.praetor.envoy.resource.Key;
 import dev.praetor.envoy.resource.Reader;
 import dev.praetor.envoy.resource.UnavailableException;
+import dev.praetor.envoy.type.Message;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -186,5 +187,30 @@ final class GraphTest {
         assertThat(seen)
                 .containsExactly(
                         Result.failed("internal error: java.lang.ArithmeticException: / by zero"), Result.of(3));
+    }
+
+    @Test
+    void aValueThatDoesNotFitIsComputedOnceAnotherGraphReleasesMemory() {
+        GraphMemory memory = new GraphMemory(100_000);
+        Inputs none = new Inputs() {
+            @Override
+            public <T> Watch watch(Key<T> key, Consumer<Result<T>> sink) {
+                return Watch.NONE;
+            }
+        };
+        Graph second = new Graph(tasks::add, none, memory);
+        Map<Integer, Result<Integer>> results = new HashMap<>();
+        Watch first = new Graph(tasks::add, none, memory).observe(message(70_000), _ -> {});
+        List.of(20_000, 10_000).forEach(size -> second.observe(message(size), result -> results.put(size, result)));
+        run();
+        assertThat(results).isEqualTo(Map.of(20_000, Result.failed(memory.error()), 10_000, Result.of(10_000)));
+
+        first.close();
+        run();
+        assertThat(results).containsEntry(20_000, Result.of(20_000));
+    }
+
+    private Derived<Integer> message(int size) {
+        return derived(_ -> Message.of("name", "x".repeat(size)).string("name").length());
     }
 }
