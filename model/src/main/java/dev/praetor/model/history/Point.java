@@ -45,4 +45,13 @@ public sealed interface Point {
                     + ": use an index, an RFC 3339 time such as 2026-10-01T14:02:00Z, or a duration such as 10m");
         }
     }
+
+    /** Returns the index that a point names, or 0 if the text is anything else. */
+    static long indexOrZero(String text) {
+        try {
+            return parse("", text) instanceof AtIndex(long index) ? index : 0;
+        } catch (HistoryException malformed) {
+            return 0;
+        }
+    }
 }

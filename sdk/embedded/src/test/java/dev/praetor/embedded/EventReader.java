@@ -77,7 +77,7 @@ final class EventReader implements AutoCloseable {
     Event nextOrComment() throws IOException {
         Map<String, String> fields = new HashMap<>();
         for (String line = readLine(); !line.isEmpty(); line = readLine()) {
-            String[] parts = line.split(": ", 2);
+            String[] parts = line.split(": ?", 2);
             assertThat(fields.put(parts[0], parts[1])).isNull();
         }
         lastId = fields.getOrDefault("id", lastId);

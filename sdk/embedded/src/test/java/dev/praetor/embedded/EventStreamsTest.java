@@ -196,6 +196,30 @@ class EventStreamsTest {
     }
 
     @Test
+    void historyStreamResumesWithoutAGapBeforeItsFirstEvent() throws Exception {
+        String path = "praetor/history?kind=key&prefix=app/";
+        try (EventReader first = new EventReader(root, path)) {
+            assertThat(first.nextOrComment().name()).isEqualTo("comment");
+            String missed = header(root.put("kv/app/missed", "v"), "X-Praetor-Index");
+            try (EventReader resumed = first.resume(root, path)) {
+                assertNextWrite(resumed, missed);
+            }
+        }
+    }
+
+    @Test
+    void historyHeartbeatsMoveTheResumePointPastUnselectedWrites() throws Exception {
+        String since = header(root.put("kv/app/a", "v"), "X-Praetor-Index");
+        String selected = header(root.put("kv/app/b", "v"), "X-Praetor-Index");
+        long unselected = Long.parseLong(header(root.put("kv/other", "v"), "X-Praetor-Index"));
+        try (EventReader stream = new EventReader(root, "praetor/history?kind=key&prefix=app/", since)) {
+            assertNextWrite(stream, selected);
+            cluster.advance(Duration.ofSeconds(15));
+            assertThat(Long.parseLong(stream.nextOrComment().id())).isGreaterThanOrEqualTo(unselected);
+        }
+    }
+
+    @Test
     void historyStreamDeliversARestoreOrEnds() throws Exception {
         String since = header(root.put("kv/a", "old"), "X-Praetor-Index");
         cluster.mark();

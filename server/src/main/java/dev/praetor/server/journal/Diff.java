@@ -1,7 +1,6 @@
 package dev.praetor.server.journal;
 
 import dev.praetor.base.Bytes;
-import dev.praetor.base.memory.Headroom;
 import dev.praetor.model.history.HistoryObjects;
 import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.wire.Unsigned;
@@ -9,6 +8,7 @@ import dev.praetor.state.history.Subjects;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -47,9 +47,11 @@ public final class Diff {
      */
     public JournalView.Page page(@Nullable Position after, int limit) {
         Map<Position, HistoryRecord> merged = new TreeMap<>(Comparator.reverseOrder());
+        ReadBudget budget = new ReadBudget();
         for (Section section : selection.sections()) {
             PageBuilder candidates = new PageBuilder(limit, MAX_BYTES);
             scan(section, after, record -> {
+                budget.charge(record.size());
                 merged.put(Position.of(record), record);
                 return candidates.offer(record);
             });
@@ -86,7 +88,7 @@ public final class Diff {
 
     /** The first and last records of the next objects. */
     private final class Pass {
-        final Map<Bytes, Span> spans = new LinkedHashMap<>();
+        final SequencedMap<Bytes, Span> spans = new LinkedHashMap<>();
 
         @Nullable
         Position oldestAdded;
@@ -107,9 +109,7 @@ public final class Diff {
             if (known != null) {
                 spans.put(subject, new Span(record, known.last()));
                 bytes += record.size() - known.first().size();
-                if (bytes > 2L * MAX_BYTES) {
-                    Headroom.PROCESS.require(record.size(), "the diff");
-                }
+                shrink();
             } else if (full || spans.size() >= OBJECTS_PER_PASS || bytes >= MAX_BYTES) {
                 full = true;
             } else {
@@ -118,6 +118,16 @@ public final class Diff {
                 oldestAdded = new Position(record.index(), subject);
             }
             return true;
+        }
+
+        /** An object's first record may be much larger than its last. The excess objects wait for the next pass. */
+        private void shrink() {
+            while (bytes > MAX_BYTES && spans.size() > 1) {
+                Span postponed = spans.pollLastEntry().getValue();
+                bytes -= (long) postponed.first().size() + postponed.last().size();
+                oldestAdded = Position.of(spans.lastEntry().getValue().last());
+                full = true;
+            }
         }
 
         boolean discard(HistoryRecord later) {

@@ -27,18 +27,15 @@ import org.slf4j.LoggerFactory;
 /**
  * One server's history journal. The apply thread appends to it, and any thread reads it through a {@link JournalView}.
  *
- * <p>The journal never fails a write or a start. If its disk is nearly full, fails or holds damaged files, it continues
- * in a small store in memory; {@link Maintenance} later moves it back to disk and has the lost records copied from a
- * peer.
+ * <p>The journal never fails a write or a start. If its disk fails or holds damaged files, it continues in a small store
+ * in memory, with the newest records that are still readable; {@link Maintenance} later moves it back to disk and has the
+ * lost records copied from a peer.
  *
  * <p>Thread-safe. This object's lock guards the writer and is not held during callbacks.
  */
 public final class Journal implements CommitListener {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.history");
-
-    /** The limit for each section, in bytes, while the disk is unusable. */
-    private static final long FALLBACK_BYTES = 4 << 20;
 
     private final HistorySettings settings;
     private final @Nullable JournalDirectory directory;
@@ -56,6 +53,8 @@ public final class Journal implements CommitListener {
 
     /** Null until Raft has started. */
     private volatile @Nullable Runnable onMaintenanceNeeded;
+
+    private volatile BooleanSupplier alone = () -> true;
 
     /** Counts erasures and gaps, either of which invalidates records that are being copied from a peer. */
     private long epoch;
@@ -96,7 +95,7 @@ public final class Journal implements CommitListener {
         return new JournalWriter(
                 store,
                 manifest,
-                fallback ? Math.min(settings.maxBytes(), FALLBACK_BYTES) : settings.maxBytes(),
+                fallback ? Math.min(settings.maxBytes(), JournalWriter.MIN_BYTES) : settings.maxBytes(),
                 settings.maxAge());
     }
 
@@ -163,11 +162,7 @@ public final class Journal implements CommitListener {
         synchronized (this) {
             long epochBefore = epoch;
             if (settings.enabled()) {
-                try {
-                    recording.run();
-                } catch (RuntimeException | Error failure) {
-                    fallBack(snapshot.index(), failure);
-                }
+                record(snapshot.index(), recording);
             }
             writer.manifest.head = Math.max(writer.manifest.head, snapshot.index());
             latestMillis = writer.manifest.millis;
@@ -181,16 +176,47 @@ public final class Journal implements CommitListener {
         notifyFollowers();
     }
 
-    private void fallBack(@Unsigned long index, Throwable failure) {
-        warn(failure);
+    private void record(@Unsigned long index, Runnable recording) {
+        try {
+            recording.run();
+        } catch (RuntimeException | Error failure) {
+            if (fallBack(index, failure)) {
+                // The commands that are already recorded count as a replay.
+                record(index, recording);
+            }
+        }
+    }
+
+    /** Continues in memory. Returns whether the newest records were kept; otherwise there is a gap up to the index. */
+    private boolean fallBack(@Unsigned long index, Throwable failure) {
+        epoch++;
         if (!(writer.store instanceof MemoryStore)) {
             abandoned = writer.store;
+            if (failure instanceof StoreException && salvage()) {
+                LOG.atWarn()
+                        .addKeyValue("path", directory)
+                        .addKeyValue("error", failure.getMessage())
+                        .log("the history journal's disk failed; keeping the newest records in memory");
+                return true;
+            }
         }
-        epoch++;
+        warn(failure);
         Manifest manifest = writer.manifest.copy();
         manifest.restart(index, clock.wallMillis());
         writer = newWriter(new MemoryStore(), manifest);
         lastRecord = index;
+        return false;
+    }
+
+    private boolean salvage() {
+        JournalWriter inMemory = newWriter(new MemoryStore(), writer.manifest.copy());
+        try {
+            inMemory.salvage(writer.store);
+        } catch (RuntimeException unreadable) {
+            return false;
+        }
+        writer = inMemory;
+        return true;
     }
 
     private void warn(Throwable failure) {
@@ -312,6 +338,11 @@ public final class Journal implements CommitListener {
                     }
 
                     @Override
+                    public boolean expectsCopy(Section section) {
+                        return (manifest.section(section).incomplete || isIncomplete(section)) && !alone.getAsBoolean();
+                    }
+
+                    @Override
                     public void failed(StoreException failure) {
                         Journal.this.failed(store, failure);
                     }
@@ -322,8 +353,19 @@ public final class Journal implements CommitListener {
         return writer.manifest.section(section).floor;
     }
 
+    private synchronized boolean isIncomplete(Section section) {
+        return writer.manifest.section(section).incomplete
+                || (directory != null && writer.store instanceof MemoryStore);
+    }
+
+    /** Whether the disk has room for more of a section's older records. */
+    synchronized boolean acceptsCopy(Section section) {
+        return !writer.lowDisk || writer.manifest.section(section).bytes() < JournalWriter.MIN_BYTES;
+    }
+
     /** Called once Raft has started. The listener must not block. */
-    void start(Runnable maintenanceNeeded) {
+    void start(Runnable maintenanceNeeded, JournalPeers peers) {
+        alone = peers::isAlone;
         onMaintenanceNeeded = maintenanceNeeded;
     }
 
@@ -357,6 +399,21 @@ public final class Journal implements CommitListener {
             }
         }
         failed(store, failure);
+    }
+
+    /** Drops old records to free some bytes on the disk. */
+    void shed(long bytes) {
+        update(current -> {
+            current.lowDisk = true;
+            long dropped = current.shed(bytes);
+            if (dropped > 0) {
+                epoch++;
+                LOG.atWarn()
+                        .addKeyValue("path", directory)
+                        .addKeyValue("bytes", dropped)
+                        .log("the disk is nearly full; dropped the oldest history records");
+            }
+        });
     }
 
     /** Returns a failed store that the caller must close, or null. */

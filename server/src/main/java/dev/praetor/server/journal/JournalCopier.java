@@ -126,7 +126,8 @@ public final class JournalCopier {
                 Section section = sections.getFirst();
                 JournalView view = journal.view();
                 SectionLog log = view.manifest().section(section);
-                if (log.incomplete && log.floor != 0 && peer < ids.size()) {
+                boolean hasRoom = journal.acceptsCopy(section);
+                if (hasRoom && log.incomplete && log.floor != 0 && peer < ids.size()) {
                     request(
                             section,
                             new JournalCopyRequest(
@@ -139,7 +140,7 @@ public final class JournalCopier {
                     return;
                 }
                 // Right after a snapshot is installed, Raft does not know its peers yet.
-                if ((!anyPeerFailed && !ids.isEmpty()) || log.floor == 0) {
+                if ((hasRoom && !anyPeerFailed && !ids.isEmpty()) || log.floor == 0) {
                     update(section, writer -> writer.manifest.section(section).incomplete = false);
                 }
                 sections.removeFirst();

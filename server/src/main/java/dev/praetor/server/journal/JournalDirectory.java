@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 class JournalDirectory {
 
     /**
-     * The free space, in bytes, below which the journal gives up its files. A server exits if it cannot append to its
+     * The free space, in bytes, below which the journal drops old records. A server exits if it cannot append to its
      * Raft log, which is usually on the same disk.
      */
     static final long RESERVE = 64 << 20;

@@ -13,4 +13,7 @@ public interface JournalPeers {
 
     /** Sends an RPC to one of them. Fails if it is not a peer or does not respond. */
     <R> Reply<R> call(String id, Method<JournalCopyRequest, R> method, JournalCopyRequest request);
+
+    /** Whether this is known to be the only server, so that lost records cannot return. */
+    boolean isAlone();
 }

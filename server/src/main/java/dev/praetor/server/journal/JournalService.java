@@ -61,7 +61,7 @@ public final class JournalService implements AutoCloseable {
         JournalCopier started = new JournalCopier(journal, self, peers, executor);
         copier = started;
         if (settings.enabled()) {
-            journal.start(this::requestRound);
+            journal.start(this::requestRound, peers);
             scheduleRound();
             if (journal.needsMaintenance()) {
                 requestRound();

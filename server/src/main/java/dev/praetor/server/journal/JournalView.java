@@ -1,20 +1,24 @@
 package dev.praetor.server.journal;
 
 import dev.praetor.base.Bytes;
-import dev.praetor.base.memory.Headroom;
 import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.history.Point;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.history.Rewind;
 import dev.praetor.state.history.Subjects;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -26,12 +30,18 @@ import org.jspecify.annotations.Nullable;
 public final class JournalView {
 
     /** The bytes of records after which a page ends. */
-    private static final int MAX_PAGE_BYTES = 8 << 20;
+    public static final int MAX_PAGE_BYTES = 8 << 20;
+
+    /** The heap that a subject takes in a set, besides its bytes. */
+    private static final int SUBJECT_OVERHEAD = 80;
 
     /** The journal that a view was taken from. */
     interface Source {
         @Unsigned
         long floor(Section section);
+
+        /** Whether records below the floor may still arrive from a peer. */
+        boolean expectsCopy(Section section);
 
         void failed(StoreException failure);
     }
@@ -108,7 +118,7 @@ public final class JournalView {
             SectionLog log = manifest.section(section);
             if (log.floor != 0 && millis < log.floorMillis) {
                 if (sections.contains(section)) {
-                    throw missing(oldest(sections));
+                    throw missing(section, sections);
                 }
                 continue;
             }
@@ -158,16 +168,22 @@ public final class JournalView {
     /**
      * Checks that no record after an index is missing. Call it again after reading, in case they expired meanwhile.
      *
-     * @throws HistoryException 410 otherwise
+     * @throws HistoryException 410 otherwise, or 503 while they may still arrive from a peer
      */
     public void requireRecords(@Unsigned long index, List<Section> sections) {
-        @Unsigned long oldest = oldest(sections);
-        if (index < oldest && index < index()) {
-            throw missing(oldest);
+        for (Section section : sections) {
+            if (index < oldest(List.of(section)) && index < index()) {
+                throw missing(section, sections);
+            }
         }
     }
 
-    private HistoryException missing(@Unsigned long oldest) {
+    private HistoryException missing(Section section, List<Section> needed) {
+        @Unsigned long oldest = oldest(needed);
+        if (source.expectsCopy(section)) {
+            return HistoryException.unavailable("This server has yet to copy the history before index " + oldest
+                    + " from the other servers; try again");
+        }
         return HistoryException.gone(
                 oldest,
                 enabled
@@ -219,19 +235,26 @@ public final class JournalView {
      * @param limit at least 1
      */
     public Page page(Selection selection, Range range, Predicate<HistoryRecord> filter, int limit) {
+        return page(selection, range, filter, limit, MAX_PAGE_BYTES);
+    }
+
+    /** Returns a page that ends once it holds {@code maxBytes}. */
+    public Page page(Selection selection, Range range, Predicate<HistoryRecord> filter, int limit, int maxBytes) {
+        ReadBudget budget = new ReadBudget();
         Comparator<Position> order = range.newestFirst() ? Comparator.reverseOrder() : Comparator.naturalOrder();
         Map<Position, HistoryRecord> merged = new TreeMap<>(order);
         for (Section section : selection.sections()) {
-            PageBuilder candidates = new PageBuilder(limit, MAX_PAGE_BYTES);
+            PageBuilder candidates = new PageBuilder(limit, maxBytes);
             scan(section, selection, range, record -> {
                 if (!filter.test(record)) {
                     return true;
                 }
+                budget.charge(record.size());
                 merged.put(Position.of(record), record);
                 return candidates.offer(record);
             });
         }
-        PageBuilder page = new PageBuilder(limit, MAX_PAGE_BYTES);
+        PageBuilder page = new PageBuilder(limit, maxBytes);
         for (HistoryRecord record : merged.values()) {
             if (!page.offer(record)) {
                 break;
@@ -242,23 +265,47 @@ public final class JournalView {
 
     /**
      * Returns the first record after an index of each selected object, by subject. Its {@code before} is the object at
-     * that index. Excluded keys are skipped.
+     * that index, and it has only the {@linkplain Rewind#essentials essentials}. Excluded keys are skipped.
      *
-     * @throws HistoryException 410 if records are missing
+     * @throws HistoryException 410 if records are missing, 503 if they need too much memory
      */
     public Map<Bytes, HistoryRecord> firstChanges(Selection selection, @Unsigned long index) {
+        return firstChanges(selection, index, _ -> true, record -> record, new ReadBudget());
+    }
+
+    /**
+     * Like {@link #firstChanges(Selection, long)}, but keeps only the objects and values that the caller needs.
+     *
+     * @param filter skips objects at no cost; once it rejects a record, it must reject the object's later ones
+     * @param reduce returns the part of an object's first record to keep, or null
+     */
+    public Map<Bytes, HistoryRecord> firstChanges(
+            Selection selection,
+            @Unsigned long index,
+            Predicate<HistoryRecord> filter,
+            Function<HistoryRecord, @Nullable HistoryRecord> reduce,
+            ReadBudget budget) {
         Map<Bytes, HistoryRecord> changes = new LinkedHashMap<>();
-        long[] unchecked = {0};
+        Set<Bytes> discarded = new HashSet<>();
+        Consumer<HistoryRecord> keepIfFirst = record -> {
+            Bytes subject = Subjects.of(record);
+            if (changes.containsKey(subject) || discarded.contains(subject)) {
+                return;
+            }
+            HistoryRecord kept = reduce.apply(Rewind.essentials(record));
+            budget.charge((long) SUBJECT_OVERHEAD + subject.length() + (kept == null ? 0 : kept.size()));
+            if (kept == null) {
+                discarded.add(subject);
+            } else {
+                changes.put(subject, kept);
+            }
+        };
         for (Section section : selection.sections()) {
             boolean oneObject = section == Section.KEYS && !selection.names().prefix();
             scan(section, selection, Range.of(index, index(), false), record -> {
                 boolean excluded = section == Section.KEYS && manifest.isExcluded(record.name(), index + 1);
-                if (!excluded && changes.putIfAbsent(Subjects.of(record), record) == null) {
-                    unchecked[0] += record.size();
-                    if (unchecked[0] > Headroom.LARGE) {
-                        Headroom.PROCESS.require(unchecked[0], "the changes since index " + index);
-                        unchecked[0] = 0;
-                    }
+                if (!excluded && filter.test(record)) {
+                    keepIfFirst.accept(record);
                 }
                 return !oneObject;
             });

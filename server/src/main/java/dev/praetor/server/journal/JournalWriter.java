@@ -17,6 +17,8 @@ import dev.praetor.state.command.Stamp;
 import dev.praetor.state.history.Recorder;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -25,6 +27,9 @@ final class JournalWriter {
 
     /** A segment holds this fraction of the size and age limits. */
     private static final int SEGMENTS = 16;
+
+    /** The bytes that each section keeps while the disk is nearly full or unusable. */
+    static final long MIN_BYTES = 4 << 20;
 
     final SegmentStore store;
     final Manifest manifest;
@@ -38,6 +43,12 @@ final class JournalWriter {
 
     /** For each section, a lower bound on the bytes that fit before it must be trimmed. */
     private final long[] roomLeft = new long[Section.ALL.size()];
+
+    /** For each section, the bytes that the current command has added. */
+    private final long[] commandBytes = new long[Section.ALL.size()];
+
+    /** While set, segments are small, so that {@link #shed} can keep just the newest records. */
+    boolean lowDisk;
 
     /** Whether the saved manifest lacks a segment. */
     private boolean newSegment;
@@ -65,40 +76,30 @@ final class JournalWriter {
         Stamp stamp = changes.command().stamp();
         long millis = Math.max(manifest.millis, stamp == null ? clock.wallMillis() : stamp.millis());
         Author author = stamp == null ? Author.UNKNOWN : stamp.author();
-        List<HistoryRecord> records = Recorder.records(changes, millis, author, excluded);
-        finish(changes.index(), changes.command(), millis, records);
+        Recorder.record(changes, millis, author, excluded, this::add);
+        finish(changes.index(), changes.command(), millis);
     }
 
     /** Records a user restore or a recovery from lost quorum, as {@link Restores} describes. */
     void recordRestore(@Unsigned long previous, @Unsigned long index, Command command, Clock clock) {
         Stamp stamp = command.stamp();
         long millis = Math.max(manifest.millis, stamp == null ? clock.wallMillis() : stamp.millis());
-        List<HistoryRecord> records = new ArrayList<>();
         boolean recovery = RestoreRequest.RECOVERY.equals(command.request());
         Author unstamped = recovery ? Author.CLUSTER : Author.UNKNOWN;
-        records.add(event(
+        add(event(
                 index,
                 millis,
                 HistoryKind.RESTORE,
                 recovery ? Restores.RECOVERY : "",
                 Long.toUnsignedString(previous),
                 stamp == null ? unstamped : stamp.author()));
-        finish(index, command, millis, records);
+        finish(index, command, millis);
     }
 
-    private void finish(@Unsigned long index, Command command, long millis, List<HistoryRecord> records) {
+    private void finish(@Unsigned long index, Command command, long millis) {
         Stamp stamp = command.stamp();
         if (stamp != null && manifest.term >= 0 && stamp.term() > manifest.term) {
-            records.add(event(index, millis, HistoryKind.LEADER, stamp.leader(), "", Author.CLUSTER));
-        }
-        // The records are ordered by kind, so those of one section are adjacent.
-        int start = 0;
-        for (int end = 1; end <= records.size(); end++) {
-            Section section = Section.of(records.get(start).kind());
-            if (end == records.size() || Section.of(records.get(end).kind()) != section) {
-                append(section, end - start == records.size() ? records : records.subList(start, end));
-                start = end;
-            }
+            add(event(index, millis, HistoryKind.LEADER, stamp.leader(), "", Author.CLUSTER));
         }
         if (command.request() instanceof EraseRequest erase) {
             manifest.erasures.add(new Manifest.KeyRule(erase.names(), index));
@@ -106,9 +107,19 @@ final class JournalWriter {
         manifest.head = index;
         manifest.millis = millis;
         manifest.term = stamp == null ? manifest.term : stamp.term();
-        if (!records.isEmpty()) {
-            lastRecord = index;
+        if (lastRecord == index) {
+            Arrays.fill(commandBytes, 0);
             trim();
+        }
+    }
+
+    /** Once a command alone exceeds a section's limit, {@link #trim} will drop it, so the rest is not stored. */
+    private void add(HistoryRecord record) {
+        Section section = Section.of(record.kind());
+        lastRecord = record.index();
+        if (commandBytes[section.number()] <= maxBytes) {
+            commandBytes[section.number()] += record.size();
+            append(section, record);
         }
     }
 
@@ -117,9 +128,9 @@ final class JournalWriter {
         return new HistoryRecord(index, millis, kind, Bytes.of(name), "", id, HistoryOp.UPDATE, author, null, null);
     }
 
-    private void append(Section section, List<HistoryRecord> records) {
+    private void append(Section section, HistoryRecord record) {
         SectionLog log = manifest.section(section);
-        long millis = records.getFirst().millis();
+        long millis = record.millis();
         if (log.segments.isEmpty()) {
             log.floorMillis = Math.min(log.floorMillis, millis);
         }
@@ -129,6 +140,7 @@ final class JournalWriter {
             log.segments.add(open);
             newSegment = true;
         }
+        List<HistoryRecord> records = List.of(record);
         Segment grown = open.with(records);
         log.segments.set(log.segments.size() - 1, grown);
         roomLeft[section.number()] -= grown.bytes() - open.bytes();
@@ -136,7 +148,7 @@ final class JournalWriter {
     }
 
     private boolean isFull(Segment segment) {
-        return segment.bytes() >= maxBytes / SEGMENTS;
+        return segment.bytes() >= maxBytes / SEGMENTS || (lowDisk && segment.bytes() >= MIN_BYTES / 4);
     }
 
     /**
@@ -153,6 +165,7 @@ final class JournalWriter {
             SectionLog log = manifest.section(section);
             while (log.bytes() > maxBytes) {
                 dropOldest(log);
+                dropHidden(log);
                 changed = true;
             }
             roomLeft[section.number()] = maxBytes - log.bytes();
@@ -166,10 +179,74 @@ final class JournalWriter {
     void expire(Section section, HistoryRecord newestExpired) {
         SectionLog log = manifest.section(section);
         log.expire(newestExpired.index(), newestExpired.millis());
+        dropHidden(log);
+        store.save(manifest);
+    }
+
+    /**
+     * Drops the oldest segments of the largest sections to free some bytes, but keeps {@link #MIN_BYTES} of each. The
+     * records can be copied from a peer later.
+     *
+     * @return the bytes dropped
+     */
+    long shed(long bytes) {
+        long dropped = 0;
+        while (dropped < bytes) {
+            SectionLog log = Section.ALL.stream()
+                    .map(manifest::section)
+                    .filter(each -> !each.segments.isEmpty()
+                            && each.bytes() - each.segments.getFirst().bytes() >= MIN_BYTES)
+                    .max(Comparator.comparingLong(SectionLog::bytes))
+                    .orElse(null);
+            if (log == null) {
+                break;
+            }
+            dropped += log.segments.getFirst().bytes();
+            dropOldest(log);
+            log.incomplete = true;
+            store.scan(log.segments.getFirst().id(), List.of(), Range.of(0, manifest.head, false), oldest -> {
+                log.copied = Position.of(oldest).cursor();
+                return false;
+            });
+            store.save(manifest);
+        }
+        return dropped;
+    }
+
+    /**
+     * Fills this writer's empty store with the newest records that fit, from a store that can no longer be written.
+     *
+     * @param failed holds the segments that the manifest lists
+     * @throws StoreException if it cannot be read either
+     */
+    void salvage(SegmentStore failed) {
+        for (Section section : Section.ALL) {
+            SectionLog log = manifest.section(section);
+            PageBuilder newest = new PageBuilder(Integer.MAX_VALUE, maxBytes);
+            for (Segment segment : log.segments.reversed()) {
+                failed.scan(segment.id(), List.of(), Range.of(log.floor, manifest.head, true), record -> {
+                    boolean fits = newest.offer(record);
+                    if (!fits) {
+                        log.expire(record.index(), record.millis());
+                    }
+                    return fits;
+                });
+            }
+            log.segments.clear();
+            log.copied = "";
+            for (HistoryRecord record : newest.build().records().reversed()) {
+                if (record.index() > log.floor) {
+                    append(section, record);
+                }
+            }
+        }
+    }
+
+    /** The records of one command may span several segments. */
+    private void dropHidden(SectionLog log) {
         while (!log.segments.isEmpty() && log.segments.getFirst().lastIndex() <= log.floor) {
             dropOldest(log);
         }
-        store.save(manifest);
     }
 
     private void dropOldest(SectionLog log) {

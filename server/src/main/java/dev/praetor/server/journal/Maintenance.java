@@ -22,8 +22,8 @@ final class Maintenance {
     /** The number of records that an erasure rewrites while it holds the journal's lock. */
     private static final int ERASE_BATCH = 512;
 
-    /** The free space needed to move back to disk. The margin keeps a nearly full disk from being filled again. */
-    private static final long MIN_FREE_BYTES = 4 * JournalDirectory.RESERVE;
+    /** The free space at which dropped records are copied back. The margin keeps them from being dropped again. */
+    private static final long AMPLE_FREE_BYTES = 2 * JournalDirectory.RESERVE;
 
     private final Journal journal;
     private final HistorySettings settings;
@@ -75,18 +75,14 @@ final class Maintenance {
     }
 
     private void manageDisk(JournalDirectory disk) {
-        SegmentStore current = journal.store();
-        if (!(current instanceof MemoryStore)) {
+        if (!(journal.store() instanceof MemoryStore)) {
             long free = disk.freeBytes();
-            if (free >= JournalDirectory.RESERVE) {
-                return;
+            if (free < JournalDirectory.RESERVE) {
+                journal.shed(JournalDirectory.RESERVE - free);
+            } else if (free >= AMPLE_FREE_BYTES) {
+                journal.update(writer -> writer.lowDisk = false);
             }
-            journal.failed(
-                    current,
-                    new StoreException(
-                            "the disk has " + free + " bytes free, and the last " + JournalDirectory.RESERVE
-                                    + " are reserved for the Raft log",
-                            null));
+            return;
         }
         SegmentStore abandoned = journal.takeAbandoned();
         if (abandoned != null) {
@@ -95,7 +91,7 @@ final class Maintenance {
         RocksStore fresh = null;
         try {
             disk.clear();
-            if (disk.freeBytes() >= MIN_FREE_BYTES) {
+            if (disk.freeBytes() >= JournalDirectory.RESERVE) {
                 fresh = disk.open();
                 journal.moveTo(fresh);
                 LOG.atInfo().addKeyValue("path", disk).log("the history journal is on disk again");

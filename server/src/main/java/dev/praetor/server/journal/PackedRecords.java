@@ -20,7 +20,7 @@ final class PackedRecords {
     private int[] lengths = new int[8];
     private int size;
     private int first;
-    private long firstIndex;
+    private Position firstPosition = Position.after(0);
 
     /** Adds records that are in order, and either all before or all after the others. */
     void add(List<HistoryRecord> records) {
@@ -30,14 +30,14 @@ final class PackedRecords {
             lengths = Arrays.copyOf(lengths, offsets.length);
         }
         int slot = size;
-        if (size > 0 && records.getFirst().index() <= firstIndex) {
+        if (size > 0 && firstPosition.follows(records.getFirst())) {
             System.arraycopy(offsets, 0, offsets, count, size);
             System.arraycopy(lengths, 0, lengths, count, size);
             first -= count;
             slot = 0;
         }
         if (slot == 0) {
-            firstIndex = records.getFirst().index();
+            firstPosition = Position.of(records.getFirst());
         }
         for (HistoryRecord record : records) {
             append(slot++, HistoryRecordCodec.encode(record));

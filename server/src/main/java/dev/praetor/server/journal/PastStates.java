@@ -21,6 +21,7 @@ import dev.praetor.state.config.WithCentralConfig;
 import dev.praetor.state.history.Rewind;
 import dev.praetor.state.history.Subjects;
 import dev.praetor.state.interest.Query;
+import dev.praetor.state.kv.EntriesForNames;
 import dev.praetor.state.kv.ListEntries;
 import dev.praetor.state.kv.ListKeyNames;
 import dev.praetor.state.kv.PageKeys;
@@ -45,16 +46,24 @@ public final class PastStates {
     private static final Selection INSTANCES = Selection.of(NameFilter.ALL, HistoryKind.NODE, HistoryKind.SERVICE);
     private static final Selection ENTRIES = Selection.of(NameFilter.ALL, HistoryKind.CONFIG);
 
+    /** Unreadable keys only decide whether a response is marked as filtered, so only the first names are rebuilt. */
+    private static final int MAX_UNREADABLE_BYTES = 128 << 10;
+
     private PastStates() {}
 
     /**
      * Returns a state on which the query has the result that it had at a point. The state's index is that of the point.
      * Rows that the query does not read may be current, and a check may have a later output of the same status.
      *
-     * @param authorizer an erased key that it cannot read has no value, instead of failing the read
-     * @throws HistoryException 400 for an invalid point or a query without history, 410 if records are missing
+     * @param authorizer keys that it cannot read may be current or lack their value, so the caller must filter them
+     * @throws HistoryException 400 for an invalid point or a query without history, 410 if records are missing,
+     *     503 if the read needs too much memory
      */
     public static StateSnapshot at(JournalView view, String point, Query<?> query, Authorizer authorizer) {
+        return at(view, point, query, authorizer, new ReadBudget());
+    }
+
+    static StateSnapshot at(JournalView view, String point, Query<?> query, Authorizer authorizer, ReadBudget budget) {
         List<Selection> selections = new ArrayList<>();
         select(query, selections);
         List<Section> sections = selections.stream()
@@ -66,19 +75,47 @@ public final class PastStates {
         Map<Bytes, HistoryRecord> changes = new HashMap<>();
         List<Bytes> hiddenKeys = new ArrayList<>();
         for (Selection selection : selections) {
-            Map<Bytes, HistoryRecord> found = view.firstChanges(selection, index);
-            changes.putAll(found);
             if (selection.kinds().contains(HistoryKind.KEY)) {
-                if (query instanceof PageKeys page ? page.needsValues() : !(query instanceof ListKeyNames)) {
-                    requireValues(view, selection, found.values(), authorizer);
-                }
+                changes.putAll(keyChanges(view, selection, index, needsValues(query), authorizer, budget));
                 hiddenKeys.addAll(excludedKeys(view, selection.names(), index));
-            } else if (selection.kinds().contains(HistoryKind.SERVICE)
+                continue;
+            }
+            Map<Bytes, HistoryRecord> found = view.firstChanges(selection, index, _ -> true, record -> record, budget);
+            changes.putAll(found);
+            if (selection.kinds().contains(HistoryKind.SERVICE)
                     && !selection.names().prefix()) {
-                changes.putAll(nodeChanges(view, selection.names().name().utf8(), found.values(), index));
+                changes.putAll(nodeChanges(view, selection.names().name().utf8(), found.values(), index, budget));
             }
         }
-        return Rewind.to(index, view.state(), changes.values(), hiddenKeys);
+        return Rewind.to(index, view.state(), changes.values(), hiddenKeys, budget::charge);
+    }
+
+    private static boolean needsValues(Query<?> query) {
+        return query instanceof PageKeys page
+                ? page.needsValues()
+                : !(query instanceof ListKeyNames || query instanceof EntriesForNames);
+    }
+
+    private static Map<Bytes, HistoryRecord> keyChanges(
+            JournalView view,
+            Selection keys,
+            @Unsigned long index,
+            boolean needsValues,
+            Authorizer authorizer,
+            ReadBudget budget) {
+        Predicate<HistoryRecord> readable = record ->
+                authorizer.allows(Resource.KEY, Access.READ, record.name().array());
+        PageBuilder unreadable = new PageBuilder(Integer.MAX_VALUE, MAX_UNREADABLE_BYTES);
+        Map<Bytes, HistoryRecord> changes = view.firstChanges(
+                keys,
+                index,
+                record -> readable.test(record) || unreadable.offer(record.erased()),
+                record -> needsValues && readable.test(record) ? record : record.erased(),
+                budget);
+        if (needsValues) {
+            requireValues(view, keys, changes.values(), authorizer);
+        }
+        return changes;
     }
 
     /**
@@ -113,7 +150,11 @@ public final class PastStates {
 
     /** Returns the changes to the nodes that have or had an instance of a service, and to their checks. */
     private static Map<Bytes, HistoryRecord> nodeChanges(
-            JournalView view, String service, Collection<HistoryRecord> serviceChanges, @Unsigned long index) {
+            JournalView view,
+            String service,
+            Collection<HistoryRecord> serviceChanges,
+            @Unsigned long index,
+            ReadBudget budget) {
         Set<String> nodes = new HashSet<>();
         serviceChanges.forEach(record -> nodes.add(Names.lower(record.node())));
         view.state()
@@ -125,7 +166,11 @@ public final class PastStates {
         return nodes.isEmpty()
                 ? Map.of()
                 : view.firstChanges(
-                        new Selection(Set.of(HistoryKind.NODE, HistoryKind.CHECK), NameFilter.ALL, nodes), index);
+                        new Selection(Set.of(HistoryKind.NODE, HistoryKind.CHECK), NameFilter.ALL, nodes),
+                        index,
+                        _ -> true,
+                        record -> record,
+                        budget);
     }
 
     /**
@@ -136,6 +181,7 @@ public final class PastStates {
         requireLocal(query.interest());
         switch (query) {
             case ListEntries list -> selections.add(Selection.of(new NameFilter(list.prefix(), true), HistoryKind.KEY));
+            case EntriesForNames names -> select(names.entries(), selections);
             case ListKeyNames list ->
                 selections.add(Selection.of(new NameFilter(list.prefix(), true), HistoryKind.KEY));
             case PageKeys page -> selections.add(Selection.of(new NameFilter(page.prefix(), true), HistoryKind.KEY));

@@ -1,17 +1,22 @@
 package dev.praetor.server.journal;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.history.Author;
+import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.history.JournalCopyRequest;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.request.WriteRequest;
+import dev.praetor.protocol.HistoryMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.settings.HistorySettings;
@@ -36,15 +41,33 @@ final class JournalFixture implements AutoCloseable {
     static final HistorySettings SMALL_SEGMENTS =
             new HistorySettings(true, Duration.ofMinutes(30), 16 << 20, List.of("vault/"));
 
-    private static final JournalPeers NO_PEERS = new JournalPeers() {
+    /** The only other server, if there is one. */
+    @Nullable
+    JournalFixture peer;
+
+    boolean peerIsDown;
+
+    private final JournalPeers peers = new JournalPeers() {
         @Override
         public List<String> ids() {
-            return List.of();
+            return isAlone() ? List.of() : List.of("peer");
         }
 
         @Override
+        public boolean isAlone() {
+            return peer == null;
+        }
+
+        @Override
+        @SuppressWarnings("unchecked") // each method gets its own response type
         public <R> Reply<R> call(String id, Method<JournalCopyRequest, R> method, JournalCopyRequest request) {
-            return Reply.failed(new RpcException("no peers"));
+            if (peer == null || peerIsDown) {
+                return Reply.failed(new RpcException("unreachable"));
+            }
+            Reply<?> reply = method.equals(HistoryMethods.COPY)
+                    ? peer.copier.serve(request)
+                    : Reply.of(peer.copier.isPending(request));
+            return (Reply<R>) reply;
         }
     };
 
@@ -58,12 +81,13 @@ final class JournalFixture implements AutoCloseable {
     private final @Nullable Path path;
     private StateMachine machine = new StateMachine();
     private JournalService service;
+    private JournalCopier copier;
 
     /** @param path null for a journal in memory */
     JournalFixture(HistorySettings settings, @Nullable Path path) {
         this.path = path;
         service = open(settings);
-        service.start("self", NO_PEERS);
+        copier = service.start("self", peers);
     }
 
     private JournalService open(HistorySettings settings) {
@@ -127,10 +151,39 @@ final class JournalFixture implements AutoCloseable {
             machine.restore(snapshot);
             journal().replaced(snapshot);
         }
-        service.start("self", NO_PEERS);
+        copier = service.start("self", peers);
         for (long index = snapshot.index() + 1; index <= log.size(); index++) {
             apply(index, log.get((int) index - 1));
         }
+    }
+
+    /** Becomes the peer of another server and applies its log. */
+    void replicate(JournalFixture leader) {
+        connect(leader);
+        for (int index = 1; index <= leader.log.size(); index++) {
+            apply(index, leader.log.get(index - 1));
+        }
+    }
+
+    /** Becomes the peer of another server and installs its state, which leaves a gap in the journal. */
+    void installSnapshot(JournalFixture leader) {
+        connect(leader);
+        machine.restore(leader.state());
+        journal().replaced(leader.state());
+    }
+
+    private void connect(JournalFixture leader) {
+        peer = leader;
+        leader.peer = this;
+        log.addAll(leader.log);
+        clock.advance(Duration.ofMillis(leader.clock.wallMillis() - clock.wallMillis()));
+    }
+
+    static void assertStatus(int status, Runnable read) {
+        assertThatThrownBy(read::run)
+                .isInstanceOfSatisfying(
+                        HistoryException.class,
+                        error -> assertThat(error.status()).as(error.reason()).isEqualTo(status));
     }
 
     /** Lets the background work run. */

@@ -234,22 +234,21 @@ class JournalTest {
     }
 
     @Test
-    void aFullDiskCostsHistoryUntilThereIsRoomAgain() throws IOException {
+    void aFailedDiskKeepsTheNewestRecordsUntilThereIsRoomAgain() {
         try (JournalFixture fixture = new JournalFixture(SMALL_SEGMENTS, directory)) {
             fixture.put("k", "1");
             fixture.put("k", "2");
-            fixture.freeBytes = JournalDirectory.RESERVE - 1;
-            fixture.maintain();
+            fixture.freeBytes = 0;
+            fixture.journal().failed(fixture.journal().store(), new StoreException("No space left on device", null));
             assertThat(directory).isEmptyDirectory();
             fixture.put("k", "3");
-            assertGone(2, () -> fixture.valueAt(1, "k"));
-            assertThat(fixture.valueAt(2, "k")).isEqualTo("2");
+            assertThat(fixture.valueAt(1, "k")).isEqualTo("1");
 
             fixture.freeBytes = Long.MAX_VALUE;
             fixture.maintain();
             fixture.stop();
             fixture.restart(SMALL_SEGMENTS, fixture.state());
-            assertThat(fixture.valueAt(2, "k")).isEqualTo("2");
+            assertThat(fixture.records()).extracting(HistoryRecord::index).containsExactly(1L, 2L, 3L);
         }
     }
 

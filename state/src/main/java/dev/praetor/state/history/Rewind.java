@@ -6,6 +6,8 @@ import dev.praetor.model.catalog.NodeCodec;
 import dev.praetor.model.catalog.NodeServiceCodec;
 import dev.praetor.model.config.AnyEntryCodec;
 import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.history.Author;
+import dev.praetor.model.history.HistoryKind;
 import dev.praetor.model.history.HistoryObjects;
 import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.kv.DirEntryBuilder;
@@ -21,11 +23,28 @@ import dev.praetor.state.table.Transaction;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongConsumer;
 
 /** Builds a past state by undoing changes on a private copy of the current one. */
 public final class Rewind {
 
     private Rewind() {}
+
+    /** Returns a record without the parts that undoing it does not need: its author and, usually, the new version. */
+    public static HistoryRecord essentials(HistoryRecord record) {
+        Bytes after = record.kind() == HistoryKind.CONFIG && !record.op().existedBefore() ? record.after() : null;
+        return new HistoryRecord(
+                record.index(),
+                record.millis(),
+                record.kind(),
+                record.name(),
+                record.node(),
+                record.id(),
+                record.op(),
+                Author.UNKNOWN,
+                record.before(),
+                after);
+    }
 
     /**
      * Returns the state in which the given objects are as they were at an index. All other rows are current.
@@ -33,22 +52,26 @@ public final class Rewind {
      * @param firstChanges for each object, its first record after the index. A key whose value was erased comes back
      *     without a value
      * @param hiddenKeys key prefixes to remove, because their past is unknown
+     * @param meter receives an estimate of each row's size, in bytes, before the row is built; throws to stop
      */
     public static StateSnapshot to(
             @Unsigned long index,
             StateSnapshot current,
             Collection<HistoryRecord> firstChanges,
-            List<Bytes> hiddenKeys) {
+            List<Bytes> hiddenKeys,
+            LongConsumer meter) {
         Transaction transaction = new Transaction(current.tables());
         transaction.begin(index);
         // Removals come first, because a renamed service is two objects that share one row.
         for (HistoryRecord record : firstChanges) {
             if (!record.op().existedBefore()) {
+                meter.accept(record.size());
                 remove(transaction, record);
             }
         }
         for (HistoryRecord record : firstChanges) {
             if (record.op().existedBefore()) {
+                meter.accept(record.size());
                 put(transaction, record);
             }
         }

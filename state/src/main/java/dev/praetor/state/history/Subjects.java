@@ -21,13 +21,15 @@ public final class Subjects {
      * so a renamed instance is another object.
      */
     public static Bytes of(HistoryRecord record) {
-        KeyBuilder subject =
-                new KeyBuilder(NO_SCOPE).raw(new byte[] {(byte) record.kind().code()});
-        switch (record.kind()) {
-            case SERVICE, CHECK ->
-                subject.name(record.node()).name(record.id()).raw(record.name().array());
-            case POLICY, ROLE -> subject.name(record.id());
-            default -> subject.raw(normalize(record.kind(), record.name()).array());
+        return of(record.kind(), record.name(), record.node(), record.id());
+    }
+
+    static Bytes of(HistoryKind kind, Bytes name, String node, String id) {
+        KeyBuilder subject = new KeyBuilder(NO_SCOPE).raw(new byte[] {(byte) kind.code()});
+        switch (kind) {
+            case SERVICE, CHECK -> subject.name(node).name(id).raw(name.array());
+            case POLICY, ROLE -> subject.name(id);
+            default -> subject.raw(normalize(kind, name).array());
         }
         return Bytes.wrap(subject.build());
     }

@@ -13,6 +13,7 @@ import dev.praetor.model.follow.FollowTarget;
 import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.history.HistoryRequest;
 import dev.praetor.model.history.HistoryRequestBuilder;
+import dev.praetor.model.history.Point;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.wire.Unsigned;
@@ -81,7 +82,7 @@ public final class EventStreams {
                 .build();
         // A follower that is behind the client would take its last event for a future point.
         HistoryRequest read = HistoryRequestBuilder.from(first)
-                .options(Events.next(first.options(), lastEventId(request), false, null))
+                .options(Events.next(first.options(), Point.indexOrZero(first.since()), false, null))
                 .build();
         Caller caller = common.caller(request);
         return tools.call(HistoryMethods.LIST, read, caller)

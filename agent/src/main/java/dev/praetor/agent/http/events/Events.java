@@ -53,6 +53,14 @@ final class Events {
         return ascii("event: " + name + "\nid: " + Long.toUnsignedString(id) + "\ndata: ");
     }
 
+    /**
+     * Returns a heartbeat that also sets the ID from which the client resumes. It omits the optional space, because
+     * simple clients take every {@code "id: "} line for part of an event with data.
+     */
+    static byte[] position(@Unsigned long id) {
+        return ascii(": keep-alive\nid:" + Long.toUnsignedString(id) + "\n\n");
+    }
+
     /** Completes an event with compact JSON, which has no line breaks. */
     static byte[] event(byte[] start, JsonWriter data) {
         byte[] json = data.toByteArray();

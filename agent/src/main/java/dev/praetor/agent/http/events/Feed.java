@@ -11,6 +11,7 @@ import dev.praetor.model.follow.FollowResponse;
 import dev.praetor.model.follow.FollowTarget;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.HistoryMethods;
@@ -147,6 +148,11 @@ final class Feed<R> {
         QueryOptions options = known == null
                 ? subject.options()
                 : Events.next(subject.options(), known.index(), served.isEmpty(), lastFailure);
+        @Unsigned long reached = known == null ? 0 : known.index();
+        if (!options.allowStale() && served.stream().anyMatch(subscriber -> subscriber.lastEventId > reached)) {
+            // A deposed leader would take a client that resumes from a newer one back in time.
+            options = QueryOptionsBuilder.from(options).requireConsistent(true).build();
+        }
         Reply<RpcResponse<FollowResponse>> reply = call(known, 0, options);
         cancelRead = reply::cancel;
         int number = reads;
@@ -303,9 +309,12 @@ final class Feed<R> {
                     current,
                     switch (past.status()) {
                         case FollowResponse.UNCHANGED -> new byte[0];
-                        case FollowResponse.ROWS ->
-                            Delta.since(type, lastEventId, type.rows(past), current.rows())
+                        case FollowResponse.ROWS -> {
+                            byte[] delta = Delta.since(type, lastEventId, type.rows(past), current.rows())
                                     .event(current.index());
+                            // A stale result may be older than the client's rows, and a delta never leads backward.
+                            yield delta.length > 0 && current.index() < lastEventId ? null : delta;
+                        }
                         default -> null;
                     });
         }

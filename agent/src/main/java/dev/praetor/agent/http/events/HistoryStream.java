@@ -9,6 +9,7 @@ import dev.praetor.model.history.HistoryRecordCodec;
 import dev.praetor.model.history.HistoryRequest;
 import dev.praetor.model.history.HistoryRequestBuilder;
 import dev.praetor.model.history.IndexedHistory;
+import dev.praetor.model.history.Point;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.Caller;
@@ -71,6 +72,14 @@ final class HistoryStream implements Streaming {
             IndexedHistory page = Objects.requireNonNull(firstPage);
             firstPage = null;
             scheduleHeartbeat();
+            if (Point.indexOrZero(request.since()) == 0) {
+                // The same URL would name a later point when the client reconnects.
+                List<HistoryRecord> records = Objects.requireNonNullElse(page.records(), List.of());
+                opened.offer(Events.position(
+                        records.isEmpty()
+                                ? page.meta().index()
+                                : records.getFirst().index() - 1));
+            }
             send(page);
         });
         return () -> run(this::close);
@@ -181,7 +190,7 @@ final class HistoryStream implements Streaming {
                         Events.HEARTBEAT_INTERVAL,
                         () -> run(() -> {
                             if (openIndex == 0 && !undelivered) {
-                                Objects.requireNonNull(output).offer(Events.HEARTBEAT);
+                                Objects.requireNonNull(output).offer(Events.position(since));
                             }
                             scheduleHeartbeat();
                         }));

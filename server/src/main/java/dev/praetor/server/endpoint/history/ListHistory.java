@@ -9,6 +9,7 @@ import dev.praetor.model.history.HistoryKind;
 import dev.praetor.model.history.HistoryRequest;
 import dev.praetor.model.history.IndexedHistory;
 import dev.praetor.model.history.NameFilter;
+import dev.praetor.model.history.Point;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.RpcResponse;
@@ -37,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 /** Lists history records, or with {@code diff} their net effect on each object. */
 final class ListHistory implements ServiceMethod<HistoryRequest, IndexedHistory> {
 
+    /** Streams read oldest first, and each holds a page until its client has taken it. */
+    private static final int STREAM_PAGE_BYTES = 512 << 10;
+
     private final JournalReads reads;
     private final ServerContext context;
 
@@ -50,8 +54,15 @@ final class ListHistory implements ServiceMethod<HistoryRequest, IndexedHistory>
         QueryOptions options = request.options();
         Reply<Boolean> due =
                 options.minQueryIndex() == 0 || permissions.nonBlocking() ? Reply.of(true) : awaitRecord(options);
-        return due.then(_ ->
-                reads.read(options.requireConsistent(), view -> Responses.unshared(list(view, request, permissions))));
+        return due.then(_ -> reads.read(
+                options.requireConsistent() || isAheadOfLeader(request),
+                view -> Responses.unshared(list(view, request, permissions))));
+    }
+
+    /** A client may have its index from a newer leader, so only a confirmed leader can call it a future point. */
+    private boolean isAheadOfLeader(HistoryRequest request) {
+        return !request.options().allowStale()
+                && Point.indexOrZero(request.since()) > reads.journal().index();
     }
 
     /** Completes when there is a record above the query's index, at its timeout, or when this server stops leading. */
@@ -110,12 +121,18 @@ final class ListHistory implements ServiceMethod<HistoryRequest, IndexedHistory>
         }
         Range range = Range.of(since, Math.min(until, reached), !request.oldestFirst());
         int limit = request.count() ? HistoryRequest.MAX_LIMIT : request.limit();
+        int maxBytes = request.oldestFirst() ? STREAM_PAGE_BYTES : JournalView.MAX_PAGE_BYTES;
         JournalView.Page page;
         long count = 0;
         do {
             page = request.diff()
                     ? new Diff(view, selection, since, until, access::isVisible).page(after, limit)
-                    : view.page(selection, after == null ? range : range.resumeAfter(after), access::isVisible, limit);
+                    : view.page(
+                            selection,
+                            after == null ? range : range.resumeAfter(after),
+                            access::isVisible,
+                            limit,
+                            maxBytes);
             count += page.records().size();
             after = page.next();
         } while (request.count() && after != null);

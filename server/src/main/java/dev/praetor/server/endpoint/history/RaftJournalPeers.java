@@ -41,4 +41,11 @@ record RaftJournalPeers(
         }
         return new PeerClient(links.calls()).call(address, method, request, TIMEOUT);
     }
+
+    /** Right after a snapshot is installed, Raft may not know any members yet. */
+    @Override
+    public boolean isAlone() {
+        List<Member> members = consensus.members();
+        return members.size() == 1 && members.getFirst().id().equals(self);
+    }
 }

@@ -16,6 +16,7 @@ import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.kv.EntriesForNames;
 import dev.praetor.state.kv.ListEntries;
 import dev.praetor.state.kv.ListKeyNames;
 import java.util.List;
@@ -46,7 +47,7 @@ public final class KvsListKeys implements ServiceMethod<KeyListRequest, IndexedK
                 ? Read.listing(ListKeyNames.in(state, request.prefix(), request.separator()), IndexedKeyList::new)
                         .authorizedFor(permissions)
                 : Read.listing(
-                                ListEntries.in(state, request.prefix()),
+                                new EntriesForNames(ListEntries.in(state, request.prefix())),
                                 new Grouped(request.prefix(), request.separator()),
                                 IndexedKeyList::new)
                         .withAclFilter(permissions, AclFilters.KEYS);
