@@ -20,7 +20,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** A gRPC call whose messages are bytes. */
-final class RawCall extends ClientCall.Listener<byte[]> implements AutoCloseable {
+public final class RawCall extends ClientCall.Listener<byte[]> implements AutoCloseable {
 
     private static final MethodDescriptor.Marshaller<byte[]> BYTES = new MethodDescriptor.Marshaller<>() {
         @Override
@@ -42,7 +42,7 @@ final class RawCall extends ClientCall.Listener<byte[]> implements AutoCloseable
     private final BlockingQueue<byte[]> messages = new LinkedBlockingQueue<>();
     private final CompletableFuture<Status> status = new CompletableFuture<>();
 
-    RawCall(Channel channel, String method, String token) {
+    public RawCall(Channel channel, String method, String token) {
         call = channel.newCall(
                 MethodDescriptor.newBuilder(BYTES, BYTES)
                         .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
@@ -55,7 +55,7 @@ final class RawCall extends ClientCall.Listener<byte[]> implements AutoCloseable
         call.request(Integer.MAX_VALUE);
     }
 
-    RawCall send(MessageWriter message) {
+    public RawCall send(MessageWriter message) {
         call.sendMessage(message.toByteArray());
         return this;
     }
@@ -65,7 +65,7 @@ final class RawCall extends ClientCall.Listener<byte[]> implements AutoCloseable
         return this;
     }
 
-    byte[] next() throws InterruptedException {
+    public byte[] next() throws InterruptedException {
         byte[] message = messages.poll(60, TimeUnit.SECONDS);
         assertThat(message).as("a response; the status is %s", status).isNotNull();
         return Objects.requireNonNull(message);
@@ -77,7 +77,7 @@ final class RawCall extends ClientCall.Listener<byte[]> implements AutoCloseable
         return ended.getCode() + ": " + ended.getDescription();
     }
 
-    boolean hasMessage() {
+    public boolean hasMessage() {
         return !messages.isEmpty();
     }
 

@@ -2,6 +2,7 @@ package dev.praetor.mesh.source;
 
 import dev.praetor.envoy.resource.Key;
 import dev.praetor.mesh.graph.Graph;
+import dev.praetor.mesh.graph.GraphMemory;
 import dev.praetor.mesh.graph.Result;
 import dev.praetor.mesh.graph.SerialExecutor;
 import dev.praetor.mesh.graph.Watch;
@@ -17,6 +18,7 @@ public final class Graphs {
 
     private final Environment agent;
     private final Executor pool;
+    private final GraphMemory memory = new GraphMemory();
     private final Map<Audiences, Shared> graphs = new HashMap<>();
 
     private record Audiences(Grant.Audience inputs, Grant.Audience leaves) {}
@@ -34,7 +36,7 @@ public final class Graphs {
         Shared(Audiences audiences) {
             tokens = new SharedTokens(audiences.inputs(), agent.grants());
             leafTokens = new SharedTokens(audiences.leaves(), agent.grants());
-            graph = new Graph(executor, new Sources(agent, executor, tokens, leafTokens));
+            graph = new Graph(executor, new Sources(agent, executor, tokens, leafTokens), memory);
         }
     }
 

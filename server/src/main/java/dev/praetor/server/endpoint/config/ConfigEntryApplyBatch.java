@@ -112,6 +112,9 @@ final class ConfigEntryApplyBatch implements ServiceMethod<ConfigBatchRequest, C
             EntryPermissions.requireWrite(permissions, entry);
             EntryPermissions.requireWriteStored(permissions, entry, stored, before);
             String error = SubmittedEntries.proxySettingsError(entry);
+            if (error.isEmpty()) {
+                error = DerivedWork.error(entry, before);
+            }
             if (!error.isEmpty()) {
                 errors.put(changes.size(), error);
             }
