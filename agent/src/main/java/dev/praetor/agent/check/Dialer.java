@@ -1,17 +1,16 @@
 package dev.praetor.agent.check;
 
 import dev.praetor.agent.local.Probe;
-import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.socket.Deadline;
+import dev.praetor.base.socket.Dial;
 import dev.praetor.base.socket.HostPort;
 import dev.praetor.base.socket.Lookup;
 import dev.praetor.base.tls.ServerName;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
-import java.net.Proxy;
 import java.net.Socket;
+import java.util.List;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -23,20 +22,7 @@ final class Dialer {
 
     /** Connects to the first reachable address of a host. */
     static Socket connect(HostPort target, Deadline deadline) throws IOException {
-        IOException failure = null;
-        for (InetSocketAddress address : Lookup.resolve(target, deadline)) {
-            Socket socket = deadline.guard(new Socket(Proxy.NO_PROXY));
-            try {
-                socket.connect(address);
-                return socket;
-            } catch (IOException cause) {
-                if (deadline.isExpired()) {
-                    throw new IOException("dial tcp " + GoAddress.text(address) + ": i/o timeout", cause);
-                }
-                failure = new IOException("dial tcp " + GoAddress.text(address) + ": " + reason(cause), cause);
-            }
-        }
-        throw failure == null ? new IOException("dial tcp: lookup " + target.host() + ": no such host") : failure;
+        return Dial.firstReachable(List.of(Lookup.resolve(target, deadline)), deadline, Dialer::reason);
     }
 
     private static String reason(IOException cause) {

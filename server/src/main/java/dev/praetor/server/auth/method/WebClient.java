@@ -1,12 +1,12 @@
 package dev.praetor.server.auth.method;
 
-import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.go.SocketErrors;
 import dev.praetor.base.proxy.ProxyAddress;
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.proxy.Tunnel;
 import dev.praetor.base.socket.Deadline;
+import dev.praetor.base.socket.Dial;
 import dev.praetor.base.socket.HostPort;
 import dev.praetor.base.socket.Lookup;
 import dev.praetor.base.time.Timers;
@@ -18,10 +18,11 @@ import dev.praetor.base.tls.TlsException;
 import dev.praetor.base.tls.TlsFailure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
 import java.net.Socket;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLException;
@@ -44,6 +45,9 @@ public final class WebClient {
     private final @Nullable List<X509Certificate> trusted;
     private final String serverName;
     private @Nullable SSLSocketFactory tls;
+
+    /** Tried first, so that only one request waits for an unresponsive address. */
+    private volatile @Nullable InetSocketAddress lastReached;
 
     /**
      * @param trusted the CAs to trust; {@code null} for those of the system and the JDK
@@ -162,20 +166,13 @@ public final class WebClient {
         return socket;
     }
 
-    private static Socket connect(String host, int port, Deadline deadline) throws IOException {
-        IOException failure = new IOException("dial tcp: lookup " + host + ": no such host");
-        for (InetSocketAddress target : Lookup.resolve(new HostPort(host, port), deadline)) {
-            Socket socket = deadline.guard(new Socket(Proxy.NO_PROXY));
-            try {
-                socket.connect(target);
-                return socket;
-            } catch (IOException cause) {
-                socket.close();
-                failure = new IOException(
-                        "dial tcp " + GoAddress.text(target) + ": connect: " + SocketErrors.reason(cause), cause);
-            }
-        }
-        throw failure;
+    private Socket connect(String host, int port, Deadline deadline) throws IOException {
+        List<InetSocketAddress> addresses =
+                new ArrayList<>(List.of(Lookup.resolve(new HostPort(host, port), deadline)));
+        Collections.rotate(addresses, -Math.max(0, addresses.indexOf(lastReached)));
+        Socket socket = Dial.firstReachable(addresses, deadline, cause -> "connect: " + SocketErrors.reason(cause));
+        lastReached = (InetSocketAddress) socket.getRemoteSocketAddress();
+        return socket;
     }
 
     private SSLSocket secure(Socket socket, String host, Deadline deadline) throws IOException {

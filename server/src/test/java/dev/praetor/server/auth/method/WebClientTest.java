@@ -4,19 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.proxy.ProxySettings;
+import dev.praetor.base.socket.Deadline;
+import dev.praetor.base.socket.Dial;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -97,6 +103,25 @@ final class WebClientTest {
         respond(text);
 
         assertThatThrownBy(this::call).hasMessage("Get \"" + url() + "\": " + reason);
+    }
+
+    /** Linux drops connection attempts while the accept queue holds more than its backlog. */
+    @EnabledOnOs(OS.LINUX)
+    @Test
+    void triesTheNextAddressIfOneDropsPackets() throws IOException {
+        try (ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Socket first = new Socket();
+                Socket second = new Socket();
+                Deadline deadline = new Deadline(timers, WebClient.TIMEOUT)) {
+            first.connect(full.getLocalSocketAddress());
+            second.connect(full.getLocalSocketAddress());
+            List<InetSocketAddress> addresses =
+                    List.of((InetSocketAddress) full.getLocalSocketAddress(), (InetSocketAddress)
+                            listener.getLocalSocketAddress());
+            assertThat(Dial.firstReachable(addresses, deadline, IOException::toString)
+                            .getPort())
+                    .isEqualTo(listener.getLocalPort());
+        }
     }
 
     @Test
