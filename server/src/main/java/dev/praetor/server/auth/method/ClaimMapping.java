@@ -29,14 +29,14 @@ record ClaimMapping(Map<String, String> values, Map<String, String> lists) {
     Identity identity(Claims claims) throws MethodException {
         Map<String, String> foundValues = new TreeMap<>();
         for (Map.Entry<String, String> mapping : values.entrySet()) {
-            Object claim = find(claims.all(), mapping.getKey());
+            Object claim = complete(claims.all(), mapping.getKey());
             if (claim != null) {
                 foundValues.put(mapping.getValue(), value(mapping.getKey(), claim));
             }
         }
         Map<String, List<String>> foundLists = new TreeMap<>();
         for (Map.Entry<String, String> mapping : lists.entrySet()) {
-            Object claim = find(claims.all(), mapping.getKey());
+            Object claim = complete(claims.all(), mapping.getKey());
             if (claim != null) {
                 foundLists.put(mapping.getValue(), list(mapping.getKey(), claim));
             }
@@ -51,13 +51,33 @@ record ClaimMapping(Map<String, String> values, Map<String, String> lists) {
         return new Identity(Map.of(SelectorNames.VALUE, knownValues, SelectorNames.LIST, knownLists), projected);
     }
 
+    /**
+     * Rejects a claim that the issuer has replaced with a reference (OpenID Connect Core 1.0, section 5.6.2) or with
+     * Microsoft Entra's {@code hasgroups}. If it were treated as empty, a {@code not in} selector would match.
+     */
+    private static @Nullable Object complete(Map<String, @Nullable Object> claims, String claim)
+            throws MethodException {
+        String name = claim.startsWith("/") ? unescape(claim.split("/", -1)[1]) : claim;
+        boolean elsewhere = (claims.get("_claim_names") instanceof Map<?, ?> names && names.containsKey(name))
+                || (name.equals("groups") && "true".equals(text(claims.get("hasgroups"))));
+        if (elsewhere && claims.get(name) == null) {
+            throw new MethodException("the provider left the mapped claim " + GoQuote.quote(name)
+                    + " out of the token, as it may for users with many groups; configure it to send fewer values");
+        }
+        return find(claims, claim);
+    }
+
+    private static String unescape(String pointerPart) {
+        return pointerPart.replace("~1", "/").replace("~0", "~");
+    }
+
     private static @Nullable Object find(Map<String, @Nullable Object> claims, String claim) {
         if (!claim.startsWith("/")) {
             return claims.get(claim);
         }
         Object found = claims;
         for (String part : claim.substring(1).split("/", -1)) {
-            String name = part.replace("~1", "/").replace("~0", "~");
+            String name = unescape(part);
             found = switch (found) {
                 case Map<?, ?> map -> map.get(name);
                 case List<?> list

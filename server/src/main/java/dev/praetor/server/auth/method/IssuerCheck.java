@@ -99,6 +99,27 @@ record IssuerCheck(JwtSettings settings, List<String> algorithms, KeySource sour
         return claims;
     }
 
+    /**
+     * Verifies a signed UserInfo response (OpenID Connect Core 1.0, section 5.3.2). Its issuer and audience may be
+     * absent, and its algorithm is registered separately from the ID token's.
+     */
+    Claims verifyUserInfo(String token, String clientId) throws MethodException {
+        try {
+            SignedToken signed = parse(token);
+            verifySignature(signed);
+            Claims claims = claims(signed);
+            if (!claims.issuer().isEmpty() && !isSameIssuer(settings.discoveryUrl(), claims.issuer())) {
+                throw new MethodException("it has another issuer, " + GoQuote.quote(claims.issuer()));
+            }
+            if (!claims.audience().isEmpty() && !claims.audience().contains(clientId)) {
+                throw new MethodException("its audience is not the client " + GoQuote.quote(clientId));
+            }
+            return claims;
+        } catch (MethodException invalid) {
+            throw new MethodException("invalid UserInfo response: " + invalid.text());
+        }
+    }
+
     private static SignedToken parse(String token) throws MethodException {
         int parts = token.split("\\.", -1).length;
         if (parts != 3) {

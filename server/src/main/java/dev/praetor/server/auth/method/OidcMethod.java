@@ -75,7 +75,7 @@ public final class OidcMethod implements AuthMethod {
         if (!(verified.all().get("sub") instanceof String subject) || subject.isEmpty()) {
             throw new MethodException("the ID token has no sub claim");
         }
-        Map<String, @Nullable Object> claims = new TreeMap<>(provider.userInfo(tokens.accessToken()));
+        Map<String, @Nullable Object> claims = new TreeMap<>(provider.userInfo(tokens.accessToken(), issuer));
         if (!claims.isEmpty() && !subject.equals(claims.get("sub"))) {
             throw new MethodException("the UserInfo response and the ID token have different subjects");
         }

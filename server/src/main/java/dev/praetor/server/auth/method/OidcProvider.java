@@ -102,9 +102,10 @@ final class OidcProvider {
      */
     Tokens redeem(OidcChallenge challenge, String code) throws MethodException, IOException {
         WebResponse response = requestTokens(challenge, code, supportsBasicAuth);
-        if (supportsBasicAuth && (response.code() == 401 || errorCode(response).equals("invalid_client"))) {
-            // Some providers advertise both methods, but allow only one per client.
-            response = requestTokens(challenge, code, false);
+        if (supportsBasicAuth && response.code() != 200) {
+            // Some providers advertise both methods, but allow only one per client. Their errors vary.
+            WebResponse retried = requestTokens(challenge, code, false);
+            response = retried.code() == 401 || errorCode(retried).equals("invalid_client") ? response : retried;
         }
         if (response.code() != 200) {
             String reason = ("status " + response.code() + " " + errorCode(response)).strip();
@@ -148,16 +149,24 @@ final class OidcProvider {
      * the provider has no such endpoint or denies access to it.
      *
      * @throws IOException if the endpoint is unreachable or fails, because binding rules must not see partial claims
+     * @throws MethodException if a signed response is invalid
      */
-    Map<String, @Nullable Object> userInfo(String accessToken) throws IOException {
+    Map<String, @Nullable Object> userInfo(String accessToken, IssuerCheck issuer) throws MethodException, IOException {
         if (userInfoEndpoint == null || accessToken.isEmpty()) {
             return Map.of();
         }
         WebResponse response = client.call(WebRequest.get(
                 userInfoEndpoint,
-                Map.of("Authorization", List.of("Bearer " + accessToken), "Accept", List.of("application/json"))));
+                Map.of(
+                        "Authorization",
+                        List.of("Bearer " + accessToken),
+                        "Accept",
+                        List.of("application/json, application/jwt"))));
         if (response.code() >= 500 || response.code() == 429) {
             throw new IOException("the UserInfo endpoint responded with status " + response.code());
+        }
+        if (response.code() == 200 && response.header("content-type").matches("(?i)application/jwt *(;.*)?")) {
+            return issuer.verifyUserInfo(response.text(), settings.clientId()).all();
         }
         Map<String, @Nullable Object> claims =
                 response.code() == 200 ? parseOrEmpty(response).members() : Map.of();

@@ -122,13 +122,14 @@ class OidcMethodTest {
                 .isEqualTo("app:hush+%26");
     }
 
-    @Test
-    void sendsTheSecretInTheBodyIfBasicAuthenticationIsRejected() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {400, 401, 500})
+    void sendsTheSecretInTheBodyIfBasicAuthenticationIsRejected(int status) throws Exception {
         String body = "{\"id_token\":\"" + issue(KEY, "") + "\"}";
         server.respond(
                 "/token",
                 request -> new SmallServer.Response(
-                        request.body().contains("client_secret=hush+%26") ? 200 : 401, Map.of(), body));
+                        request.body().contains("client_secret=hush+%26") ? 200 : status, Map.of(), body));
         complete();
         assertThat(tokenRequests()).hasSize(2);
 
@@ -193,6 +194,33 @@ class OidcMethodTest {
 
         server.respondJson("/me", "{\"sub\":\"eve\",\"team\":\"ops\"}");
         assertThatThrownBy(this::complete).hasMessageContaining("different subjects");
+    }
+
+    @Test
+    void verifiesSignedUserInfo() throws Exception {
+        discovery(",'userinfo_endpoint':'URL/me'");
+        server.respond("/me", 200, "application/jwt; charset=utf-8", KEY.token("{'sub':'ada','team':'ops'}", "k"));
+        assertThat(complete()).isEqualTo(identity("{'sub':'ada','team':'ops'}"));
+
+        for (String invalid : List.of(
+                Signer.of("ES256").token("{'sub':'ada'}", "k"),
+                KEY.token("{'sub':'ada','aud':'other'}", "k"),
+                KEY.token("{'sub':'ada','iss':'other'}", "k"))) {
+            server.respond("/me", 200, "application/jwt", invalid);
+            assertThatThrownBy(this::complete).hasMessageStartingWith("invalid UserInfo response");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {",'_claim_names':{'groups':'src1'}", ",'hasgroups':true"})
+    void rejectsAnOmittedClaimOnlyIfItIsMapped(String marker) throws Exception {
+        issue(KEY, marker);
+        assertThat(complete()).isEqualTo(identity("{'sub':'ada'}"));
+
+        for (String claim : List.of("groups", "/groups")) {
+            config.put("ListClaimMappings", Map.of(claim, "groups"));
+            assertThatThrownBy(this::complete).hasMessageContaining("left the mapped claim \"groups\" out");
+        }
     }
 
     @Test
