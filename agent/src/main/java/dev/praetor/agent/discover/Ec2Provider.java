@@ -87,7 +87,6 @@ final class Ec2Provider {
         return region;
     }
 
-    /** Uses version 2 of the instance metadata service, which every instance supports. */
     private String instanceRegion() throws IOException {
         if (api.environment().variable("AWS_EC2_METADATA_DISABLED").equalsIgnoreCase("true")) {
             throw new IOException("region is required, because AWS_EC2_METADATA_DISABLED is true");
@@ -95,18 +94,30 @@ final class Ec2Provider {
         String base = CloudApi.baseUrl(
                 api.environment().variable("AWS_EC2_METADATA_SERVICE_ENDPOINT"), "http://169.254.169.254");
         try {
-            String token = api.secret(api.send(Call.metadata(
-                            "PUT", base + "/latest/api/token", "X-aws-ec2-metadata-token-ttl-seconds", "60"))
-                    .text());
-            return api.json(Call.metadata(
-                            "GET",
-                            base + "/latest/dynamic/instance-identity/document",
-                            "X-aws-ec2-metadata-token",
-                            token))
+            String url = base + "/latest/dynamic/instance-identity/document";
+            return api.json(new Call("GET", url, metadataHeaders(base), "", true, null, ""))
                     .text("region");
         } catch (IOException failure) {
             throw new IOException(
                     "region is not set, and the metadata service failed: " + failure.getMessage(), failure);
+        }
+    }
+
+    /** Returns an IMDSv2 token. Like the AWS SDKs, falls back to IMDSv1, which needs none. */
+    private Map<String, List<String>> metadataHeaders(String base) throws IOException {
+        Call request = Call.metadata("PUT", base + "/latest/api/token", "X-aws-ec2-metadata-token-ttl-seconds", "60");
+        try {
+            return Map.of(
+                    "X-aws-ec2-metadata-token",
+                    List.of(api.secret(api.send(request).text())));
+        } catch (IOException noToken) {
+            if (Thread.currentThread().isInterrupted()
+                    || api.environment()
+                            .variable("AWS_EC2_METADATA_V1_DISABLED")
+                            .equalsIgnoreCase("true")) {
+                throw noToken;
+            }
+            return Map.of();
         }
     }
 }

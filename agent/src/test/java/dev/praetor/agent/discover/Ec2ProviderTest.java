@@ -131,6 +131,19 @@ class Ec2ProviderTest {
     }
 
     @Test
+    void fallsBackToImdsV1UnlessItIsDisabled() throws IOException {
+        cloud.variables.put("AWS_EC2_METADATA_SERVICE_ENDPOINT", cloud.url());
+        cloud.fail(405, "no tokens", "");
+        cloud.respond("{\"region\": \"ap-south-1\"}", page(INSTANCE, ""));
+        cloud.discover(entry);
+        assertThat(cloud.requests.getLast().header("Authorization")).contains("/ap-south-1/ec2/");
+
+        cloud.variables.put("AWS_EC2_METADATA_V1_DISABLED", "true");
+        cloud.fail(405, "no tokens", "");
+        assertThatThrownBy(() -> cloud.discover(entry)).hasMessageContaining("/latest/api/token: 405");
+    }
+
+    @Test
     void honorsADisabledMetadataService() {
         cloud.variables.put("AWS_EC2_METADATA_SERVICE_ENDPOINT", cloud.url());
         cloud.variables.put("AWS_EC2_METADATA_DISABLED", "true");
