@@ -1,5 +1,5 @@
 #!/bin/bash
-# Checks the S3 behavior that SeaweedFS does not show: roles, encryption, retries and paging.
+# Checks the S3 behavior that SeaweedFS does not show: roles, encryption, retries, paging, checksums and proxies.
 # shellcheck source=/dev/null
 source "${0%/*}/common.sh"
 
@@ -23,4 +23,21 @@ done
 ! grep -iE 'x-amz-.*checksum|aws-chunked' mock.log || fail 'the upload has an optional checksum'
 praetor snapshot inspect uploaded.snap >/dev/null
 rmdir scratch
+
+echo "# Without KMS, the mock's constant ETag means a damaged upload."
+once=(snapshot agent -interval=0 -aws-s3-bucket=b -aws-s3-region=eu-west-1 -aws-s3-force-path-style)
+key=(-aws-access-key-id=id -aws-secret-access-key=secret)
+! praetor "${once[@]}" "${key[@]}" "-aws-s3-endpoint=$MOCK" >etag.log 2>&1 || fail 'accepted a wrong ETag'
+grep 'returned the ETag 0000' etag.log
+
+echo "# S3 and the credential chain's STS client log in to the proxy, which then denies the tunnel."
+export HTTPS_PROXY=http://u:p@127.0.0.1:9000 AWS_MAX_ATTEMPTS=1
+once+=(-aws-s3-endpoint=https://s3.test)
+! praetor "${once[@]}" "${key[@]}" >proxy.log 2>&1 || fail 'saved without a tunnel'
+echo token >token
+! AWS_REGION=eu-west-1 AWS_ROLE_ARN=role AWS_WEB_IDENTITY_TOKEN_FILE=$PWD/token AWS_ENDPOINT_URL_STS=https://sts.test \
+    praetor "${once[@]}" >>proxy.log 2>&1 || fail 'saved without credentials'
+for host in s3 sts; do
+    grep "tunnel $host.test:443 Basic dTpw" mock.log || fail "$host did not use the proxy"
+done
 echo PASSED

@@ -1,5 +1,7 @@
 """A mock of STS and S3 on loopback that prints each request. The first upload fails, and the listing has two pages."""
 
+import base64
+import hashlib
 import sys
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
@@ -28,7 +30,12 @@ class Handler(BaseHTTPRequestHandler):
         upload = Path("uploaded.snap")
         status = 200 if upload.exists() else 503
         upload.write_bytes(self.body())
-        self.respond(status, "")
+        digest = base64.b64encode(hashlib.md5(upload.read_bytes()).digest()).decode()
+        self.respond(status if self.headers["Content-MD5"] == digest else 400, "")
+
+    def do_CONNECT(self):
+        print("tunnel", self.path, self.headers["Proxy-Authorization"], flush=True)
+        self.respond(403 if self.headers["Proxy-Authorization"] else 407, "")
 
     def do_GET(self):
         self.respond(200, PAGE.format("", 2) if "continuation-token=next" in self.path else PAGE.format(MORE, 1))
@@ -42,6 +49,8 @@ class Handler(BaseHTTPRequestHandler):
     def respond(self, status, body):
         self.send_response(status)
         self.send_header("Content-Length", str(len(body)))
+        self.send_header("ETag", '"' + "0" * 32 + '"')
+        self.send_header("Proxy-Authenticate", 'Basic realm="mock"')
         self.end_headers()
         self.wfile.write(body.encode())
 

@@ -1,13 +1,8 @@
 package dev.praetor.agent.aws;
 
-import dev.praetor.base.tls.SystemCas;
-import dev.praetor.base.tls.TlsContexts;
-import dev.praetor.base.tls.TlsException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
-import javax.net.ssl.TrustManager;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -16,7 +11,6 @@ import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.SdkHttpClient;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.StsClientBuilder;
@@ -27,24 +21,14 @@ import software.amazon.awssdk.services.sts.model.AssumeRoleRequest;
 /** Builds the parts that all AWS SDK clients need. */
 public final class AwsClients {
 
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
+    static {
+        AwsHttp.install();
+    }
 
     private AwsClients() {}
 
-    /** Returns an HTTP client that has no threads and trusts the operating system's CAs. */
     public static SdkHttpClient http() throws IOException {
-        TrustManager trust;
-        try {
-            trust = TlsContexts.trust(SystemCas.of(System.getenv()).loadWithJdk());
-        } catch (TlsException unusable) {
-            throw new IOException(unusable.getMessage(), unusable);
-        }
-        return UrlConnectionHttpClient.builder()
-                .connectionTimeout(CONNECT_TIMEOUT)
-                .socketTimeout(READ_TIMEOUT)
-                .tlsTrustManagersProvider(() -> new TrustManager[] {trust})
-                .build();
+        return AwsHttp.create();
     }
 
     /** Returns a provider that fetches credentials on first use and renews them when they expire. */

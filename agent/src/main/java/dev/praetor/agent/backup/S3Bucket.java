@@ -9,7 +9,10 @@ import java.net.URI;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -20,7 +23,9 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
+import software.amazon.awssdk.services.s3.model.PutObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Object;
+import software.amazon.awssdk.utils.Md5Utils;
 
 /** The S3 requests for snapshots. Blocking and thread-safe. */
 final class S3Bucket {
@@ -51,21 +56,37 @@ final class S3Bucket {
         client = builder.build();
     }
 
+    /** Sends {@code Content-MD5}, which buckets with Object Lock require. */
     void put(String key, FileChannel file) throws IOException {
         long size = file.size();
+        byte[] md5 = Md5Utils.computeMD5Hash(fromStart(file));
         PutObjectRequest request = PutObjectRequest.builder()
                 .bucket(settings.bucket())
                 .key(key)
+                .contentMD5(Base64.getEncoder().encodeToString(md5))
                 .serverSideEncryption(settings.encryption().isEmpty() ? null : settings.encryption())
                 .ssekmsKeyId(settings.kmsKey().isEmpty() ? null : settings.kmsKey())
                 .overrideConfiguration(
                         upload -> upload.apiCallTimeout(TIMEOUT.plusSeconds(size / MIN_BYTES_PER_SECOND)))
                 .build();
         try {
-            client.putObject(
+            PutObjectResponse response = client.putObject(
                     request, RequestBody.fromContentProvider(() -> fromStart(file), size, "application/octet-stream"));
+            verify(response, HexFormat.of().formatHex(md5));
         } catch (SdkException failure) {
             throw failed("PutObject", failure);
+        }
+    }
+
+    /** Detects damage on a server that ignores {@code Content-MD5}. With KMS and in directory buckets, an ETag is opaque. */
+    private void verify(PutObjectResponse response, String md5) throws IOException {
+        String etag = String.valueOf(response.eTag()).replace("\"", "");
+        String encryption = Objects.requireNonNullElse(response.serverSideEncryptionAsString(), settings.encryption());
+        boolean isDigest = etag.matches("\\p{XDigit}{32}")
+                && (encryption.isEmpty() || encryption.equals("AES256"))
+                && !settings.bucket().endsWith("--x-s3");
+        if (isDigest && !etag.equalsIgnoreCase(md5)) {
+            throw new IOException("PutObject returned the ETag " + etag + ", but the snapshot's MD5 digest is " + md5);
         }
     }
 

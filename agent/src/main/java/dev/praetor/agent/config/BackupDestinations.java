@@ -34,7 +34,10 @@ final class BackupDestinations {
             directories.add(directory(local));
         }
         for (FreeFormBlock aws : lists.blocks("aws_storage")) {
-            buckets.add(requireBucket(aws, s3(aws, scratch, environment)));
+            S3Settings listed = s3(aws, scratch, environment);
+            if (!isPlaceholder(listed) || listed.access().hasKey()) {
+                buckets.add(requireBucket(aws, listed));
+            }
         }
         rejectOtherClouds(lists);
         lists.requireKnownKeys();
@@ -43,7 +46,7 @@ final class BackupDestinations {
         Path directory = directory(local);
         FreeFormBlock aws = root.block("aws_storage");
         S3Settings bucket = s3(aws, scratch, environment);
-        if (!bucket.bucket().isEmpty() || !bucket.region().isEmpty()) {
+        if (!isPlaceholder(bucket)) {
             buckets.add(requireBucket(aws, bucket));
         } else if (local.hasText()) {
             directories.add(directory);
@@ -53,6 +56,10 @@ final class BackupDestinations {
                         directories.stream().map(LocalDestination::new),
                         buckets.stream().map(S3Destination::new))
                 .toList();
+    }
+
+    private static boolean isPlaceholder(S3Settings settings) {
+        return settings.bucket().isEmpty() && settings.region().isEmpty();
     }
 
     private static Path directory(FreeFormBlock block) throws ConfigException {
@@ -126,6 +133,13 @@ final class BackupDestinations {
         String text = block.text(key, defaultValue);
         String url = text.isEmpty() || text.contains("://") ? text : "https://" + text;
         if (!url.isEmpty() && !isEndpoint(url)) {
+            if (isEndpoint(url.replace('_', 'a'))) {
+                throw block.invalid(
+                        key,
+                        GoQuote.quote(RedactedUrl.of(text))
+                                + " has an underscore in its host name, which the AWS SDK rejects; use an alias or an"
+                                + " IP address");
+            }
             throw block.invalid(
                     key,
                     "must be an HTTP or HTTPS URL without credentials, not " + GoQuote.quote(RedactedUrl.of(text)));

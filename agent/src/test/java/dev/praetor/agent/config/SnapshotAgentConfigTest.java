@@ -42,7 +42,7 @@ class SnapshotAgentConfigTest {
               backup_destinations {
                 local_storage { path = "/a" }
                 local_storage { path = "/b" }
-                aws_storage = [{ s3_bucket = "b", s3_region = "eu-west-1" }]
+                aws_storage = [{ s3_bucket = "b", s3_region = "eu-west-1" }, { s3_bucket = "", s3_region = "" }]
               }
             }
             """);
@@ -114,6 +114,7 @@ class SnapshotAgentConfigTest {
         aws_storage { access_key_id = "a" }        | aws_storage.access_key_id and secret_access_key must be set together
         aws_storage { s3_bucket = "s3://b" }       | aws_storage.s3_bucket must be a bucket name, not "s3://b"; put the path in s3_key_prefix
         aws_storage { s3_endpoint = "http://a:pw@h" } | aws_storage.s3_endpoint must be an HTTP or HTTPS URL without credentials, not "http://a:hidden@h"
+        aws_storage { s3_endpoint = "http://a_b" } | aws_storage.s3_endpoint "http://a_b" has an underscore in its host name, which the AWS SDK rejects; use an alias or an IP address
         """)
     void rejectsInvalidSettings(String fields, String message) {
         assertRejected("snapshot_agent { embedded = true\n" + fields + " }", "snapshot_agent." + message);
