@@ -129,8 +129,8 @@ public final class RedirectTrafficCommand implements Command {
     }
 
     /** Returns the ports of the proxy's listeners for metrics, exposed paths and exposed checks. */
-    private static List<String> plaintextPorts(
-            ProxyRegistration proxy, ConsulClient agent, UnaryOperator<Target> scoped) throws ClientException {
+    private List<String> plaintextPorts(ProxyRegistration proxy, ConsulClient agent, UnaryOperator<Target> scoped)
+            throws ClientException {
         List<Integer> ports = new ArrayList<>();
         for (String key : List.of("envoy_prometheus_bind_addr", "envoy_stats_bind_addr")) {
             String address = proxy.config().string(key);
@@ -143,9 +143,7 @@ public final class RedirectTrafficCommand implements Command {
             ports.add(Ports.parse("ListenerPort", path.get("ListenerPort")));
         }
         if (Boolean.TRUE.equals(expose.get("Checks"))) {
-            Target checks = new Target("/v1/health/checks/", proxy.proxy().string("DestinationServiceName"));
-            for (Message check :
-                    ProxyRegistration.objects(agent.get(scoped.apply(checks)).json())) {
+            for (Message check : nodeChecks(agent, scoped)) {
                 if (check.string("ServiceID").equals(proxy.proxy().string("DestinationServiceID"))) {
                     ports.add(Ports.parse("ExposedPort", check.get("ExposedPort")));
                 }
@@ -156,6 +154,17 @@ public final class RedirectTrafficCommand implements Command {
                 .distinct()
                 .map(String::valueOf)
                 .toList();
+    }
+
+    /** Returns the checks of the proxy's node. Service IDs are unique only within a node. */
+    private List<Message> nodeChecks(ConsulClient agent, UnaryOperator<Target> scoped) throws ClientException {
+        if (!nodeName.get().isEmpty()) {
+            return ProxyRegistration.objects(agent.get(scoped.apply(new Target("/v1/health/node/", nodeName.get())))
+                    .json());
+        }
+        Message byId = ProxyRegistration.object(
+                agent.get(scoped.apply(new Target("/v1/agent/checks"))).json());
+        return byId.fields().values().stream().map(ProxyRegistration::object).toList();
     }
 
     @Override

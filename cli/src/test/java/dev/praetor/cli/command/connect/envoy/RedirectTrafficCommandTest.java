@@ -70,8 +70,8 @@ class RedirectTrafficCommandTest {
                  "Config": {"bind_port": "2", "envoy_stats_bind_addr": "0.0.0.0:4"}, "TransparentProxy": {"OutboundListenerPort": 3},
                  "Expose": {"Checks": true, "Paths": [{"ListenerPort": 5}]}}}\
                 """);
-            agent.respond("GET /v1/health/checks/web", """
-                [{"ServiceID": "w", "ExposedPort": 6}, {"ServiceID": "w"}, {"ServiceID": "other", "ExposedPort": 9}]\
+            agent.respond("GET /v1/agent/checks", """
+                {"a": {"ServiceID": "w", "ExposedPort": 6}, "b": {"ServiceID": "w"}, "c": {"ServiceID": "other", "ExposedPort": 9}}\
                 """);
             assertThat(commands("-proxy-uid 7 -proxy-id p -http-addr " + agent.address()))
                     .filteredOn(line -> line.contains("port"))
