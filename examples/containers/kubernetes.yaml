@@ -1,4 +1,11 @@
-# Three servers on three nodes, each with its own volume. Applications reach them at http://praetor:8500.
+# Three servers on three nodes, each with its own volume. Applications reach them at http://praetor-api:8500.
+apiVersion: v1
+kind: Service
+metadata: {name: praetor-api}
+spec:
+  selector: {app: praetor}
+  ports: [{name: http, port: 8500}]
+---
 apiVersion: v1
 kind: Service
 metadata: {name: praetor}
@@ -41,7 +48,8 @@ spec:
             - -retry-join=praetor-1.praetor
             - -retry-join=praetor-2.praetor
             - -retry-interval=5s
-          resources: {requests: {memory: 512Mi}}
+          # The heap is sized from the limit.
+          resources: {requests: {memory: 1Gi}, limits: {memory: 1Gi}}
           # Allows half an hour to load a large snapshot. This endpoint returns 200 with or without a leader.
           startupProbe: {httpGet: &serving {path: /v1/status/leader, port: 8500}, failureThreshold: 180}
           livenessProbe: {httpGet: *serving, timeoutSeconds: 10, failureThreshold: 6}
