@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 /**
  * Scans a heredoc from after its first {@code <} to the line that holds only the anchor, optionally indented. As in
  * Consul, a line shorter than the anchor plus its dash does not end the heredoc, so the closing {@code EOF} of
- * {@code <<-EOF} needs a leading space. Not thread-safe.
+ * {@code <<-EOF} needs a leading space. Unlike in Consul, the closing line needs no newline. Not thread-safe.
  */
 final class HeredocScanner {
 
@@ -52,17 +52,18 @@ final class HeredocScanner {
         int lineStart = input.offset();
         while (true) {
             int character = input.next();
+            if (character != '\n' && character != Input.END) {
+                continue;
+            }
+            int end = character == Input.END ? input.offset() : input.offsetBefore();
+            if (end - lineStart >= minLength && isAnchor(input.text(lineStart, end), anchor)) {
+                return;
+            }
             if (character == Input.END) {
                 input.error("heredoc not terminated");
                 return;
             }
-            if (character == '\n') {
-                int end = input.offsetBefore();
-                if (end - lineStart >= minLength && isAnchor(input.text(lineStart, end), anchor)) {
-                    return;
-                }
-                lineStart = input.offset();
-            }
+            lineStart = input.offset();
         }
     }
 
@@ -84,7 +85,8 @@ final class HeredocScanner {
 
     /** Returns the value of a heredoc from its source text. */
     static String value(String heredoc) {
-        byte[] text = heredoc.getBytes(StandardCharsets.UTF_8);
+        byte[] text =
+                (heredoc.endsWith("\n") ? heredoc : heredoc.stripTrailing() + "\n").getBytes(StandardCharsets.UTF_8);
         int firstLine = 0;
         while (text[firstLine] != '\n') {
             firstLine++;

@@ -184,6 +184,13 @@ class HclTest {
     }
 
     @Test
+    void readsAHeredocWithoutAFinalNewline() throws HclException {
+        for (String text : List.of("a = <<E\nx\nE", "a = <<-E\n  x\n  E", "a = <<E\r\nx\r\nE", "a = <<E\r\nx\r\nE\r")) {
+            assertThat(Hcl.parse(text.getBytes(StandardCharsets.UTF_8))).isEqualTo(Map.of("a", "x\n"));
+        }
+    }
+
+    @Test
     void survivesDamagedFiles() {
         long seed = new Random().nextLong();
         Random random = new Random(seed);
