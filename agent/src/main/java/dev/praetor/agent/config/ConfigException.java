@@ -29,6 +29,11 @@ public final class ConfigException extends Exception {
         return advice;
     }
 
+    /** Returns the message, followed by any advice on its own line. */
+    public String textWithAdvice() {
+        return advice.isEmpty() ? text() : text() + "\n" + advice;
+    }
+
     /** The message, never {@code null}. */
     public String text() {
         return String.valueOf(getMessage());

@@ -61,7 +61,9 @@ final class Dispatcher {
             return rejected(Response.text(403, restricted));
         }
         if (settings.get().unprintableFilter() && !PathRules.isPrintable(target.pathText())) {
-            return bare(400);
+            return PathRules.explainUnprintable(target.pathText())
+                    .map(reason -> outside(400, reason))
+                    .orElseGet(() -> bare(400));
         }
         String match = target.matchPath();
         Route route = routes.find(match);

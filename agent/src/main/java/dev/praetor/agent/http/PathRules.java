@@ -2,6 +2,8 @@ package dev.praetor.agent.http;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
+import java.util.Optional;
 
 /** The rules that reject or redirect a path before routing (http-api.md section 1.1). */
 final class PathRules {
@@ -20,6 +22,15 @@ final class PathRules {
             i += Character.charCount(c);
         }
         return true;
+    }
+
+    /** Explains why a path is not printable. Empty if the cause is only ASCII controls, which get Consul's empty body. */
+    static Optional<String> explainUnprintable(String path) {
+        return path.codePoints()
+                .filter(c -> c >= 0x80 && !isPrintableBeyondAscii(c))
+                .mapToObj(c -> "Invalid path: it contains the non-printable character U+%04X (%s)"
+                        .formatted(c, Objects.requireNonNullElse(Character.getName(c), "unassigned")))
+                .findFirst();
     }
 
     private static boolean isPrintableBeyondAscii(int c) {

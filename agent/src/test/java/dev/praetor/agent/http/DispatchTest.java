@@ -135,15 +135,7 @@ class DispatchTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "/v1/echo/a%01",
-                "/nothing%00",
-                "/v1/echo/a//b%0a",
-                "/v1/echo/%7F",
-                "/v1/echo/%C2%A0",
-                "/v1/echo/%E2%80%8B"
-            })
+    @ValueSource(strings = {"/v1/echo/a%01", "/nothing%00", "/v1/echo/a//b%0a", "/v1/echo/%7F"})
     void rejectsUnprintablePaths(String target) {
         String response = server.call("GET", target);
 
@@ -151,6 +143,16 @@ class DispatchTest {
                 .startsWith("HTTP/1.1 400 Bad Request\r\n")
                 .contains("Content-Length: 0")
                 .doesNotContain("Content-Type");
+    }
+
+    @Test
+    void namesAnInvisibleCharacterInAPath() {
+        assertThat(server.call("GET", "/v1/echo/%C2%A0"))
+                .startsWith("HTTP/1.1 400")
+                .endsWith("U+00A0 (NO-BREAK SPACE)");
+        assertThat(server.call("GET", "/v1/echo/%E2%80%8B"))
+                .startsWith("HTTP/1.1 400")
+                .endsWith("U+200B (ZERO WIDTH SPACE)");
     }
 
     @Test

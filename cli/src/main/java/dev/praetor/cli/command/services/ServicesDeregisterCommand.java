@@ -48,7 +48,7 @@ public final class ServicesDeregisterCommand implements Command {
         try {
             services = hasId ? List.of(Map.of("id", id.get())) : ServiceFiles.read(files, terminal);
         } catch (ConfigException e) {
-            terminal.error().println("Error: " + e.text());
+            terminal.error().println("Error: " + e.textWithAdvice());
             return 1;
         }
         ConsulClient agent = requests.connect(terminal);

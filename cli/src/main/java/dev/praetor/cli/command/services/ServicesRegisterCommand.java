@@ -72,7 +72,7 @@ public final class ServicesRegisterCommand implements Command {
                             .map(each -> new Body(ServiceFiles.text(each, "name"), ServiceRegistrationBody.body(each)))
                             .toList();
         } catch (ConfigException e) {
-            terminal.error().println("Error: " + e.text());
+            terminal.error().println("Error: " + e.textWithAdvice());
             return 1;
         } catch (IllegalArgumentException e) {
             terminal.error().println("Invalid Tagged address: " + e.getMessage());

@@ -70,6 +70,14 @@ class ServicesCommandsTest {
     }
 
     @Test
+    void suggestsThePluralKeyForAList() throws IOException {
+        String list = file("list.json", "{\"service\": [{\"name\": \"a\"}, {\"name\": \"b\"}]}");
+        for (String command : new String[] {"register", "deregister"}) {
+            assertThat(agent.run("services", command, list).error()).endsWith("service: use services for a list\n");
+        }
+    }
+
+    @Test
     void rejectsInvalidTaggedAddressesWithGosMessages() {
         String[][] cases = {
             {"1.2.3.4", "address 1.2.3.4: missing port in address"},
