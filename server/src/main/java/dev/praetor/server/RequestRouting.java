@@ -5,6 +5,7 @@ import dev.praetor.consensus.Leadership;
 import dev.praetor.protocol.Router;
 import dev.praetor.server.auth.StateTokenResolver;
 import dev.praetor.server.auth.TokenResolver;
+import dev.praetor.server.ca.vault.CredentialPolicy;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.dispatch.GuardedCalls;
 import dev.praetor.server.dispatch.Services;
@@ -114,7 +115,8 @@ final class RequestRouting implements AutoCloseable {
                 tools.clock(),
                 executor,
                 tools.leaderExecutor(),
-                SnapshotSettings.of(settings.dataDirectory()));
+                SnapshotSettings.of(settings.dataDirectory()),
+                new CredentialPolicy(settings.connect(), System.getenv()));
         return new RoutedSnapshots(
                 placement,
                 new GuardedSnapshots(local, guard::initialPermissions),

@@ -104,11 +104,19 @@ public final class TestServer implements AutoCloseable {
         return settings(ID);
     }
 
+    public static ServerSettings settings(ConnectSettings connect) {
+        return settings(ID, AclSettings.OFF, connect);
+    }
+
     private static ServerSettings settings(String id) {
         return settings(id, AclSettings.OFF);
     }
 
     private static ServerSettings settings(String id, AclSettings acl) {
+        return settings(id, acl, ConnectSettings.DEFAULT.withEnrollment(new AutoEncryptOnly()));
+    }
+
+    private static ServerSettings settings(String id, AclSettings acl, ConnectSettings connect) {
         return new ServerSettings(
                 DATACENTER,
                 PrimarySettings.forPrimary(DATACENTER),
@@ -129,7 +137,7 @@ public final class TestServer implements AutoCloseable {
                 ServerTimings.DEFAULT,
                 WatchSettings.DEFAULT,
                 List.of(),
-                ConnectSettings.DEFAULT.withEnrollment(new AutoEncryptOnly()),
+                connect,
                 HistorySettings.IN_MEMORY);
     }
 

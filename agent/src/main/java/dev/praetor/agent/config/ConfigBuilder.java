@@ -92,7 +92,7 @@ final class ConfigBuilder {
         }
         warnAboutInsecureSettings(config);
         definitions.check();
-        MeshRules.checkProvider(settings);
+        MeshRules.checkProvider(settings, config.node());
         new RoleRules(settings, server).check(config);
         return config;
     }

@@ -9,31 +9,6 @@ import java.util.Map;
 /** Reads the {@code connect} settings for a server. Pure. */
 public final class ConnectConfig {
 
-    private static final Map<String, String> CA_KEYS = Map.ofEntries(
-            Map.entry("private_key", "PrivateKey"),
-            Map.entry("root_cert", "RootCert"),
-            Map.entry("intermediate_cert_ttl", "IntermediateCertTTL"),
-            Map.entry("address", "Address"),
-            Map.entry("token", "Token"),
-            Map.entry("root_pki_path", "RootPKIPath"),
-            Map.entry("root_pki_namespace", "RootPKINamespace"),
-            Map.entry("intermediate_pki_path", "IntermediatePKIPath"),
-            Map.entry("intermediate_pki_namespace", "IntermediatePKINamespace"),
-            Map.entry("ca_file", "CAFile"),
-            Map.entry("ca_path", "CAPath"),
-            Map.entry("cert_file", "CertFile"),
-            Map.entry("key_file", "KeyFile"),
-            Map.entry("tls_server_name", "TLSServerName"),
-            Map.entry("tls_skip_verify", "TLSSkipVerify"),
-            Map.entry("existing_arn", "ExistingARN"),
-            Map.entry("delete_on_exit", "DeleteOnExit"),
-            Map.entry("leaf_cert_ttl", "LeafCertTTL"),
-            Map.entry("csr_max_per_second", "CSRMaxPerSecond"),
-            Map.entry("csr_max_concurrent", "CSRMaxConcurrent"),
-            Map.entry("private_key_type", "PrivateKeyType"),
-            Map.entry("private_key_bits", "PrivateKeyBits"),
-            Map.entry("root_cert_ttl", "RootCertTTL"));
-
     private ConnectConfig() {}
 
     /** The CA starts with the cluster only if the configuration asks for a CA or for certificates from it. */
@@ -47,6 +22,7 @@ public final class ConnectConfig {
                 settings.flag("connect.enabled", true) || issuesToAgents,
                 provider,
                 config,
+                settings.strings("connect.ca_credential_dirs"),
                 domain.endsWith(".") ? domain.substring(0, domain.length() - 1) : domain,
                 issuesToAgents || !provider.isEmpty() || !config.isEmpty(),
                 settings.text("default_intention_policy", ""),
@@ -57,7 +33,7 @@ public final class ConnectConfig {
     static Map<String, Object> caConfig(Settings settings) {
         Map<String, Object> config = new LinkedHashMap<>();
         Settings.mapOf(settings.find("connect.ca_config"))
-                .forEach((key, value) -> config.put(CA_KEYS.getOrDefault(key, key), plain(value)));
+                .forEach((key, value) -> config.put(ConnectSettings.apiKey(key), plain(value)));
         return config;
     }
 

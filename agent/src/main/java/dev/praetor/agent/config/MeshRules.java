@@ -43,7 +43,7 @@ final class MeshRules {
     }
 
     /** Runs after the other mesh rules. */
-    static void checkProvider(Settings settings) throws ConfigException {
+    static void checkProvider(Settings settings, NodeConfig node) throws ConfigException {
         String provider = settings.text("connect.ca_provider", "");
         if (!List.of("", "consul", "vault", "aws-pca").contains(provider)) {
             throw new ConfigException(provider + " is not a valid CA provider");
@@ -56,7 +56,7 @@ final class MeshRules {
         if (isBlank(vault, "token") && !vault.containsKey("auth_method")) {
             throw new ConfigException("must provide a Vault token or configure a Vault auth method");
         }
-        if (isBlank(vault, "root_pki_path")) {
+        if (isBlank(vault, "root_pki_path") && node.primaryDatacenter().equals(node.datacenter())) {
             throw new ConfigException("must provide a valid path to a root PKI backend");
         }
         if (isBlank(vault, "intermediate_pki_path")) {

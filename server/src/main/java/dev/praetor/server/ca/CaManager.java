@@ -17,6 +17,7 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.server.ca.provider.BuiltInProvider;
 import dev.praetor.server.ca.provider.CaProvider;
+import dev.praetor.server.ca.vault.CredentialPolicy;
 import dev.praetor.state.connect.CaTables;
 import java.time.Duration;
 import java.time.Instant;
@@ -99,8 +100,9 @@ final class CaManager {
             if (working != null) {
                 return Reply.of(working);
             }
-            if (lastFailure != null && tools.clock().nanoTime() - lastFailureNanos < MIN_RETRY.toNanos()) {
-                return Reply.failed(lastFailure);
+            Throwable failure = recentFailure();
+            if (failure != null) {
+                return Reply.failed(failure);
             }
             waiters.add(reply);
             if (waiters.size() > 1) {
@@ -124,6 +126,13 @@ final class CaManager {
             return Reply.of(working);
         }
         return supervised(() -> transitions.storedConfig().then(config -> {
+            List<String> ignored = FileSettings.differences(tools.settings().connect(), config);
+            if (!ignored.isEmpty()) {
+                LOG.atWarn()
+                        .addKeyValue("settings", String.join(",", ignored))
+                        .log("the stored CA configuration overrides the agent's; change it with 'connect ca"
+                                + " set-config'");
+            }
             CARoot root = CaTables.activeRoot(tools.state());
             return tools.isPrimary() || root == null
                     ? transitions.apply(config, null, false)
@@ -137,7 +146,8 @@ final class CaManager {
     Reply<Authority> configure(CAConfiguration requested) {
         PendingReply<Authority> reply = new PendingReply<>();
         // A broken provider must not prevent its own replacement.
-        ready().whenDone(_ -> serial.submit(() -> transitions.storedConfig().then(stored -> change(stored, requested)))
+        ready().whenDone(_ -> serial.submit(() ->
+                        transitions.storedConfig().then(stored -> change(stored, FileSettings.withApiKeys(requested))))
                 .whenDone(reply::complete));
         return reply;
     }
@@ -152,6 +162,7 @@ final class CaManager {
         if (previous != null && stored.hasSameSettings(requested)) {
             return Reply.of(previous);
         }
+        new CredentialPolicy(tools.settings().connect(), System.getenv()).check(requested, stored);
         CAConfiguration config = CAConfigurationBuilder.from(requested)
                 .clusterId(stored.clusterId())
                 .state(providerState(stored, requested))
@@ -186,10 +197,32 @@ final class CaManager {
                         return initialize();
                     }
                     warnOfExpiry(working);
-                    return supervised(
-                            () -> transitions.storedConfig().then(config -> transitions.apply(config, working, false)));
+                    return reopen(working);
                 })
                 .whenDone(_ -> {});
+    }
+
+    /** Replaces an authority that can no longer sign. Callers share one attempt, and briefly its failure. */
+    Reply<Authority> refresh(Authority stale) {
+        PendingReply<Authority> reply = new PendingReply<>();
+        serial.submit(() -> {
+                    Authority working = authority;
+                    if (!stale.equals(working)) {
+                        return working == null ? Reply.<Authority>failed(stopped()) : Reply.of(working);
+                    }
+                    Throwable failure = recentFailure();
+                    return failure == null ? reopen(stale) : Reply.<Authority>failed(failure);
+                })
+                .whenDone(reply::complete);
+        return reply;
+    }
+
+    private Reply<Authority> reopen(Authority working) {
+        return supervised(() -> transitions.storedConfig().then(config -> transitions.apply(config, working, false)));
+    }
+
+    private synchronized @Nullable Throwable recentFailure() {
+        return tools.clock().nanoTime() - lastFailureNanos < MIN_RETRY.toNanos() ? lastFailure : null;
     }
 
     /** Installs a transition's result, or logs its failure and schedules a retry. */
@@ -223,7 +256,12 @@ final class CaManager {
         // A new leader may have resumed with an intermediate that its predecessor did not renew.
         boolean overdue =
                 previous == null && CaProvider.isDueForRenewal(next.signer().certificate(), tools.now());
-        schedule(overdue ? MIN_RETRY : MAINTENANCE_PERIOD);
+        Duration untilExpired =
+                Duration.between(tools.now(), next.root().notAfter()).plus(MIN_RETRY);
+        Duration period = untilExpired.isPositive()
+                ? Collections.min(List.of(untilExpired, MAINTENANCE_PERIOD))
+                : MAINTENANCE_PERIOD;
+        schedule(overdue ? MIN_RETRY : period);
         if (!tools.isPrimary()) {
             watchPrimary(0);
         }

@@ -11,10 +11,12 @@ import dev.praetor.model.connect.SpiffeId;
 import dev.praetor.model.feature.FeatureErrors;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
+import dev.praetor.server.ca.provider.StaleSignerException;
 import dev.praetor.server.ca.provider.Work;
 import dev.praetor.state.connect.CaTables;
 import java.time.Instant;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Validates and signs requests on the leader. Thread-safe. */
 record CaSigning(CaTools tools, CaManager manager) {
@@ -44,7 +46,7 @@ record CaSigning(CaTools tools, CaManager manager) {
 
     /** Uses the latest authority, because the root may have rotated while the request waited for its turn. */
     private Reply<IssuedCert> sign(LeafCsr csr, SubjectNames names) {
-        return ready().then(authority -> {
+        return withAuthority(authority -> {
             requireValid("root", authority.root().notAfter());
             requireValid("intermediate", authority.signer().certificate().notAfter());
             return authority.signer().signLeaf(csr.request(), names).then(leaf -> {
@@ -63,7 +65,7 @@ record CaSigning(CaTools tools, CaManager manager) {
     Reply<String> intermediate(String pem) {
         return Work.on(tools.executor(), () -> LeafCsr.parseRequest(pem))
                 .then(this::verified)
-                .then(request -> ready().then(authority -> {
+                .then(request -> withAuthority(authority -> {
                     String expected = new SpiffeId.Signing(authority.config().trustDomain()).uri();
                     String uri = request.names().uris().getFirst();
                     if (!uri.equalsIgnoreCase(expected)) {
@@ -76,6 +78,21 @@ record CaSigning(CaTools tools, CaManager manager) {
                         return signed.pem();
                     });
                 }));
+    }
+
+    /** Runs a step, and once more after reopening the provider if the signer has expired or been replaced. */
+    private <T> Reply<T> withAuthority(Function<Authority, Reply<T>> step) {
+        return ready().then(authority -> Reply.of(authority)
+                        .then(step)
+                        .otherwise(cause -> cause instanceof StaleSignerException
+                                ? manager.refresh(authority)
+                                        .otherwise(_ -> Reply.failed(cause))
+                                        .then(step)
+                                : Reply.failed(cause)))
+                .otherwise(cause -> Reply.failed(
+                        cause instanceof StaleSignerException
+                                ? new RpcException(String.valueOf(cause.getMessage()))
+                                : cause));
     }
 
     private Reply<SigningRequest> verified(SigningRequest request) {
@@ -95,7 +112,7 @@ record CaSigning(CaTools tools, CaManager manager) {
 
     private void requireValid(String what, Instant notAfter) {
         if (notAfter.isBefore(tools.now())) {
-            throw new RpcException(what + " expired: certificate expired, expiration date: " + notAfter);
+            throw new StaleSignerException(what + " expired: certificate expired, expiration date: " + notAfter);
         }
     }
 

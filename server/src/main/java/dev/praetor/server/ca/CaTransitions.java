@@ -59,11 +59,11 @@ final class CaTransitions {
         this.log = log;
     }
 
-    /** Returns the stored configuration. On the CA's first use, stores the agent's. */
+    /** Returns the configuration in effect. On the CA's first use, stores the agent's. */
     Reply<CAConfiguration> storedConfig() {
         CAConfiguration stored = CaTables.config(tools.state());
         if (isComplete(stored)) {
-            return Reply.of(Objects.requireNonNull(stored));
+            return corrected(Objects.requireNonNull(stored));
         }
         // The feature's first command loads the CA of a restored snapshot, which a new one must not replace.
         return log.nextIndex().then(_ -> {
@@ -75,6 +75,19 @@ final class CaTransitions {
             CAConfiguration initial = initialConfig(restored);
             return log.replace(state, initial, CaTables.roots(state), null).map(_ -> initial);
         });
+    }
+
+    /** A configuration that has never produced a root gives way to the agent's, which may have been corrected. */
+    private Reply<CAConfiguration> corrected(CAConfiguration stored) {
+        StateSnapshot state = tools.state();
+        ConnectSettings connect = tools.settings().connect();
+        if (!CaTables.roots(state).isEmpty()
+                || (connect.provider().isEmpty() && connect.config().isEmpty())) {
+            return Reply.of(stored);
+        }
+        return Reply.of(CAConfigurationBuilder.from(initialConfig(null))
+                .clusterId(stored.clusterId())
+                .build());
     }
 
     /** A secondary datacenter learns the cluster ID later, from the primary. */
@@ -189,15 +202,26 @@ final class CaTransitions {
             boolean requested) {
         CARoot root = RootSets.describe(signer.rootPem(), config);
         CARoot stored = CaTables.activeRoot(basis);
+        if (requested && root.notAfter().isBefore(tools.now())) {
+            throw new RpcException("the root certificate expired at " + root.notAfter()
+                    + "; set a new RootCert, or with Vault a new RootPKIPath");
+        }
         if (stored == null || stored.id().equals(root.id())) {
             return Reply.of(stored == null ? root : stored);
+        }
+        if (RootSets.isRenewal(root, stored)) {
+            LOG.atWarn()
+                    .addKeyValue("expires", root.notAfter())
+                    .log("renewing the mesh CA's root certificate with the same key");
+            return Reply.of(root);
         }
         if (!requested && signer.state() != null) {
             throw new RpcException("the key of the active root " + stored.id()
                     + " is missing; set the CA configuration with ForceWithoutCrossSigning to replace the root");
         }
         // Without a request, the root was replaced in Vault, and the old key is no longer available.
-        if (!requested || config.forceWithoutCrossSigning()) {
+        // Nobody trusts the signature of an expired root.
+        if (!requested || config.forceWithoutCrossSigning() || stored.notAfter().isBefore(tools.now())) {
             LOG.warn("rotating the root without cross-signing; connections may fail until all leaves are renewed");
             return Reply.of(root);
         }

@@ -34,6 +34,16 @@ final class RootSets {
                 .build();
     }
 
+    /** Returns whether a root has the name and key of an earlier one and outlasts it, and so verifies its leaves. */
+    static boolean isRenewal(CARoot root, CARoot earlier) {
+        if (!root.notAfter().isAfter(earlier.notAfter()) || root.notBefore().isAfter(earlier.notBefore())) {
+            return false;
+        }
+        Certificate next = Certificate.parse(root.rootCert());
+        Certificate previous = Certificate.parse(earlier.rootCert());
+        return next.key().equals(previous.key()) && previous.isIssuedBy(next);
+    }
+
     /** Returns the root with a certificate that its predecessor has signed. */
     static CARoot crossSigned(CARoot root, Certificate crossSigned) {
         return CARootBuilder.from(root)
@@ -69,7 +79,8 @@ final class RootSets {
         Instant cutoff = now.minus(leafTtl.multipliedBy(2));
         List<CARoot> roots = new ArrayList<>(List.of(active));
         for (CARoot root : stored) {
-            if (root.id().equals(active.id())) {
+            // A TLS library may pick the expired one of two certificates with the same name and key.
+            if (root.id().equals(active.id()) || isRenewal(active, root)) {
                 continue;
             }
             if (root.active() || root.rotatedOutAt().equals(GoTime.ZERO)) {

@@ -10,8 +10,10 @@ import dev.praetor.model.history.Author;
 import dev.praetor.model.snapshot.SnapshotRequest;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.auth.Authors;
+import dev.praetor.server.ca.vault.CredentialPolicy;
 import dev.praetor.server.watch.MetaSource;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.connect.CaTables;
 import dev.praetor.state.snapshot.RestoreSteps;
 import dev.praetor.state.snapshot.StateStreamWriter;
 import java.io.IOException;
@@ -42,6 +44,7 @@ public final class LocalSnapshots implements SnapshotService {
     private final Executor threads;
     private final Executor leaderExecutor;
     private final SnapshotSettings settings;
+    private final CredentialPolicy credentials;
     private final Semaphore saves;
 
     /**
@@ -54,13 +57,15 @@ public final class LocalSnapshots implements SnapshotService {
             Clock clock,
             Executor threads,
             Executor leaderExecutor,
-            SnapshotSettings settings) {
+            SnapshotSettings settings,
+            CredentialPolicy credentials) {
         this.consensus = consensus;
         this.meta = meta;
         this.clock = clock;
         this.threads = threads;
         this.leaderExecutor = leaderExecutor;
         this.settings = settings;
+        this.credentials = credentials;
         this.saves = new Semaphore(settings.maxConcurrentSaves());
         deleteLeftovers(settings);
     }
@@ -127,7 +132,8 @@ public final class LocalSnapshots implements SnapshotService {
     private void restore(InputStream archive, RestoreProposals proposals, PendingReply<Restored> reply) {
         try (archive) {
             LOG.info("restoring a snapshot");
-            try (IncomingSnapshot incoming = IncomingSnapshot.receive(archive, settings)) {
+            try (IncomingSnapshot incoming = IncomingSnapshot.receive(
+                    archive, settings, ca -> credentials.check(ca, CaTables.config(consensus.snapshot())))) {
                 propose(incoming, proposals);
             }
         } catch (IOException | RuntimeException rejected) {

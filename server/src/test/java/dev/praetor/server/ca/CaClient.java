@@ -13,6 +13,9 @@ import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.model.request.RaftIndexCodec;
 import dev.praetor.protocol.ConnectCaMethods;
 import dev.praetor.server.TestServer;
+import dev.praetor.server.settings.ConnectSettings;
+import dev.praetor.server.settings.Enrollment;
+import dev.praetor.server.settings.ServerSettings;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -38,6 +41,12 @@ public record CaClient(TestServer server) {
 
     public static final DCSpecificRequest READ =
             new DCSpecificRequest("dc1", null, QuerySourceCodec.ZERO, "", TestServer.DEFAULT);
+
+    /** Returns the settings of a server with its own {@code ca_config}. */
+    public static ServerSettings settings(Map<String, Object> config, String... credentialDirectories) {
+        return TestServer.settings(new ConnectSettings(
+                true, "", config, List.of(credentialDirectories), "consul", false, "", Enrollment.NONE));
+    }
 
     public IndexedCARoots roots() {
         return server.call(ConnectCaMethods.ROOTS, READ);

@@ -7,6 +7,8 @@ import dev.praetor.base.pki.KeySpec;
 import dev.praetor.base.pki.SigningKey;
 import dev.praetor.base.pki.SigningRequest;
 import dev.praetor.base.pki.SubjectNames;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.connect.CAConfiguration;
 import dev.praetor.model.connect.CARoot;
 import dev.praetor.model.connect.CASignRequest;
 import dev.praetor.model.connect.CASignRequestCodec;
@@ -17,6 +19,7 @@ import dev.praetor.model.connect.SpiffeId;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.protocol.ConnectCaMethods;
+import dev.praetor.protocol.Method;
 import dev.praetor.server.TestServer;
 import dev.praetor.state.feature.UsedFeatures;
 import java.security.GeneralSecurityException;
@@ -35,6 +38,32 @@ class MeshCaTest {
     @AfterEach
     void close() {
         server.close();
+    }
+
+    @Test
+    void renewsAnExpiredRootWithoutInvalidatingItsLeaves() throws GeneralSecurityException {
+        ca.configure(
+                Map.of("LeafCertTTL", "1h", "IntermediateCertTTL", "3h", "RootCertTTL", "3h", "PrivateKeyBits", 384L));
+        CARoot expired = ca.activeRoot();
+        IssuedCert earlier = ca.sign(ca.webRequest());
+        server.advance(Duration.ofHours(3));
+
+        CARoot renewed = ca.activeRoot();
+        assertThat(ca.roots().all()).containsExactly(renewed);
+        assertThat(renewed.notAfter()).isAfter(expired.notAfter().plus(Duration.ofHours(2)));
+        assertThat(CaClient.trusts(renewed, earlier)).isTrue();
+        assertThat(CaClient.trusts(renewed, ca.sign(ca.webRequest()))).isTrue();
+    }
+
+    @Test
+    void acceptsTheKeysOfTheAgentConfiguration() {
+        ca.configure(Map.of("leaf_cert_ttl", "5h"));
+        IssuedCert leaf = ca.sign(ca.webRequest());
+        assertThat(Duration.between(leaf.validAfter(), leaf.validBefore())).hasHours(5);
+        assertThat(server.rejection(
+                        ConnectCaMethods.CONFIGURATION_SET,
+                        CaClient.configuration("consul", Map.of("leaf_cert_ttl", "6h", "LeafCertTTL", "5h"), false)))
+                .contains("leaf_cert_ttl and LeafCertTTL are the same setting");
     }
 
     @Test
@@ -166,6 +195,33 @@ class MeshCaTest {
         assertThat(delayed.isDone()).isFalse();
         server.advance(Duration.ofMillis(500));
         assertThat(delayed.value().service()).isEqualTo("web");
+    }
+
+    @Test
+    void followsTheAgentConfigurationUntilThereIsARoot() {
+        for (String ttl : List.of("1s", "5h", "6h")) {
+            MeshCa restarted = new MeshCa(new CaTools(
+                    CaClient.settings(Map.of("LeafCertTTL", ttl)),
+                    server.node.consensus(),
+                    this::noPrimary,
+                    server.clock,
+                    server.timers,
+                    Runnable::run));
+            restarted.initialize().whenDone(_ -> {});
+            restarted.stop();
+        }
+
+        CAConfiguration stored = server.call(ConnectCaMethods.CONFIGURATION_GET, CaClient.READ);
+        assertThat(stored.config()).containsEntry("LeafCertTTL", "5h");
+        assertThat(FileSettings.differences(
+                        CaClient.settings(Map.of("LeafCertTTL", "6h", "RootCertTTL", "87600h"))
+                                .connect(),
+                        stored))
+                .containsExactly("LeafCertTTL");
+    }
+
+    private <Q, R> Reply<R> noPrimary(Method<Q, R> method, Q request) {
+        throw new AssertionError(method + " " + request);
     }
 
     @Test

@@ -12,18 +12,24 @@ import dev.praetor.consensus.CommitListener;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Member;
 import dev.praetor.consensus.local.LocalConsensus;
+import dev.praetor.model.connect.CARequest;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.snapshot.SnapshotRequest;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.server.ca.CaClient;
+import dev.praetor.server.ca.vault.CredentialPolicy;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.Placement;
+import dev.praetor.server.settings.ConnectSettings;
 import dev.praetor.server.wan.DatacenterRoutes;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
+import dev.praetor.state.connect.CaStateModule;
+import dev.praetor.state.connect.CaTables;
 import dev.praetor.state.kv.ListEntries;
 import dev.praetor.state.machine.StateMachine;
 import dev.praetor.state.modules.MessageType;
@@ -36,6 +42,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -87,7 +94,8 @@ class LocalSnapshotsTest {
                 Clock.SYSTEM,
                 task -> Thread.ofPlatform().daemon().start(task),
                 Runnable::run,
-                new SnapshotSettings(directory.resolve("restore"), maxStateBytes, minFreeBytes, 2));
+                new SnapshotSettings(directory.resolve("restore"), maxStateBytes, minFreeBytes, 2),
+                new CredentialPolicy(ConnectSettings.DEFAULT, Map.of()));
         return new RoutedSnapshots(
                 new Placement("dc1", hold),
                 local,
@@ -119,6 +127,28 @@ class LocalSnapshotsTest {
         assertThat(temporaryFiles()).isZero();
         put("c", "3");
         assertThat(keys()).isEqualTo("a=1 b=2 c=3 ");
+    }
+
+    @Test
+    void restoreCannotIntroduceACredentialFile() throws Exception {
+        storeCa("vault", Map.of("KeyFile", directory.resolve("key").toString()));
+        byte[] archive = bytes(await(snapshots.save(SAVE)));
+        storeCa("consul", Map.of());
+        assertThatThrownBy(() -> restore(archive)).hasMessageContaining("connect.ca_credential_dirs");
+    }
+
+    private void storeCa(String provider, Map<String, Object> settings) throws Exception {
+        CARequest request = new CARequest(
+                CARequest.SET_ROOTS_AND_CONFIG,
+                "",
+                CaTables.version(consensus.snapshot()),
+                null,
+                CaClient.configuration(provider, settings, false).config(),
+                null,
+                new WriteRequest(""));
+        await(consensus.apply(
+                new Command(CaStateModule.CONNECT_CA, request),
+                consensus.leadership().term()));
     }
 
     @Test

@@ -17,7 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class BuiltInProvider implements CaProvider {
 
     private static final Duration CROSS_SIGNED_LIFETIME = Duration.ofDays(7);
+    private static final Duration MIN_ROOT_EXTENSION = Duration.ofHours(1);
 
     private final ProviderContext context;
     private final Supplier<? extends StateReader> state;
@@ -87,11 +90,29 @@ public final class BuiltInProvider implements CaProvider {
         return Work.on(context.executor(), () -> {
             CAConsulProviderState stored = stored();
             if (stored != null && !stored.rootCert().isEmpty()) {
-                return new KeySigner(SigningKey.parse(stored.privateKey()), stored.rootCert(), "");
+                SigningKey key = SigningKey.parse(stored.privateKey());
+                return new KeySigner(
+                        key, givenRoot.isEmpty() ? unexpired(stored.rootCert(), key) : stored.rootCert(), "");
             }
             SigningKey key = givenKey.isEmpty() ? SigningKey.generate(settings.key()) : SigningKey.parse(givenKey);
             return new KeySigner(key, givenRoot.isEmpty() ? newRoot(key) : validatedRoot(), "");
         });
+    }
+
+    /**
+     * Extends an expired root. Its name, key and start stay the same, so existing certificates remain valid, even if the
+     * root only seemed expired to a wrong clock.
+     */
+    private String unexpired(String rootPem, SigningKey key) {
+        Certificate root = Certificate.parse(rootPem);
+        if (!root.notAfter().isBefore(context.now())) {
+            return rootPem;
+        }
+        Duration lifetime = Collections.max(List.of(settings.rootTtl(), MIN_ROOT_EXTENSION));
+        Issuer.Terms terms = context.newTerms(lifetime);
+        return Issuer.of(root, key)
+                .crossSign(root, new Issuer.Terms(terms.serial(), root.notBefore(), terms.notAfter()))
+                .pem();
     }
 
     private String newRoot(SigningKey key) {

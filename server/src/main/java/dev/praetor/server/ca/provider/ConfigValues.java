@@ -4,6 +4,7 @@ import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.protocol.RpcException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,7 +20,10 @@ public final class ConfigValues {
 
     public ConfigValues(@Nullable Map<?, ?> config) {
         if (config != null) {
-            config.forEach((key, value) -> values.put(String.valueOf(key), value));
+            // Sorted, so that keys that differ only in case resolve the same way before and after they are stored.
+            config.keySet().stream()
+                    .sorted(Comparator.comparing(String::valueOf))
+                    .forEach(key -> values.put(String.valueOf(key), config.get(key)));
         }
     }
 

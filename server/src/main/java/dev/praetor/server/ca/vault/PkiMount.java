@@ -4,6 +4,7 @@ import dev.praetor.base.pki.Certificate;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One PKI secrets engine in Vault. Blocking and thread-safe. */
@@ -38,16 +39,38 @@ record PkiMount(VaultClient client, VaultSettings.Mount mount) {
     }
 
     void create(String description, Map<String, String> config) throws IOException {
-        manage("POST", "", Map.of("type", "pki", "description", description, "config", config))
+        manage("POST", Map.of("type", "pki", "description", description, "config", config))
                 .requireSuccess();
     }
 
-    VaultResponse manage(String method, String suffix, @Nullable Map<String, ?> body) throws IOException {
-        return client.call(method, mount.namespace(), "sys/mounts/" + mount.path() + suffix, body);
+    VaultResponse manage(String method, @Nullable Map<String, ?> body) throws IOException {
+        return client.call(method, mount.namespace(), "sys/mounts/" + mount.path(), body);
     }
 
-    /** Imports the certificate for a key that the engine has generated, and makes it the default issuer. */
-    void install(Certificate signed, @Nullable Object keyId) throws IOException {
+    /** Applies the settings that a policy for mounts that Vault's operators manage may deny. */
+    void tune(Map<String, String> lease) {
+        client.attempt("POST", mount.namespace(), "sys/mounts/" + mount.path() + "/tune", lease);
+        attempt("PUT", "config/auto-tidy", Map.of("enabled", true, "tidy_expired_issuers", true));
+    }
+
+    private @Nullable VaultResponse attempt(String method, String path, @Nullable Map<String, ?> body) {
+        return client.attempt(method, mount.namespace(), mount.path() + "/" + path, body);
+    }
+
+    /** Deletes a key, unless an issuer uses it, which Vault checks. */
+    void discardKey(@Nullable Object keyId) {
+        if (keyId instanceof String id && !id.isEmpty()) {
+            attempt("DELETE", "key/" + id, null);
+        }
+    }
+
+    /**
+     * Imports the certificate for a key that the engine has generated, and makes it the default issuer.
+     *
+     * @param obsolete whether to delete the previous default issuer and its key
+     */
+    void install(Certificate signed, @Nullable Object keyId, Predicate<Certificate> obsolete) throws IOException {
+        VaultResponse previous = keyId == null ? null : attempt("GET", "issuer/default", null);
         VaultResponse imported = write("intermediate/set-signed", Map.of("certificate", signed.pem()))
                 .requireSuccess();
         // Before Vault 1.11, an engine has only one issuer.
@@ -68,5 +91,9 @@ record PkiMount(VaultClient client, VaultSettings.Mount mount) {
         }
         config.put("default", issuer);
         write("config/issuers", config).requireSuccess();
+        if (previous != null && obsolete.test(Certificate.parse(previous.text("data", "certificate")))) {
+            attempt("DELETE", "issuer/" + previous.text("data", "issuer_id"), null);
+            discardKey(previous.find("data", "key_id"));
+        }
     }
 }

@@ -49,7 +49,7 @@ record VaultAuth(String type, String loginPath, Map<String, Object> params) {
             case "token" -> throw new RpcException("'token' is not an auth method; set the Token parameter instead");
             default -> throw new RpcException("auth method " + GoQuote.quote(type) + " is not supported");
         };
-        return new VaultAuth(type, login + suffix, params);
+        return new VaultAuth(type, VaultSettings.apiPath("the auth method's login path", login + suffix), params);
     }
 
     private static String requireLoginData(String type, Map<String, Object> params, String... keys) {
@@ -61,24 +61,42 @@ record VaultAuth(String type, String loginPath, Map<String, Object> params) {
         return "";
     }
 
-    /** Returns the body of a login request. Files are read each time, because their contents rotate. */
-    Map<String, Object> loginData() throws IOException {
+    /** Returns every file that a login reads, by the login field that receives its content. */
+    Map<String, String> files() {
         boolean needsJwt = !params.containsKey("jwt");
         if (type.equals("kubernetes") && needsJwt) {
-            String file =
-                    params.getOrDefault("token_path", SERVICE_ACCOUNT_TOKEN).toString();
-            return Map.of("role", required(params, "role"), "jwt", readFile(file));
+            return Map.of(
+                    "jwt",
+                    params.getOrDefault("token_path", SERVICE_ACCOUNT_TOKEN).toString());
         }
         if (type.equals("jwt") && needsJwt) {
-            return Map.of("role", required(params, "role"), "jwt", readFile(required(params, "path")));
+            return Map.of("jwt", required(params, "path"));
         }
         if (type.equals("approle") && !params.containsKey("role_id")) {
-            String roleId = readFile(required(params, "role_id_file_path"));
+            String roleFile = required(params, "role_id_file_path");
             Object secretFile = params.get("secret_id_file_path");
-            String secretId = secretFile == null ? "" : readFile(secretFile.toString());
-            return secretId.isEmpty() ? Map.of("role_id", roleId) : Map.of("role_id", roleId, "secret_id", secretId);
+            return secretFile == null
+                    ? Map.of("role_id", roleFile)
+                    : Map.of("role_id", roleFile, "secret_id", secretFile.toString());
         }
-        return params;
+        return Map.of();
+    }
+
+    /** Returns the body of a login request. Files are read each time, because their contents rotate. */
+    Map<String, Object> loginData() throws IOException {
+        Map<String, String> files = files();
+        if (files.isEmpty()) {
+            return params;
+        }
+        Map<String, Object> data = new TreeMap<>();
+        if (files.containsKey("jwt")) {
+            data.put("role", required(params, "role"));
+        }
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            data.put(file.getKey(), readFile(file.getValue()));
+        }
+        data.remove("secret_id", "");
+        return data;
     }
 
     private static String required(Map<String, Object> params, String key) {

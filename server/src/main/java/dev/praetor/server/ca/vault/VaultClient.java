@@ -2,13 +2,6 @@ package dev.praetor.server.ca.vault;
 
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.time.Timers;
-import dev.praetor.base.tls.CaCertificates;
-import dev.praetor.base.tls.Identity;
-import dev.praetor.base.tls.ServerTrust;
-import dev.praetor.base.tls.SystemCas;
-import dev.praetor.base.tls.TlsContexts;
-import dev.praetor.base.tls.TlsException;
-import dev.praetor.base.tls.TrustAll;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.RpcException;
@@ -16,7 +9,6 @@ import dev.praetor.server.auth.method.WebClient;
 import dev.praetor.server.auth.method.WebResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -70,7 +62,7 @@ final class VaultClient {
     }
 
     /**
-     * Sends a request. With an auth method, a rejected token is replaced once.
+     * Sends a request. With an auth method, an invalid token is replaced once.
      *
      * @param path the API path, without {@code /v1/}
      * @param body the JSON object to send, if any
@@ -78,9 +70,27 @@ final class VaultClient {
     VaultResponse call(String method, String namespace, String path, @Nullable Map<String, ?> body) throws IOException {
         Session current = session(null);
         VaultResponse response = send(current, method, namespace, path, body);
-        return response.code() == FORBIDDEN && settings.auth() != null
+        // Vault also returns 403 if a policy denies the path. A needless login may use up a single-use secret.
+        return response.code() == FORBIDDEN
+                        && settings.auth() != null
+                        && lookUp(current).code() == FORBIDDEN
                 ? send(session(current), method, namespace, path, body)
                 : response;
+    }
+
+    /** Sends a request that the token's policy may deny, and returns null if it fails. Never replaces the token. */
+    @Nullable
+    VaultResponse attempt(String method, String namespace, String path, @Nullable Map<String, ?> body) {
+        try {
+            return send(session(null), method, namespace, path, body).requireSuccess();
+        } catch (IOException failure) {
+            LOG.atDebug().addKeyValue("error", failure.getMessage()).log("skipped an optional Vault request");
+            return null;
+        }
+    }
+
+    private VaultResponse lookUp(Session token) throws IOException {
+        return send(token, "GET", settings.namespace(), "auth/token/lookup-self", null);
     }
 
     /** Returns the session, or a new one if there is none or it is the rejected one. */
@@ -99,45 +109,25 @@ final class VaultClient {
     }
 
     private Session login() throws IOException {
-        WebClient web = new WebClient(
-                timers, ProxySettings.of(System.getenv()), tls(), settings.tls().serverName());
         VaultAuth auth = settings.auth();
+        Map<String, Object> loginData = auth == null ? Map.of() : auth.loginData();
+        SSLSocketFactory tls = settings.address().startsWith("https://") ? VaultTls.sockets(settings.tls()) : null;
+        WebClient web = new WebClient(
+                timers, ProxySettings.of(System.getenv()), tls, settings.tls().serverName());
         if (auth == null) {
             Session fixed = new Session(web, settings.token());
-            VaultResponse token = send(fixed, "GET", settings.namespace(), "auth/token/lookup-self", null)
-                    .requireSuccess();
+            VaultResponse token = lookUp(fixed).requireSuccess();
             if (Boolean.TRUE.equals(token.find("data", "renewable"))) {
                 scheduleRenewal(token.seconds("data", "ttl").dividedBy(2));
             }
             return fixed;
         }
-        VaultResponse granted = send(
-                        new Session(web, ""), "PUT", settings.namespace(), auth.loginPath(), auth.loginData())
+        VaultResponse granted = send(new Session(web, ""), "PUT", settings.namespace(), auth.loginPath(), loginData)
                 .requireSuccess();
         if (Boolean.TRUE.equals(granted.find("auth", "renewable"))) {
             scheduleRenewal(granted.seconds("auth", "lease_duration").dividedBy(2));
         }
         return new Session(web, granted.text("auth", "client_token"));
-    }
-
-    private @Nullable SSLSocketFactory tls() throws IOException {
-        VaultSettings.Tls tls = settings.tls();
-        if (!settings.address().startsWith("https://")) {
-            return null;
-        }
-        try {
-            Identity identity = tls.certFile().isEmpty() ? null : Identity.load(tls.certFile(), tls.keyFile());
-            if (tls.skipVerify()) {
-                return TlsContexts.with(identity, new TrustAll()).getSocketFactory();
-            }
-            List<X509Certificate> trusted =
-                    tls.caFile().isEmpty() && tls.caPath().isEmpty()
-                            ? SystemCas.of(System.getenv()).loadWithJdk()
-                            : CaCertificates.load(tls.caFile(), tls.caPath());
-            return TlsContexts.with(identity, ServerTrust.of(trusted)).getSocketFactory();
-        } catch (TlsException unusable) {
-            throw new IOException("cannot configure TLS for Vault: " + unusable.getMessage(), unusable);
-        }
     }
 
     private VaultResponse send(Session via, String method, String namespace, String path, @Nullable Map<String, ?> body)

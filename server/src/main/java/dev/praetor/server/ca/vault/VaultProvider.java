@@ -8,16 +8,17 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.connect.CAConfiguration;
 import dev.praetor.model.connect.CAConsulProviderState;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.protocol.TryAgainException;
 import dev.praetor.server.ca.provider.CaProvider;
 import dev.praetor.server.ca.provider.CommonSettings;
 import dev.praetor.server.ca.provider.ConfigValues;
 import dev.praetor.server.ca.provider.ProviderContext;
 import dev.praetor.server.ca.provider.Signer;
+import dev.praetor.server.ca.provider.StaleSignerException;
 import dev.praetor.server.ca.provider.Work;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,7 @@ public final class VaultProvider implements CaProvider {
      * @throws RpcException if the settings are invalid
      */
     public VaultProvider(ConfigValues values, ProviderContext context) {
-        this.settings = VaultSettings.read(values);
+        this.settings = VaultSettings.read(values, context.primary(), System.getenv());
         this.context = context;
         this.client = new VaultClient(settings, context.timers());
         this.rootMount = new PkiMount(client, settings.root());
@@ -67,10 +68,24 @@ public final class VaultProvider implements CaProvider {
                 return new VaultSigner(rootPem, existing);
             }
             VaultResponse request = generateKey("intermediate");
-            Certificate signed = signWithRoot(request.text("data", "csr"), Map.of());
-            intermediateMount.install(signed, request.find("data", "key_id"));
-            return new VaultSigner(rootPem, signed);
+            try {
+                return install(rootPem, signWithRoot(request.text("data", "csr"), Map.of()), request);
+            } catch (IOException failure) {
+                intermediateMount.discardKey(request.find("data", "key_id"));
+                throw failure;
+            }
         });
+    }
+
+    /** Deletes the replaced issuer only if it is an intermediate of this cluster, never a root or another CA. */
+    private Signer install(String rootPem, Certificate signed, VaultResponse key) throws IOException {
+        intermediateMount.install(
+                signed,
+                key.find("data", "key_id"),
+                old -> old.names().uris().contains(context.authorityUri())
+                        && !old.isIssuedBy(old)
+                        && !signed.isIssuedBy(old));
+        return new VaultSigner(rootPem, signed);
     }
 
     /** Returns the root with its issuers. */
@@ -94,8 +109,6 @@ public final class VaultProvider implements CaProvider {
         String current = intermediateMount.certificate();
         if (current == null) {
             intermediateMount.create("Intermediate CA of the service mesh", lease);
-        } else {
-            optional(intermediateMount.manage("POST", "/tune", lease));
         }
         Map<String, Object> role = Map.of(
                 "allow_any_name",
@@ -111,18 +124,8 @@ public final class VaultProvider implements CaProvider {
                 "require_cn",
                 false);
         intermediateMount.write("roles/" + LEAF_ROLE, role).requireSuccess();
-        optional(intermediateMount.write("config/auto-tidy", Map.of("enabled", true, "tidy_expired_issuers", true)));
+        intermediateMount.tune(lease);
         return current == null || current.isEmpty() ? null : Certificate.parse(current);
-    }
-
-    /** Policies for mounts that Vault's operators manage do not allow these calls. */
-    private static void optional(VaultResponse response) {
-        if (!response.isSuccess()) {
-            LOG.atDebug()
-                    .addKeyValue("request", response.request())
-                    .addKeyValue("status", response.code())
-                    .log("skipped an optional Vault setting");
-        }
     }
 
     /** Generates the key of the {@code root} or {@code intermediate}. */
@@ -164,17 +167,21 @@ public final class VaultProvider implements CaProvider {
                     return Map.entry(request.text("data", "csr"), request);
                 })
                 .then(request -> primary.apply(request.getKey())
-                        .then(signed -> Work.<Signer>on(VaultClient.THREADS, () -> {
-                            intermediateMount.install(signed, request.getValue().find("data", "key_id"));
-                            return new VaultSigner(rootPem, signed);
-                        })));
+                        .then(signed ->
+                                Work.on(VaultClient.THREADS, () -> install(rootPem, signed, request.getValue())))
+                        .otherwise(cause -> {
+                            VaultClient.THREADS.execute(() -> intermediateMount.discardKey(
+                                    request.getValue().find("data", "key_id")));
+                            return Reply.failed(cause);
+                        }));
     }
 
     /** Unmounts the intermediate, unless the successor uses its path. The root is never removed. */
     @Override
     public void retire(CAConfiguration successor) {
         if (successor.provider().equals(CAConfiguration.VAULT)) {
-            VaultSettings next = VaultSettings.read(new ConfigValues(successor.config()));
+            VaultSettings next =
+                    VaultSettings.read(new ConfigValues(successor.config()), context.primary(), System.getenv());
             String path = settings.intermediate().path();
             if (path.equals(next.intermediate().path())
                     || path.equals(next.root().path())) {
@@ -186,7 +193,7 @@ public final class VaultProvider implements CaProvider {
         }
         VaultClient.THREADS.execute(() -> {
             try {
-                intermediateMount.manage("DELETE", "", null).requireSuccess();
+                intermediateMount.manage("DELETE", null).requireSuccess();
             } catch (IOException | RpcException failure) {
                 LOG.atWarn()
                         .addKeyValue("error", failure.getMessage())
@@ -229,15 +236,21 @@ public final class VaultProvider implements CaProvider {
         @Override
         public Reply<Certificate> signLeaf(SigningRequest request, SubjectNames names) {
             return Work.prefixed("error issuing cert: ", Work.on(VaultClient.THREADS, () -> {
-                Certificate leaf = intermediateMount.sign(
+                VaultResponse response = intermediateMount.write(
                         "sign/" + LEAF_ROLE,
                         Map.of(
                                 "csr",
                                 request.pem(),
                                 "ttl",
                                 GoDuration.format(settings().leafTtl())));
+                if (!response.isSuccess()
+                        && Objects.requireNonNullElse(intermediateMount.certificate(), "")
+                                .isEmpty()) {
+                    throw new StaleSignerException("the intermediate CA was removed from Vault");
+                }
+                Certificate leaf = Certificate.parse(response.requireSuccess().text("data", "certificate"));
                 if (!leaf.isIssuedBy(certificate)) {
-                    throw new TryAgainException("the intermediate CA in Vault has changed and is not published yet");
+                    throw new StaleSignerException("the intermediate CA in Vault has changed and is not published yet");
                 }
                 return leaf;
             }));

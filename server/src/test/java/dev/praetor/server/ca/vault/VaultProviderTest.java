@@ -15,7 +15,6 @@ import dev.praetor.protocol.ConnectCaMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.ServerNode;
-import dev.praetor.server.TestServer;
 import dev.praetor.server.ca.CaClient;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -55,6 +54,7 @@ class VaultProviderTest {
     private final List<Process> processes = new ArrayList<>();
     private String address = "";
     private ServerNode node;
+    private Path credentials;
 
     @BeforeAll
     void startVault(@TempDir Path directory) throws IOException {
@@ -89,10 +89,12 @@ class VaultProviderTest {
     }
 
     @BeforeEach
-    void startServer() {
-        node = ServerNode.start(TestServer.settings(), timers, (message, cause) -> {
-            throw new AssertionError(message, cause);
-        });
+    void startServer(@TempDir Path directory) {
+        credentials = directory;
+        node = ServerNode.start(
+                CaClient.settings(Map.of("Address", address), directory.toString()), timers, (message, cause) -> {
+                    throw new AssertionError(message, cause);
+                });
         await().until(() -> node.consensus().leadership().leading());
     }
 
@@ -112,13 +114,14 @@ class VaultProviderTest {
                         "root-b",
                         "signing",
                         Map.of("Token", ROOT_TOKEN, "PrivateKeyType", "rsa", "PrivateKeyBits", 2048L)));
+        assertThat(vault("GET", "signing/keys?list=true", "")).containsOnlyOnce("is_default");
         assertRotates("consul", Map.of());
         await().until(() -> !vault("GET", "sys/mounts", "").contains("\"signing/\""));
         assertThat(vault("GET", "sys/mounts", "")).contains("\"root-a/\"", "\"root-b/\"");
     }
 
     @Test
-    void logsInAgainWhenItsTokenIsRevoked(@TempDir Path directory) throws Exception {
+    void logsInAgainWhenItsTokenIsRevoked() throws Exception {
         vault(
                 "PUT",
                 "sys/policies/acl/all",
@@ -129,10 +132,10 @@ class VaultProviderTest {
         vault("POST", "auth/apps/role/mesh/custom-secret-id", "{\"secret_id\": \"mesh-secret\"}");
         Map<String, Object> files = Map.of(
                 "role_id_file_path",
-                        Files.writeString(directory.resolve("role"), "mesh-role\n")
+                        Files.writeString(credentials.resolve("role"), "mesh-role\n")
                                 .toString(),
                 "secret_id_file_path",
-                        Files.writeString(directory.resolve("secret"), "mesh-secret\n")
+                        Files.writeString(credentials.resolve("secret"), "mesh-secret\n")
                                 .toString());
         configure(
                 "vault",
@@ -143,6 +146,51 @@ class VaultProviderTest {
 
         vault("PUT", "sys/leases/revoke-prefix/auth/apps", "{\"sync\": true}");
         assertThat(CaClient.trusts(activeRoot(), leaf())).isTrue();
+    }
+
+    @Test
+    void deniedRequestsDoNotUseUpASingleUseSecret() throws Exception {
+        vault("POST", "sys/mounts/own-root", "{\"type\": \"pki\"}");
+        vault("POST", "sys/mounts/own-signing", "{\"type\": \"pki\"}");
+        vault("PUT", "sys/policies/acl/own", """
+            {"policy": "path \\"own-*\\" { capabilities = [\\"create\\", \\"read\\", \\"update\\"] }"}
+            """);
+        vault("POST", "sys/auth/approle", "{\"type\": \"approle\"}");
+        vault(
+                "POST",
+                "auth/approle/role/once",
+                "{\"token_policies\": \"own\", \"role_id\": \"r\", \"secret_id_num_uses\": 1}");
+        vault("POST", "auth/approle/role/once/custom-secret-id", "{\"secret_id\": \"s\"}");
+        Map<String, Object> auth = Map.of("Type", "approle", "Params", Map.of("role_id", "r", "secret_id", "s"));
+        assertRotates(
+                "vault",
+                settings("own-root", "own-signing", Map.of("AuthMethod", auth, "IntermediateCertTTL", "300h")));
+
+        // Cross-signing needs the sudo capability.
+        assertThatThrownBy(() -> configure("consul", Map.of())).hasMessageContaining("Vault returned 403");
+    }
+
+    @Test
+    void keepsSigningWhenTheIntermediateIsReplacedOrRemoved() throws Exception {
+        configure("vault", settings("root-f", "signing-f", Map.of("Token", ROOT_TOKEN)));
+        vault(
+                "PUT",
+                "signing-f/root/generate/internal",
+                "{\"common_name\": \"x\", \"issuer_name\": \"foreign\", \"key_type\": \"ec\"}");
+        vault("PUT", "signing-f/config/issuers", "{\"default\": \"foreign\"}");
+        assertThat(CaClient.trusts(activeRoot(), leaf())).isTrue();
+        assertThat(vault("GET", "signing-f/issuers?list=true", "")).contains("foreign");
+
+        vault("DELETE", "sys/mounts/signing-f", "");
+        assertThat(CaClient.trusts(activeRoot(), leaf())).isTrue();
+    }
+
+    @Test
+    void rejectsACredentialFileOutsideTheAllowedDirectories(@TempDir Path other) throws IOException {
+        String file = Files.writeString(other.resolve("token"), "unrelated").toString();
+        Map<String, Object> auth = Map.of("Type", "kubernetes", "Params", Map.of("role", "r", "token_path", file));
+        assertThatThrownBy(() -> configure("vault", settings("root-g", "signing-g", Map.of("AuthMethod", auth))))
+                .hasMessageContaining("connect.ca_credential_dirs");
     }
 
     @Test

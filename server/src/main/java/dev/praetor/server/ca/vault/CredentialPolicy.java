@@ -1,0 +1,132 @@
+package dev.praetor.server.ca.vault;
+
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.text.RedactedUrl;
+import dev.praetor.model.connect.CAConfiguration;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.server.ca.provider.ConfigValues;
+import dev.praetor.server.settings.ConnectSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a CA configuration from an API caller may use this server's credential files. Both the files and
+ * the Vault address must have been chosen by the server's administrator. Every way to store a configuration passes
+ * this check, so a stored one is trusted. Thread-safe.
+ */
+public final class CredentialPolicy {
+
+    private static final List<String> DEFAULT_DIRECTORIES = List.of(
+            "/var/run/secrets/kubernetes.io/serviceaccount",
+            "/run/secrets/kubernetes.io/serviceaccount",
+            "/var/run/secrets/vault",
+            "/run/secrets/vault");
+
+    private final ConnectSettings settings;
+    private final Map<String, String> environment;
+
+    /**
+     * The credentials that a configuration uses, and their recipient.
+     *
+     * @param files paths by purpose, so that a permitted TLS key cannot be sent as a token
+     */
+    private record Use(String address, boolean skipVerify, String serverName, Map<String, String> files) {
+
+        static final Use NONE = new Use("", false, "", Map.of());
+
+        boolean hasRecipientOf(Use other) {
+            return address.equals(other.address)
+                    && serverName.equals(other.serverName)
+                    && (skipVerify || !other.skipVerify);
+        }
+
+        boolean has(String purpose, String file) {
+            return file.equals(files.get(purpose));
+        }
+    }
+
+    public CredentialPolicy(ConnectSettings settings, Map<String, String> environment) {
+        this.settings = settings;
+        this.environment = environment;
+    }
+
+    /**
+     * Throws {@link RpcException} if a configuration is not allowed.
+     *
+     * @param stored the current configuration, whose files remain allowed for its own address
+     */
+    public void check(CAConfiguration requested, @Nullable CAConfiguration stored) {
+        Use wanted = use(requested);
+        Use current = use(stored);
+        Use configured = read(settings.config());
+        Use ambient = read(Map.of());
+        wanted.files().forEach((purpose, file) -> {
+            // VAULT_CLIENT_CERT without any address is meant for the Vault that the API names.
+            if ((current.has(purpose, file) && current.hasRecipientOf(wanted))
+                    || (ambient.has(purpose, file) && configured.address().isEmpty())) {
+                return;
+            }
+            if (Stream.of(configured, ambient, current).noneMatch(known -> known.has(purpose, file))
+                    && Stream.concat(DEFAULT_DIRECTORIES.stream(), settings.credentialDirectories().stream())
+                            .noneMatch(directory -> contains(directory, file))) {
+                throw new RpcException("the Vault credential " + GoQuote.quote(file)
+                        + " is not a file in an allowed directory; add its directory to"
+                        + " connect.ca_credential_dirs on the servers");
+            }
+            if (!configured.hasRecipientOf(wanted) && !ambient.hasRecipientOf(wanted)) {
+                throw new RpcException("the Vault credential " + GoQuote.quote(file) + " may not be used with "
+                        + GoQuote.quote(RedactedUrl.of(wanted.address()))
+                        + "; Address, TLSServerName and TLSSkipVerify must match the servers'"
+                        + " connect.ca_config, or their VAULT_ADDR and related variables");
+            }
+        });
+    }
+
+    private Use use(@Nullable CAConfiguration config) {
+        return config != null && config.provider().equals(CAConfiguration.VAULT) ? read(config.config()) : Use.NONE;
+    }
+
+    private Use read(@Nullable Map<String, ?> config) {
+        ConfigValues values = new ConfigValues(config);
+        try {
+            VaultSettings.Tls tls = VaultSettings.Tls.read(values, environment);
+            Map<?, ?> auth = VaultSettings.authMethod(values);
+            Map<String, String> files = new TreeMap<>();
+            if (auth != null) {
+                files.putAll(VaultAuth.read(new ConfigValues(auth)).files());
+            }
+            if (!tls.certFile().isEmpty()) {
+                files.put("CertFile", tls.certFile());
+            }
+            if (!tls.keyFile().isEmpty()) {
+                files.put("KeyFile", tls.keyFile());
+            }
+            return new Use(VaultSettings.address(values, environment), tls.skipVerify(), tls.serverName(), files);
+        } catch (RpcException invalid) {
+            // The provider fails with the same error on every server, before it reads a file.
+            return Use.NONE;
+        }
+    }
+
+    /** The path must be inside both as written and after resolving links, which Kubernetes uses within a volume. */
+    private static boolean contains(String directory, String file) {
+        try {
+            Path parent = Path.of(directory).toAbsolutePath().normalize();
+            Path path = Path.of(file);
+            return !directory.isEmpty()
+                    && path.equals(path.normalize())
+                    && path.startsWith(parent)
+                    && path.toRealPath().startsWith(parent.toRealPath())
+                    && Files.isRegularFile(path);
+        } catch (IOException | InvalidPathException unusable) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package dev.praetor.server.ca.vault;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.praetor.model.connect.CAConfiguration;
+import dev.praetor.model.connect.CAConfigurationBuilder;
+import dev.praetor.server.ca.CaClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CredentialPolicyTest {
+
+    private static final String VAULT = "https://vault.test";
+    private static final String OTHER = "https://other.test";
+    private static final String BAD_FILE = "is not a file in an allowed directory";
+    private static final String BAD_RECIPIENT = "may not be used with";
+
+    @Test
+    void filesMustStayInsideAnAllowedDirectory(@TempDir Path root) throws IOException {
+        Path allowed = Files.createDirectory(root.resolve("vault"));
+        Path secret = Files.createFile(root.resolve("vault-other"));
+        Path token = Files.createFile(allowed.resolve("token"));
+        CredentialPolicy policy = policy(Map.of("Address", VAULT + "/"), allowed.toString());
+        policy.check(
+                config(
+                        VAULT,
+                        jwt(Files.createSymbolicLink(allowed.resolve("in"), token)
+                                .toString())),
+                null);
+
+        for (Path path : List.of(
+                secret,
+                allowed,
+                allowed.resolve("../vault-other"),
+                allowed.resolve("missing"),
+                Files.createSymbolicLink(allowed.resolve("out"), secret),
+                Files.createSymbolicLink(root.resolve("back"), token))) {
+            String file = path.toString();
+            for (Map<String, Object> settings : List.<Map<String, Object>>of(
+                    jwt(file),
+                    auth("kubernetes", Map.of("token_path", file)),
+                    auth("approle", Map.of("role_id_file_path", file)),
+                    auth("approle", Map.of("role_id_file_path", token.toString(), "secret_id_file_path", file)),
+                    Map.of("certfile", file),
+                    Map.of("KeyFile", file))) {
+                assertThatThrownBy(() -> policy.check(config(VAULT, settings), null))
+                        .hasMessageContaining(BAD_FILE);
+            }
+        }
+        // A caller can store any address together with a token of its own.
+        assertThatThrownBy(
+                        () -> policy.check(config(OTHER, jwt(token.toString())), config(OTHER, Map.of("Token", "t"))))
+                .hasMessageContaining(BAD_RECIPIENT);
+    }
+
+    @Test
+    void configuredFilesKeepTheirPurposeAndRecipient() {
+        CredentialPolicy policy = policy(Map.of("Address", VAULT, "KeyFile", "key.pem"));
+        policy.check(config(VAULT, Map.of("KeyFile", "key.pem")), null);
+
+        assertThatThrownBy(() -> policy.check(config(VAULT, jwt("key.pem")), null))
+                .hasMessageContaining(BAD_FILE);
+        for (CAConfiguration config : List.of(
+                config(OTHER, Map.of("KeyFile", "key.pem")),
+                config(VAULT, Map.of("KeyFile", "key.pem", "TLSSkipVerify", true)))) {
+            assertThatThrownBy(() -> policy.check(config, null)).hasMessageContaining(BAD_RECIPIENT);
+        }
+    }
+
+    @Test
+    void storedServiceAccountLoginWorksOnlyWithItsAddress() {
+        Map<String, Object> login = auth("kubernetes", Map.of("role", "r"));
+        CAConfiguration stored = config(VAULT, login);
+        policy(Map.of()).check(stored, stored);
+        assertThatThrownBy(() -> policy(Map.of()).check(config(OTHER, login), stored))
+                .hasMessageContaining(BAD_RECIPIENT);
+    }
+
+    @Test
+    void clientCertificateOfTheEnvironmentStaysWithItsAddress() {
+        CredentialPolicy policy = new CredentialPolicy(
+                CaClient.settings(Map.of()).connect(), Map.of("VAULT_ADDR", VAULT, "VAULT_CLIENT_CERT", "cert.pem"));
+        policy.check(config("", Map.of()), null);
+        assertThatThrownBy(() -> policy.check(config(OTHER, Map.of()), null)).hasMessageContaining(BAD_RECIPIENT);
+    }
+
+    private static CredentialPolicy policy(Map<String, Object> own, String... directories) {
+        return new CredentialPolicy(CaClient.settings(own, directories).connect(), Map.of());
+    }
+
+    private static Map<String, Object> jwt(String file) {
+        return auth("jwt", Map.of("path", file));
+    }
+
+    private static Map<String, Object> auth(String type, Map<String, String> params) {
+        return Map.of("auth_method", Map.of("type", type, "params", params));
+    }
+
+    private static CAConfiguration config(String address, Map<String, Object> settings) {
+        Map<String, Object> all = new HashMap<>(settings);
+        all.put("Address", address);
+        return new CAConfigurationBuilder()
+                .provider("vault")
+                .config(new HashMap<>(all))
+                .build();
+    }
+}
