@@ -5,6 +5,7 @@ import dev.praetor.agent.config.ConnectConfig;
 import dev.praetor.agent.config.HistoryConfig;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.join.FirstStart;
 import dev.praetor.base.Version;
 import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.auth.TokenResolver;
@@ -92,6 +93,7 @@ final class ServerSettingsFactory {
                 acl.keyList(),
                 acl.tokens().initialManagement(),
                 resolverWrapper,
-                AclSettings.OFF.minTokenTtl());
+                AclSettings.OFF.minTokenTtl(),
+                FirstStart.managementToken(config));
     }
 }

@@ -5,7 +5,9 @@ import dev.praetor.agent.start.StartException;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,11 +25,28 @@ public final class FirstStart {
             return null;
         }
         try {
-            Map<String, Object> tokens =
-                    Map.of("initial_management", files.readSeed().managementToken());
-            return JsonWriter.encode(Map.of("bootstrap", true, "acl", Map.of("tokens", tokens)), Codecs.ANY);
+            // Reject a damaged seed before creating a cluster that could never get its CA.
+            files.readSeed();
+            return JsonWriter.encode(Map.of("bootstrap", true), Codecs.ANY);
         } catch (IOException e) {
             throw new StartException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * Returns a supplier of the management token's secret. It returns an empty string once the seed has been deleted, so
+     * that no later election or restore creates the token again.
+     */
+    public static Supplier<String> managementToken(RuntimeConfig config) {
+        CredentialFiles files = CredentialFiles.of(config);
+        if (files == null || !files.hasSeed()) {
+            return () -> "";
+        }
+        try {
+            String secret = files.readSeed().managementToken();
+            return () -> files.hasSeed() ? secret : "";
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

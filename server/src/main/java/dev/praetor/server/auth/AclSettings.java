@@ -1,6 +1,7 @@
 package dev.praetor.server.auth;
 
 import java.time.Duration;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -13,6 +14,8 @@ import java.util.function.UnaryOperator;
  * @param initialManagement the secret of the management token that the leader creates; empty for none
  * @param resolverDecorator decorates the server's token resolver with the enclosing agent's own tokens
  * @param minTokenTtl the minimum TTL of an expiring token, normally one minute
+ * @param seedToken returns the secret of the management token from {@code praetor init} until the cluster has stored it,
+ *     and otherwise an empty string. Unlike {@code initialManagement}, this token is created only once
  */
 public record AclSettings(
         boolean enabled,
@@ -21,11 +24,24 @@ public record AclSettings(
         boolean keyList,
         String initialManagement,
         UnaryOperator<TokenResolver> resolverDecorator,
-        Duration minTokenTtl) {
+        Duration minTokenTtl,
+        Supplier<String> seedToken) {
 
     /** ACLs disabled. */
     public static final AclSettings OFF =
             new AclSettings(false, true, "extend-cache", false, "", UnaryOperator.identity(), Duration.ofMinutes(1));
+
+    /** Creates the settings of a server that has no cluster to create. */
+    public AclSettings(
+            boolean enabled,
+            boolean allowByDefault,
+            String downPolicy,
+            boolean keyList,
+            String initialManagement,
+            UnaryOperator<TokenResolver> resolverDecorator,
+            Duration minTokenTtl) {
+        this(enabled, allowByDefault, downPolicy, keyList, initialManagement, resolverDecorator, minTokenTtl, () -> "");
+    }
 
     /** Omits the token. */
     @Override

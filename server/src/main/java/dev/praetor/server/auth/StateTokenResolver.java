@@ -4,6 +4,7 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.server.join.NodeTokens;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.ApplyBootstrap;
@@ -69,7 +70,8 @@ public final class StateTokenResolver implements TokenResolver {
             }
             throw notFound(token, snapshot);
         }
-        if (PermissionsFactory.isExpired(row, Instant.ofEpochMilli(clock.wallMillis()))) {
+        if (PermissionsFactory.isExpired(row, Instant.ofEpochMilli(clock.wallMillis()))
+                || NodeTokens.isOrphaned(snapshot, row)) {
             throw notFound(token, snapshot);
         }
         CacheEntry cached = tokens.get(row.secretId());

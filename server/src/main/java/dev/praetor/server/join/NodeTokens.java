@@ -6,11 +6,13 @@ import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.join.EnrolledNode;
 import dev.praetor.server.auth.ContentHash;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.join.JoinTables;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-/** Creates the ACL tokens of enrolled nodes. */
+/** Creates and recognizes the ACL tokens of enrolled nodes. */
 public final class NodeTokens {
 
     private NodeTokens() {}
@@ -20,10 +22,38 @@ public final class NodeTokens {
         return ContentHash.with(new ACLTokenBuilder()
                 .accessorId(node.id())
                 .secretId(UUID.randomUUID().toString())
-                .description("Agent token for node " + GoQuote.quote(node.name()))
+                .description(description(node.name()))
                 .nodeIdentities(List.of(new ACLNodeIdentity(node.name(), datacenter)))
                 .local(true)
                 .createTime(now)
                 .build());
+    }
+
+    private static String description(String node) {
+        return "Agent token for node " + GoQuote.quote(node);
+    }
+
+    /**
+     * Returns whether a restore has brought back the token of a node that was removed or replaced. Snapshots contain
+     * tokens but not enrollments, so such a token is recognized by its description and node identity.
+     */
+    public static boolean isOrphaned(StateSnapshot state, ACLToken token) {
+        List<ACLNodeIdentity> identities = token.nodeIdentities();
+        if (!token.local() || identities == null || !isRestored(state, token) || JoinTables.authority(state) == null) {
+            return false;
+        }
+        for (ACLNodeIdentity identity : identities) {
+            if (token.description().equals(description(identity.nodeName()))) {
+                EnrolledNode node = JoinTables.node(state, identity.nodeName());
+                ACLToken current = node == null ? null : JoinTables.aclToken(state, node);
+                // A snapshot with the node's current token has no earlier one, so any other match is a clone.
+                return current == null || !isRestored(state, current);
+            }
+        }
+        return false;
+    }
+
+    private static boolean isRestored(StateSnapshot state, ACLToken token) {
+        return token.raftIndex().createIndex() < state.floor();
     }
 }

@@ -66,18 +66,23 @@ public final class AclInitializer implements LeaderTask {
                             .secretId(Builtin.ANONYMOUS_SECRET)
                             .description("Anonymous Token")));
         }
-        createManagementToken(term, state);
+        boolean bootstrapped = ApplyBootstrap.resetIndex(state) != 0;
+        String seed = bootstrapped ? "" : settings.seedToken().get();
+        createManagementToken(term, state, seed, true);
+        if (!settings.initialManagement().equals(seed)) {
+            createManagementToken(term, state, settings.initialManagement(), !bootstrapped && seed.isEmpty());
+        }
     }
 
     /** Returns whether a leader has already initialized ACLs, so that the initial tokens exist. */
     public static boolean isInitialized(StateSnapshot state, AclSettings settings) {
         return settings.initialManagement().isEmpty()
+                        && settings.seedToken().get().isEmpty()
                 ? state.table(AclTables.TOKENS).rows().get(AclTables.key(Builtin.ANONYMOUS_ACCESSOR)) != null
                 : ApplyBootstrap.resetIndex(state) != 0;
     }
 
-    private void createManagementToken(long term, StateSnapshot state) {
-        String secret = settings.initialManagement();
+    private void createManagementToken(long term, StateSnapshot state, String secret, boolean first) {
         if (secret.isEmpty()
                 || state.table(AclTables.TOKENS)
                                 .rows(AclTables.TOKENS_BY_SECRET)
@@ -91,7 +96,7 @@ public final class AclInitializer implements LeaderTask {
                 .description("Initial Management Token")
                 .policies(List.of(new ACLLink(Builtin.MANAGEMENT.id(), Builtin.MANAGEMENT.name())));
         // The first management token also completes the ACL bootstrap, which is otherwise open to anyone.
-        if (ApplyBootstrap.resetIndex(state) == 0) {
+        if (first) {
             write(term, MessageType.ACL_BOOTSTRAP, new ACLTokenBootstrapRequest(buildToken(token), 0));
         } else {
             write(term, MessageType.ACL_TOKEN_SET, tokens(token));

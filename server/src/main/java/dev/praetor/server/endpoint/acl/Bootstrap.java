@@ -10,6 +10,7 @@ import dev.praetor.model.acl.ACLTokenBootstrapRequest;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.TryAgainException;
 import dev.praetor.server.auth.BuiltinPolicies;
 import dev.praetor.server.auth.ContentHash;
 import dev.praetor.server.endpoint.Responses;
@@ -44,6 +45,9 @@ final class Bootstrap {
             throw new RpcException("ACL support disabled");
         }
         long resetIndex = ApplyBootstrap.resetIndex(tools.state());
+        if (resetIndex == 0 && !tools.settings().seedToken().get().isEmpty()) {
+            throw new TryAgainException("the management token from praetor init is not stored yet");
+        }
         long specifiedIndex = resetIndex == 0 ? 0 : resetFile.index();
         String resetIndexText = Long.toUnsignedString(resetIndex);
         if (resetIndex != 0 && specifiedIndex == 0) {

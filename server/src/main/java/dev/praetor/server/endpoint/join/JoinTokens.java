@@ -20,7 +20,6 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.server.join.NodeCertificates;
 import dev.praetor.server.module.ServerContext;
-import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.join.JoinStateModule;
 import dev.praetor.state.join.JoinTables;
@@ -76,10 +75,7 @@ record JoinTokens(ServerContext context) {
 
     /** The first server stores the CA a moment after its election. */
     private boolean mayBeFirstStart() {
-        ServerSettings settings = context.settings();
-        return settings.dataDirectory() != null
-                && settings.bootstrap()
-                && !settings.acl().initialManagement().isEmpty();
+        return !context.settings().acl().seedToken().get().isEmpty();
     }
 
     private List<String> httpsAddresses(StateSnapshot state) {

@@ -14,6 +14,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.gossip.Member;
 import dev.praetor.model.acl.ACLNodeIdentity;
 import dev.praetor.model.acl.ACLToken;
+import dev.praetor.model.acl.ACLTokenBatchSetRequest;
 import dev.praetor.model.join.ClusterAuthority;
 import dev.praetor.model.join.EnrolledNode;
 import dev.praetor.model.join.EnrollmentCommand;
@@ -32,6 +33,7 @@ import dev.praetor.protocol.Method;
 import dev.praetor.server.FakeGossip;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
+import dev.praetor.server.auth.StateTokenResolver;
 import dev.praetor.server.join.NodeCertificates;
 import dev.praetor.server.join.NodeTokens;
 import dev.praetor.server.members.ServerTags;
@@ -337,10 +339,7 @@ class JoinTest {
         assertThat(second.call(JoinMethods.AGENT_TOKEN, proof(JoinMethods.AGENT_TOKEN, joined)))
                 .isEqualTo(joined.agentToken());
 
-        RestoreSteps steps = new RestoreSteps("restore", new ByteArrayInputStream(snapshot));
-        for (RestoreRequest step = steps.next(); step != null; step = steps.next()) {
-            server.node.consensus().apply(new Command(MessageType.RESTORE, step), Consensus.ANY_TERM);
-        }
+        restore(snapshot);
 
         EnrolledNode node = JoinTables.node(state(), "web1");
         assertThat(JoinTables.aclToken(state(), node)).isNull();
@@ -353,5 +352,32 @@ class JoinTest {
                 .isTrue();
         assertThat(server.start(JoinMethods.ENROLL, request(unused, "web2")).failed())
                 .isFalse();
+    }
+
+    @Test
+    void restoreDoesNotBringBackTheTokensOfRemovedOrReplacedNodes() throws IOException {
+        JoinResponse removed = join("removed");
+        JoinResponse replaced = join("replaced");
+        JoinResponse kept = join("kept");
+        ACLToken clone =
+                NodeTokens.create(new EnrolledNode("kept", UUID.randomUUID().toString(), false, 0, 0), "dc1", now());
+        ACLTokenBatchSetRequest write = new ACLTokenBatchSetRequest(List.of(clone), false, false, false, false);
+        server.node.consensus().apply(new Command(MessageType.ACL_TOKEN_SET, write), Consensus.ANY_TERM);
+        byte[] snapshot = save();
+        server.call(CatalogMethods.REMOVE, new RemoveRequest("", "removed", "", false, TestServer.NO_TOKEN));
+        join("replaced");
+
+        restore(snapshot);
+
+        assertThat(List.of(removed.agentToken(), replaced.agentToken(), kept.agentToken(), clone.secretId()))
+                .filteredOn(secret -> StateTokenResolver.has(state(), secret))
+                .containsExactly(kept.agentToken(), clone.secretId());
+    }
+
+    private void restore(byte[] snapshot) throws IOException {
+        RestoreSteps steps = new RestoreSteps("restore", new ByteArrayInputStream(snapshot));
+        for (RestoreRequest step = steps.next(); step != null; step = steps.next()) {
+            server.node.consensus().apply(new Command(MessageType.RESTORE, step), Consensus.ANY_TERM);
+        }
     }
 }
