@@ -1,14 +1,25 @@
 package dev.praetor.rpc;
 
+import dev.praetor.model.error.CodedError;
+import dev.praetor.model.error.ErrorCode;
+
 /**
  * Signals that the server responded with an error. The message is the error as received. The call does not need to be
  * retried.
  */
-public final class RemoteException extends Exception {
+public final class RemoteException extends Exception implements CodedError {
 
     private static final long serialVersionUID = 1;
 
+    private final ErrorCode code;
+
     public RemoteException(String message) {
         super(message);
+        this.code = ErrorCode.parse(message);
+    }
+
+    @Override
+    public ErrorCode code() {
+        return code;
     }
 }

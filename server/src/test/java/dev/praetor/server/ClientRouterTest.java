@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.IndexedDirEntries;
+import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.request.KeyRequest;
 import dev.praetor.model.request.QueryOptions;
@@ -187,5 +189,19 @@ class ClientRouterTest {
         assertThat(selector.shuffled()).hasSize(2).doesNotContain(failedServer);
         selector.prefer(failedServer);
         assertThat(selector.server()).isNotEqualTo(failedServer);
+    }
+
+    @Test
+    void rejectionThatQuotesAnOutageIsNotRetried() {
+        KVSRequest unknown = new KVSRequest(
+                "",
+                "No cluster leader",
+                new DirEntryBuilder().key(Bytes.of("k")).build(),
+                TestServer.NO_TOKEN);
+
+        String error = new TestServer.Call<>(client.call(KvMethods.APPLY, unknown, Caller.SELF)).error();
+
+        assertThat(error).contains("Invalid KVS operation", "No cluster leader");
+        assertThat(failures).hasValue(1);
     }
 }

@@ -1,6 +1,9 @@
 package dev.praetor.agent.acl;
 
-import dev.praetor.server.auth.remote.AclCalls;
+import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.error.ErrorMessages;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,20 +13,19 @@ import org.jspecify.annotations.Nullable;
  */
 public record AclDenial(String accessor) {
 
-    private static final String ACCESSOR = "AccessorID '";
+    private static final Pattern ACCESSOR = Pattern.compile("Permission denied: token with AccessorID '([^']+)'");
 
     /** Parses an ACL error. Returns {@code null} for any other error. */
     public static @Nullable AclDenial of(Throwable error) {
-        String message = String.valueOf(error.getMessage());
-        if (message.contains("ACL not found")) {
-            return new AclDenial("");
-        }
-        if (!message.contains(AclCalls.DENIED)) {
+        ErrorCode code = ErrorCode.of(error);
+        if (!code.isDenial()) {
             return null;
         }
-        int start = message.indexOf(ACCESSOR) + ACCESSOR.length();
-        int end = message.indexOf('\'', start);
-        return new AclDenial(
-                message.contains(ACCESSOR) && end > start ? message.substring(start, end) : "anonymous token");
+        return new AclDenial(code.isAclNotFound() ? "" : accessorIn(ErrorMessages.original(error)));
+    }
+
+    private static String accessorIn(String denial) {
+        Matcher accessor = ACCESSOR.matcher(denial);
+        return accessor.lookingAt() ? accessor.group(1) : "anonymous token";
     }
 }

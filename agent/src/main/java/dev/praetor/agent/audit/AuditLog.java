@@ -11,6 +11,7 @@ import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.auth.TokenSummary;
 import java.io.IOException;
@@ -116,7 +117,7 @@ public final class AuditLog implements RequestAuditor, AutoCloseable {
         lookUp(
                 id,
                 outcome -> result.accept(!(outcome instanceof Outcome.Failure<Permissions>(Throwable cause)
-                        && String.valueOf(cause.getMessage()).contains("ACL not found"))));
+                        && ErrorCode.of(cause).isAclNotFound())));
     }
 
     private void lookUp(String token, Consumer<Outcome<Permissions>> result) {

@@ -1,5 +1,6 @@
 package dev.praetor.agent.cache;
 
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.QueryOptions;
 import java.time.Duration;
 
@@ -41,7 +42,6 @@ final class Freshness {
 
     /** Whether an error means that the token lacks read permission, so its cached response must be discarded. */
     static boolean revokesAccess(Throwable cause) {
-        String message = String.valueOf(cause.getMessage());
-        return message.contains("Permission denied") || message.contains("ACL not found");
+        return ErrorCode.of(cause).isDenial();
     }
 }

@@ -19,6 +19,7 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.doctor.DiskUsage;
 import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.doctor.FindingCodec;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySourceCodec;
@@ -74,11 +75,11 @@ public record DoctorEndpoint(RuntimeConfig config, AgentTls tls, Supplier<Pools>
 
     private Reply<List<Finding>> withoutServers(Request request, AclGuard guard, Throwable cause) {
         String error = String.valueOf(cause.getMessage());
-        if (error.contains("Permission denied") || error.contains("ACL not found")) {
+        if (ErrorCode.of(cause).isDenial()) {
             return Reply.failed(cause);
         }
         List<Finding> findings = new ArrayList<>();
-        boolean outdated = error.contains("rpc: can't find ");
+        boolean outdated = ErrorCode.of(cause) == ErrorCode.UNKNOWN_METHOD;
         String reason =
                 outdated ? "the server runs a release without this command" : "no server responded (" + error + ")";
         String fix = outdated

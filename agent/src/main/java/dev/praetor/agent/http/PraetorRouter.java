@@ -1,6 +1,7 @@
 package dev.praetor.agent.http;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
@@ -9,8 +10,6 @@ import dev.praetor.protocol.RpcResponse;
 /** Calls Praetor-only RPC methods. Reports a 501 if the servers are Consul's or too old to have the method. */
 public record PraetorRouter(Router router) implements Router {
 
-    private static final String UNKNOWN = "rpc: can't find ";
-
     @Override
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         return router.call(method, request, caller)
@@ -18,7 +17,7 @@ public record PraetorRouter(Router router) implements Router {
     }
 
     public static boolean isUnknownMethod(Throwable cause) {
-        return String.valueOf(cause.getMessage()).contains(UNKNOWN);
+        return ErrorCode.of(cause) == ErrorCode.UNKNOWN_METHOD;
     }
 
     private static HttpError unsupported(Method<?, ?> method) {

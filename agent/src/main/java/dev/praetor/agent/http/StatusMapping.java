@@ -2,10 +2,9 @@ package dev.praetor.agent.http;
 
 import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.text.Excerpt;
-import dev.praetor.model.feature.FeatureErrors;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.history.HistoryException;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.server.route.AppliedIndex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +20,7 @@ public final class StatusMapping {
     public static Response response(Throwable cause) {
         return switch (cause) {
             case HttpError error -> Response.text(error.status(), message(error));
-            case RpcException error -> rpcError(message(error));
+            case RpcException error -> rpcError(error.code(), message(error));
             case MemoryLimitException error -> Response.text(error.isTemporary() ? 503 : 413, message(error));
             default -> {
                 LOG.error("request failed unexpectedly", cause);
@@ -30,10 +29,10 @@ public final class StatusMapping {
         };
     }
 
-    private static Response rpcError(String message) {
+    private static Response rpcError(ErrorCode code, String message) {
         HistoryException history = HistoryException.parse(message);
         if (history == null) {
-            return Response.text(status(message), message);
+            return Response.text(status(code), message);
         }
         Response response = Response.text(history.status(), history.reason());
         return history.status() == 410 ? response.with("X-Praetor-Oldest", Long.toString(history.oldest())) : response;
@@ -44,25 +43,13 @@ public final class StatusMapping {
         return message == null ? "" : Excerpt.of(message, MAX_MESSAGE);
     }
 
-    private static int status(String message) {
-        if (message.contains("Permission denied") || message.contains("ACL not found")) {
-            return 403;
-        }
-        if (message.contains("rate limit exceeded for operation that can only be performed by the leader")) {
-            return 503;
-        }
-        if (message.contains(AppliedIndex.NOT_APPLIED)) {
-            return 503;
-        }
-        if (FeatureErrors.isUnavailable(message)) {
-            return 501;
-        }
-        if (message.contains("Query not found")) {
-            return 404;
-        }
-        boolean limited = message.contains("RPC rate limit exceeded")
-                || message.contains("Rate limit reached, try again later")
-                || message.contains("rate limit exceeded, try again later or against a different server");
-        return limited ? 429 : 500;
+    private static int status(ErrorCode code) {
+        return switch (code) {
+            case QUERY_NOT_FOUND -> 404;
+            case RATE_LIMITED -> 429;
+            case FEATURE_UNAVAILABLE -> 501;
+            case LEADER_RATE_LIMITED, INDEX_NOT_APPLIED -> 503;
+            default -> code.isDenial() ? 403 : 500;
+        };
     }
 }

@@ -1,6 +1,7 @@
 package dev.praetor.agent.join;
 
 import dev.praetor.agent.config.NodeConfig;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
@@ -51,7 +52,7 @@ final class TokenReplacement implements Routine {
                 return MIN_INTERVAL;
             } catch (IOException e) {
                 index = 0;
-                if (!String.valueOf(e.getMessage()).contains("ACL not found")) {
+                if (!ErrorCode.of(e).isAclNotFound()) {
                     // Other components report unreachable servers.
                     return UNREACHABLE_INTERVAL;
                 }

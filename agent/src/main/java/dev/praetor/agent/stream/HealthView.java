@@ -12,6 +12,7 @@ import dev.praetor.grpc.http2.ClientConnection;
 import dev.praetor.grpc.proto.BadMessageException;
 import dev.praetor.grpc.registry.ServerMethods;
 import dev.praetor.grpc.subscribe.MaterializedInstances;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.call.MemoryBudget;
 import java.time.Duration;
@@ -168,7 +169,7 @@ final class HealthView {
     private static boolean isTokenDenied(Status status) {
         return status.code() == Code.UNAUTHENTICATED
                 || status.code() == Code.PERMISSION_DENIED
-                || status.message().contains("ACL not found");
+                || ErrorCode.parse(status.message()).isAclNotFound();
     }
 
     /** Reserves memory for a stream's instances. Until they are complete, the previous ones count too. */

@@ -6,6 +6,7 @@ import dev.praetor.base.http.ResponseLimits;
 import dev.praetor.base.http.ResponseReader;
 import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
+import dev.praetor.model.error.ErrorCode;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -62,12 +63,17 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
         return new String(body, StandardCharsets.UTF_8);
     }
 
+    /** Returns the code of the error that the agent responded with. */
+    public ErrorCode errorCode() {
+        return status == 200 ? ErrorCode.OTHER : ErrorCode.parse(text().strip());
+    }
+
     /** Returns this response if its status is 200, and throws otherwise. */
     public AgentResponse requireSuccess() throws ClientException {
         if (status == 200) {
             return this;
         }
-        throw new ClientException("Unexpected response code: " + status + " (" + text().strip() + ")");
+        throw new ClientException(this);
     }
 
     /** Parses the body of a successful response with {@link JsonTree}. */

@@ -12,6 +12,7 @@ import dev.praetor.grpc.acl.AclProto.LoginToken;
 import dev.praetor.model.acl.ACLLoginParams;
 import dev.praetor.model.acl.ACLLoginRequest;
 import dev.praetor.model.acl.ACLToken;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.Caller;
@@ -20,8 +21,6 @@ import dev.praetor.protocol.RpcResponse;
 
 /** {@code Login}: exchanges an auth method credential for an ACL token. */
 public record Login(Router router) implements Method {
-
-    private static final String UNKNOWN_METHOD = "ACL not found: auth method ";
 
     @Override
     public void call(Request request, Responder responder) {
@@ -52,7 +51,7 @@ public record Login(Router router) implements Method {
     private static Status toStatus(Throwable cause) {
         Status status = AclStatuses.of(cause);
         String text = status.message();
-        if (text.startsWith(UNKNOWN_METHOD)) {
+        if (ErrorCode.of(cause) == ErrorCode.AUTH_METHOD_NOT_FOUND) {
             return new Status(Code.INVALID_ARGUMENT, text.substring("ACL not found: ".length()));
         }
         return status.code() == Code.UNKNOWN ? new Status(Code.UNAUTHENTICATED, text) : status;

@@ -7,6 +7,7 @@ import dev.praetor.grpc.Responder;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.model.acl.ACLLogoutRequest;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.Caller;
@@ -30,9 +31,10 @@ public record Logout(Router router) implements Method {
 
     private static void finish(Outcome<RpcResponse<Boolean>> outcome, Responder responder) {
         Status error = outcome instanceof Outcome.Failure<RpcResponse<Boolean>>(Throwable cause)
+                        && ErrorCode.of(cause) != ErrorCode.TOKEN_NOT_FOUND
                 ? AclStatuses.of(cause)
                 : null;
-        if (error == null || error.message().equals("ACL not found")) {
+        if (error == null) {
             responder.respond(AclProto.LOGOUT_RESPONSE.frame(new AclProto.LogoutResponse()));
         } else {
             responder.end(error);

@@ -13,6 +13,7 @@ import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.proto.MessageType;
 import dev.praetor.grpc.proto.MessageWriter;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.peering.IndexedPeerings;
 import dev.praetor.model.peering.IndexedResolvedExports;
 import dev.praetor.model.peering.IndexedTrustBundles;
@@ -28,7 +29,6 @@ import dev.praetor.protocol.Method;
 import dev.praetor.protocol.PeeringMethods;
 import dev.praetor.protocol.RateClass;
 import dev.praetor.protocol.Router;
-import dev.praetor.protocol.UnsupportedMethods;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -163,14 +163,12 @@ public final class PeeringService {
      */
     private static Status status(Throwable cause) {
         Status status = RpcStatuses.of(cause);
-        String message = status.message();
-        if (message.contains(PeeringErrors.DISABLED) || UnsupportedMethods.isCause(cause)) {
-            return new Status(Code.FAILED_PRECONDITION, PeeringErrors.DISABLED);
-        }
-        return message.contains(PeeringErrors.BAD_ESTABLISHMENT_SECRET)
-                        || message.startsWith(PeeringErrors.NEW_TOKEN_NEEDED)
-                ? new Status(Code.PERMISSION_DENIED, message)
-                : status;
+        return switch (ErrorCode.of(cause)) {
+            case PEERING_DISABLED, UNKNOWN_METHOD, FEATURE_UNAVAILABLE ->
+                new Status(Code.FAILED_PRECONDITION, PeeringErrors.DISABLED);
+            case PEERING_SECRET_INVALID, PEERING_TOKEN_REJECTED -> new Status(Code.PERMISSION_DENIED, status.message());
+            default -> status;
+        };
     }
 
     private static QueryOptions options(Request request) throws GoParseException {

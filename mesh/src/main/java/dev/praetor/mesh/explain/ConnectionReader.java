@@ -323,8 +323,6 @@ public final class ConnectionReader {
     }
 
     private static <T> Reply<Lookup<T>> attempt(Reply<T> read) {
-        return read.<Lookup<T>>map(Lookup::of)
-                .otherwise(cause ->
-                        Reply.of(Lookup.missing(Objects.requireNonNullElse(cause.getMessage(), cause.toString()))));
+        return read.<Lookup<T>>map(Lookup::of).otherwise(cause -> Reply.of(Lookup.failed(cause)));
     }
 }

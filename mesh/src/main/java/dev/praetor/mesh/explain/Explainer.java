@@ -11,10 +11,10 @@ import dev.praetor.model.catalog.Upstream;
 import dev.praetor.model.chain.CompiledDiscoveryChain;
 import dev.praetor.model.chain.DiscoveryTarget;
 import dev.praetor.model.connect.CARoot;
-import dev.praetor.model.connect.CaErrors;
 import dev.praetor.model.connect.ConnectionExplanation;
 import dev.praetor.model.connect.ConnectionStep;
 import dev.praetor.model.connect.IndexedCARoots;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.Intentions;
 import java.time.Duration;
@@ -153,7 +153,7 @@ final class Explainer {
     private static ConnectionStep certificates(Lookup<IndexedCARoots> lookup, Instant now) {
         IndexedCARoots roots = lookup.value();
         if (roots == null) {
-            return lookup.error().contains(CaErrors.DISABLED)
+            return lookup.code() == ErrorCode.MESH_DISABLED
                     ? new ConnectionStep(
                             CERTIFICATES,
                             BROKEN,

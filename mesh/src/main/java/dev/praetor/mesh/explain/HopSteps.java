@@ -10,8 +10,8 @@ import dev.praetor.envoy.input.Instance;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.chain.DiscoveryTarget;
 import dev.praetor.model.connect.ConnectionStep;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.peering.Peering;
-import dev.praetor.model.peering.PeeringErrors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -89,7 +89,7 @@ final class HopSteps {
     private static ConnectionStep peering(String peer, Lookup<Optional<Peering>> lookup) {
         Optional<Peering> found = lookup.value();
         if (found == null) {
-            return lookup.error().contains(PeeringErrors.DISABLED)
+            return lookup.code() == ErrorCode.PEERING_DISABLED
                     ? new ConnectionStep(
                             PEERING,
                             BROKEN,

@@ -1,5 +1,7 @@
 package dev.praetor.mesh.explain;
 
+import dev.praetor.model.error.ErrorCode;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,13 +10,18 @@ import org.jspecify.annotations.Nullable;
  * @param value null if the read failed or was skipped
  * @param error why there is no value
  */
-record Lookup<T>(@Nullable T value, String error) {
+record Lookup<T>(@Nullable T value, String error, ErrorCode code) {
 
     static <T> Lookup<T> of(T value) {
-        return new Lookup<>(value, "");
+        return new Lookup<>(value, "", ErrorCode.OTHER);
     }
 
     static <T> Lookup<T> missing(String error) {
-        return new Lookup<>(null, error);
+        return new Lookup<>(null, error, ErrorCode.OTHER);
+    }
+
+    static <T> Lookup<T> failed(Throwable cause) {
+        return new Lookup<>(
+                null, Objects.requireNonNullElse(cause.getMessage(), cause.toString()), ErrorCode.of(cause));
     }
 }

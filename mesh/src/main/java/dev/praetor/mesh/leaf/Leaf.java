@@ -4,10 +4,10 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.connect.CARoot;
-import dev.praetor.model.connect.CaErrors;
 import dev.praetor.model.connect.IndexedCARoots;
 import dev.praetor.model.connect.IssuedCert;
 import dev.praetor.model.connect.IssuedCertBuilder;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.protocol.RpcException;
 import java.time.Duration;
@@ -248,7 +248,7 @@ final class Leaf {
         failures++;
         String message = String.valueOf(cause.getMessage());
         // Without a certificate the workload is down, which justifies the shorter delays.
-        Duration delay = message.contains(CaErrors.RATE_LIMITED) && valid() != null
+        Duration delay = ErrorCode.of(cause) == ErrorCode.RATE_LIMITED && valid() != null
                 ? RenewalSchedule.afterRateLimit(failures, context.random())
                 : RenewalSchedule.afterError(failures, context.random());
         due = now().plus(delay);

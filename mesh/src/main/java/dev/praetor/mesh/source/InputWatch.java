@@ -10,8 +10,7 @@ import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.Status;
 import dev.praetor.mesh.graph.Result;
 import dev.praetor.mesh.graph.Watch;
-import dev.praetor.model.feature.FeatureErrors;
-import dev.praetor.model.peering.PeeringErrors;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.protocol.UnsupportedMethods;
@@ -153,13 +152,14 @@ final class InputWatch<R, T> implements Watch {
     private void failed(Throwable cause, String token) {
         String error = String.valueOf(cause.getMessage());
         T fallback = query.fallback();
-        if (fallback != null && (UnsupportedMethods.isCause(cause) || error.contains(PeeringErrors.DISABLED))) {
+        if (fallback != null
+                && (UnsupportedMethods.isCause(cause) || ErrorCode.of(cause) == ErrorCode.PEERING_DISABLED)) {
             if (!(latest instanceof Result.Available<T>)) {
                 latest = Result.of(fallback);
                 sink.accept(latest);
             }
             failures++;
-            if (UnsupportedMethods.isCause(cause) && !FeatureErrors.isUnavailable(error)) {
+            if (ErrorCode.of(cause) == ErrorCode.UNKNOWN_METHOD) {
                 sendAfter(UNKNOWN_METHOD_INTERVAL);
             } else {
                 retry();

@@ -1,6 +1,6 @@
 package dev.praetor.model.connect;
 
-/** CA errors that callers recognize by their text, because RPC errors are strings. */
+/** CA errors that have an error code. */
 public final class CaErrors {
 
     public static final String DISABLED = "Connect must be enabled in order to use this endpoint";

@@ -3,7 +3,7 @@ package dev.praetor.model.feature;
 /** The error for a feature that not every server supports. RPC errors are strings, so agents recognize its text. */
 public final class FeatureErrors {
 
-    private static final String UNAVAILABLE = "feature is not available on every server: ";
+    public static final String UNAVAILABLE = "feature is not available on every server: ";
 
     private FeatureErrors() {}
 

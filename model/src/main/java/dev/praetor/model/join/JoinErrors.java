@@ -2,7 +2,7 @@ package dev.praetor.model.join;
 
 import dev.praetor.base.go.GoQuote;
 
-/** The errors of join requests. RPC errors are plain strings, so the prefix selects the HTTP status. */
+/** The errors of join requests. The prefix determines the error code. */
 public final class JoinErrors {
 
     /** The prefix of errors with status 400. */

@@ -9,5 +9,13 @@ public final class PeeringErrors {
     public static final String NEW_TOKEN_NEEDED = "a new peering token must be generated: ";
     public static final String UNREACHABLE = "failed to exchange peering secret through address ";
 
+    /** Follows the address. */
+    public static final String INVALID_ADDRESS = " is not a valid peering server address";
+
+    /** Follows the name. */
+    public static final String INVALID_NAME =
+            " is not a valid peer name: a valid peering name must consist of lower case"
+                    + " alphanumeric characters or '-', and must start and end with an alphanumeric character";
+
     private PeeringErrors() {}
 }

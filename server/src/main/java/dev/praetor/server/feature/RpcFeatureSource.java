@@ -1,11 +1,11 @@
 package dev.praetor.server.feature;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.feature.SupportedFeatures;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.protocol.FeatureMethods;
 import dev.praetor.rpc.CallClient;
-import dev.praetor.rpc.RemoteException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.route.PeerClient;
 import java.time.Duration;
@@ -38,7 +38,8 @@ public final class RpcFeatureSource implements FeatureSource {
         }
         return client.call(address, FeatureMethods.SUPPORTED, DCSpecificRequestCodec.ZERO, TIMEOUT)
                 .map(response -> names(id, response))
-                .otherwise(cause -> isUnknownMethod(cause) ? Reply.of(Set.of()) : Reply.failed(cause));
+                .otherwise(cause ->
+                        ErrorCode.of(cause) == ErrorCode.UNKNOWN_METHOD ? Reply.of(Set.of()) : Reply.failed(cause));
     }
 
     private static Set<String> names(String id, SupportedFeatures response) {
@@ -47,10 +48,5 @@ public final class RpcFeatureSource implements FeatureSource {
         }
         List<String> names = response.names();
         return names == null ? Set.of() : Set.copyOf(names);
-    }
-
-    private static boolean isUnknownMethod(Throwable cause) {
-        return cause instanceof RemoteException
-                && String.valueOf(cause.getMessage()).startsWith("rpc: can't find ");
     }
 }

@@ -9,6 +9,7 @@ import dev.praetor.consensus.QuorumRecovery;
 import dev.praetor.consensus.RaftStats;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.model.doctor.DiskUsage;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.recovery.ServerStatus;
 import dev.praetor.model.request.DCSpecificRequestCodec;
@@ -156,7 +157,7 @@ final class StatusClient {
                 }
             } else if (response.outcome() instanceof Outcome.Failure<ServerStatus>(RemoteException remote)) {
                 String error = String.valueOf(remote.getMessage());
-                if (error.startsWith("rpc: can't find ")) {
+                if (remote.code() == ErrorCode.UNKNOWN_METHOD) {
                     outdated.add(response.id());
                 } else {
                     errors.put(response.id(), error);

@@ -4,6 +4,8 @@ import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.error.ErrorMessages;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
@@ -36,7 +38,7 @@ public final class ServerClient {
         default void failed(ServerAddress server, String method, String reason) {}
     }
 
-    private static final String CALL_ERROR_PREFIX = "rpc error making call: ";
+    private static final String CALL_ERROR_PREFIX = ErrorMessages.FORWARDED;
     private static final String CONNECT_ERROR_PREFIX = "rpc error getting client: ";
 
     private final CallClient client;
@@ -101,7 +103,7 @@ public final class ServerClient {
 
     private static RuntimeException failure(Method<?, ?> method, Throwable cause, boolean idempotent) {
         return switch (cause) {
-            case RemoteException rejected -> remoteError(method, String.valueOf(rejected.getMessage()));
+            case RemoteException rejected -> remoteError(method, rejected);
             case CallFailedException failed
             when !failed.sent() -> new TryAgainException(CONNECT_ERROR_PREFIX + failed.getMessage());
             case CallFailedException failed
@@ -111,10 +113,11 @@ public final class ServerClient {
     }
 
     /** A "no leader" error is retryable, because the server did nothing. */
-    private static RuntimeException remoteError(Method<?, ?> method, String message) {
-        if (message.contains(LeaderHold.NO_LEADER)) {
+    private static RuntimeException remoteError(Method<?, ?> method, RemoteException error) {
+        if (error.code() == ErrorCode.NO_LEADER) {
             return new TryAgainException(LeaderHold.NO_LEADER);
         }
+        String message = String.valueOf(error.getMessage());
         // Consul sends this request over gRPC, which adds no error prefix.
         return new RpcException(method.equals(OperatorMethods.TRANSFER_LEADER) ? message : CALL_ERROR_PREFIX + message);
     }

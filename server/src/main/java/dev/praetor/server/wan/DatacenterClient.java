@@ -1,6 +1,8 @@
 package dev.praetor.server.wan;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.error.ErrorMessages;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcException;
@@ -9,7 +11,6 @@ import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.route.CallTimes;
 import dev.praetor.server.route.DatacenterCalls;
-import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.PeerClient;
 import java.time.Duration;
 import java.util.List;
@@ -65,11 +66,10 @@ public final class DatacenterClient implements DatacenterCalls {
                 datacenters.failed(server);
                 return Reply.failed(new RpcException(failed.prefixedMessage()));
             }
-            String reason = String.valueOf(cause.getMessage());
-            if (reason.contains(LeaderHold.NO_LEADER)) {
+            if (ErrorCode.of(cause) == ErrorCode.NO_LEADER) {
                 datacenters.failed(server);
             }
-            return Reply.failed(new RpcException("rpc error making call: " + reason));
+            return Reply.failed(new RpcException(ErrorMessages.FORWARDED + cause.getMessage()));
         });
     }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Member;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.feature.Feature;
-import dev.praetor.model.feature.FeatureErrors;
 import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.kv.KVSRequestCodec;
 import dev.praetor.model.operator.AutopilotServerHealth;
@@ -137,7 +137,7 @@ class MixedClusterTest {
         for (Method<KVSRequest, Boolean> method : List.of(READ, PUT, UNDECLARED_PUT)) {
             assertThat(leader.start(method, REQUEST).error())
                     .endsWith("\"widgets\" requires an upgrade of server-1, server-2")
-                    .matches(FeatureErrors::isUnavailable);
+                    .matches(error -> ErrorCode.parse(error) == ErrorCode.FEATURE_UNAVAILABLE);
         }
         assertUnused(leader);
     }

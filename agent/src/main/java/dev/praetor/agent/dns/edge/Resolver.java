@@ -23,11 +23,10 @@ import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.model.catalog.ServiceNode;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.query.PreparedQueryExecuteResponse;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.endpoint.query.QueryResolver;
-import dev.praetor.server.route.DatacenterCalls;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -138,12 +137,11 @@ final class Resolver {
      * error.
      */
     private static <T> Reply<T> orNxdomain(Reply<T> response, Supplier<Reply<T>> absent) {
-        return response.otherwise(
-                cause -> isNotFound(String.valueOf(cause.getMessage())) ? absent.get() : Reply.failed(cause));
+        return response.otherwise(cause -> isNotFound(ErrorCode.of(cause)) ? absent.get() : Reply.failed(cause));
     }
 
-    private static boolean isNotFound(String message) {
-        return message.contains(DatacenterCalls.NO_PATH) || message.equals(QueryResolver.NOT_FOUND);
+    private static boolean isNotFound(ErrorCode code) {
+        return code == ErrorCode.NO_PATH_TO_DATACENTER || code == ErrorCode.QUERY_NOT_FOUND;
     }
 
     private Reply<Resolved> service(DnsQuestion question, DnsName domain, Lookup.Service lookup) {

@@ -53,7 +53,7 @@ final class AgentConnection implements AutoCloseable {
 
     /** Logs in again, or rereads the token file, if a request failed because the token has expired or was deleted. */
     void renewTokenAfter(ClientException failure) {
-        if (String.valueOf(failure.getMessage()).contains("ACL not found")) {
+        if (failure.code().isAclNotFound()) {
             try {
                 client = connect();
             } catch (ClientException again) {

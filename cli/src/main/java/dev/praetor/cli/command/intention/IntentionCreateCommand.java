@@ -8,6 +8,7 @@ import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionCodec;
 import dev.praetor.model.wire.JsonWriter;
@@ -17,9 +18,6 @@ import java.util.Map;
 
 /** {@code intention create}: allows or denies connections between two services. */
 public final class IntentionCreateCommand implements Command {
-
-    /** Part of the server's error for a destination whose intentions were written by name or as a config entry. */
-    private static final String LEGACY_API_ERROR = "cannot use legacy intention API";
 
     private final FlagSet flags = new FlagSet();
     private final Setting<Boolean> allow = flags.bool("allow", "Allows the connection. This is the default.");
@@ -67,7 +65,7 @@ public final class IntentionCreateCommand implements Command {
         try {
             AgentResponse response =
                     client.send("POST", requests.target(IntentionSelector.BASE_PATH, terminal), body(intention));
-            if (response.status() != 200 && response.text().contains(LEGACY_API_ERROR)) {
+            if (response.errorCode() == ErrorCode.LEGACY_INTENTION_API) {
                 createByName(client, intention, terminal);
             } else {
                 response.requireSuccess();

@@ -52,7 +52,6 @@ final class LossMonitor {
 
     /** Whether the error may be transient: a connection failure or a 5xx response. */
     private static boolean isRetryable(ClientException failure) {
-        String message = String.valueOf(failure.getMessage());
-        return !message.startsWith("Unexpected response code: ") || message.startsWith("Unexpected response code: 5");
+        return failure.status() == 0 || failure.status() >= 500;
     }
 }

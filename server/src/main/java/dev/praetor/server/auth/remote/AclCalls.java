@@ -9,6 +9,7 @@ import dev.praetor.model.acl.ACLRoleBatchGetRequest;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenGetRequest;
 import dev.praetor.model.acl.ACLTokenResponse;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.protocol.AclMethods;
@@ -33,10 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record AclCalls(Router router, String datacenter, String targetDatacenter, Executor executor) {
 
-    /** The substring that identifies a permission error. */
-    public static final String DENIED = "Permission denied";
-
-    private static final String NOT_FOUND = "ACL not found";
+    private static final String DENIED = "Permission denied";
 
     Reply<ACLToken> token(String secret) {
         ACLTokenGetRequest request =
@@ -51,6 +49,7 @@ public record AclCalls(Router router, String datacenter, String targetDatacenter
         }
         if (token.local() && !response.sourceDatacenter().equals(datacenter)) {
             throw new AclUnavailableException(
+                    ErrorCode.PERMISSION_DENIED,
                     DENIED + ": This is a local token in datacenter \"" + response.sourceDatacenter() + "\"");
         }
         return token;
@@ -79,15 +78,16 @@ public record AclCalls(Router router, String datacenter, String targetDatacenter
         PendingReply<RpcResponse<R>> onExecutor = new PendingReply<>();
         router.call(method, request, Caller.SELF)
                 .whenDone(outcome -> executor.execute(() -> onExecutor.complete(outcome)));
-        return onExecutor
-                .map(RpcResponse::value)
-                .otherwise(cause -> Reply.failed(toException(String.valueOf(cause.getMessage()), secret)));
+        return onExecutor.map(RpcResponse::value).otherwise(cause -> Reply.failed(toException(cause, secret)));
     }
 
-    private static RuntimeException toException(String error, String secret) {
-        if (error.contains(NOT_FOUND)) {
+    private static RuntimeException toException(Throwable cause, String secret) {
+        ErrorCode code = ErrorCode.of(cause);
+        if (code.isAclNotFound()) {
             return TokenResolver.unknown(secret);
         }
-        return error.contains(DENIED) ? new RpcException(DENIED) : new AclUnavailableException(error);
+        return code == ErrorCode.PERMISSION_DENIED
+                ? new RpcException(DENIED)
+                : new AclUnavailableException(code, String.valueOf(cause.getMessage()));
     }
 }

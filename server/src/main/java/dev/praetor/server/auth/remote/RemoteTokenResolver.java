@@ -9,6 +9,7 @@ import dev.praetor.model.acl.ACLRole;
 import dev.praetor.model.acl.ACLRoleCodec;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenCodec;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.auth.AclLookup;
@@ -44,8 +45,6 @@ public final class RemoteTokenResolver {
     private static final String UNREACHABLE = "primary-dc-down";
 
     /** The error returned by servers with ACLs disabled. */
-    private static final String DISABLED = "ACL support disabled";
-
     private static final Duration DISABLED_TTL = Duration.ofSeconds(30);
 
     /** The maximum number of attempts when a token's links change during resolution. */
@@ -137,8 +136,7 @@ public final class RemoteTokenResolver {
 
     private Reply<Permissions> resolve(String secret, int attempts) {
         return token(secret).then(this::permissions).otherwise(cause -> switch (cause) {
-            case AclUnavailableException unavailable ->
-                Reply.of(applyDownPolicy(String.valueOf(unavailable.getMessage())));
+            case AclUnavailableException unavailable -> Reply.of(applyDownPolicy(cause));
             case RpcException rejection -> {
                 tokens.remove(secret);
                 yield isOutdated(rejection) && attempts > 1 ? resolve(secret, attempts - 1) : Reply.failed(rejection);
@@ -149,14 +147,14 @@ public final class RemoteTokenResolver {
 
     /** Whether a server denied access to a policy or role that the token linked to a moment ago. */
     private static boolean isOutdated(RpcException rejection) {
-        return AclCalls.DENIED.equals(rejection.getMessage());
+        return rejection.code() == ErrorCode.PERMISSION_DENIED;
     }
 
-    private Permissions applyDownPolicy(String error) {
+    private Permissions applyDownPolicy(Throwable cause) {
         log.atError()
-                .addKeyValue("error", "Error communicating with the ACL Datacenter: " + error)
+                .addKeyValue("error", "Error communicating with the ACL Datacenter: " + cause.getMessage())
                 .log("Error resolving token");
-        if (error.contains(DISABLED)) {
+        if (ErrorCode.of(cause) == ErrorCode.ACL_DISABLED) {
             disabledNanos = clock.nanoTime();
         }
         return downPermissions;

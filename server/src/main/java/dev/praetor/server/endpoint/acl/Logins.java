@@ -15,6 +15,7 @@ import dev.praetor.model.acl.ACLTemplatedPolicy;
 import dev.praetor.model.acl.ACLTemplatedPolicyVariables;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBuilder;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.RpcException;
@@ -26,7 +27,6 @@ import dev.praetor.server.auth.method.Identity;
 import dev.praetor.server.auth.method.TokenNameFormat;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.acl.AclTables;
-import dev.praetor.state.acl.ApplyTokens;
 import dev.praetor.state.acl.ListAclRows;
 import dev.praetor.state.table.Index;
 import dev.praetor.state.table.Names;
@@ -162,9 +162,7 @@ final class Logins {
     /** A login that grants nothing gets a plain permission error. */
     private static <T> Reply<T> toPermissionError(Throwable cause) {
         return Reply.failed(
-                String.valueOf(cause.getMessage()).contains(ApplyTokens.NO_PRIVILEGES)
-                        ? new RpcException(DENIED)
-                        : cause);
+                ErrorCode.of(cause) == ErrorCode.TOKEN_WITHOUT_PRIVILEGES ? new RpcException(DENIED) : cause);
     }
 
     /** Deletes the request's token, which must have been created by a login. */

@@ -10,7 +10,7 @@ import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
-import dev.praetor.model.feature.FeatureErrors;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.history.HistoryRecord;
@@ -237,9 +237,9 @@ class HistoryMethodsTest {
         assertThat(rollBack(secret, "app/b", deleted, "").error()).contains("Permission denied");
 
         String erase = "'Names': {'Name': 'app/b-hidden'}";
-        assertThat(FeatureErrors.isUnavailable(
+        assertThat(ErrorCode.parse(
                         start(leader, HistoryMethods.ERASE, ROOT, erase).error()))
-                .isTrue();
+                .isEqualTo(ErrorCode.FEATURE_UNAVAILABLE);
         cluster.start(2);
         leader.advance(Duration.ofSeconds(3));
         asRoot(HistoryMethods.ERASE, erase);

@@ -12,6 +12,7 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Responses;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.Codec;
@@ -107,7 +108,7 @@ record AclApi(Api api, CommonParameters common, AclGuard guard) {
     <Q, T> Reply<Response> delete(Method<Q, T> method, Q args, Request request, String kind) {
         return call(method, args, request)
                 .otherwise(cause -> Reply.failed(
-                        String.valueOf(cause.getMessage()).endsWith("does not exist: ACL not found")
+                        ErrorCode.of(cause) == ErrorCode.ACL_OBJECT_NOT_FOUND
                                 ? new HttpError(404, "Cannot find " + kind + " to delete")
                                 : cause))
                 .map(_ -> Responses.TRUE);

@@ -24,6 +24,7 @@ import dev.praetor.model.acl.ACLTokenCodec;
 import dev.praetor.model.acl.RemoteACLAuthorizationRequest;
 import dev.praetor.model.acl.rule.ACLAuthorizationRequest;
 import dev.praetor.model.acl.rule.ACLAuthorizationRequestCodec;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QuerySourceCodec;
@@ -81,7 +82,7 @@ public final class AclRoutes {
     /** Reports a repeated bootstrap as 403 instead of a server error. */
     private static <T> Reply<T> denied(Throwable cause) {
         return Reply.failed(
-                String.valueOf(cause.getMessage()).contains("ACL bootstrap no longer allowed")
+                ErrorCode.of(cause) == ErrorCode.ALREADY_BOOTSTRAPPED
                         ? new HttpError(403, "Permission denied: " + cause.getMessage())
                         : cause);
     }

@@ -14,6 +14,8 @@ import dev.praetor.model.acl.ACLOIDCCallbackRequest;
 import dev.praetor.model.acl.ACLTokenCodec;
 import dev.praetor.model.acl.OidcMethodName;
 import dev.praetor.model.acl.OidcMethodNameCodec;
+import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.error.ErrorMessages;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.model.request.WriteRequest;
@@ -59,9 +61,10 @@ record OidcEndpoints(AclApi acl) {
     }
 
     private static Reply<Response> toBadRequest(Throwable cause) {
-        String message = String.valueOf(cause.getMessage());
-        int start = message.indexOf(OidcMethods.INVALID_REQUEST);
-        return Reply.failed(start < 0 ? cause : new HttpError(400, message.substring(start)));
+        return Reply.failed(
+                ErrorCode.of(cause) == ErrorCode.INVALID_REQUEST
+                        ? new HttpError(400, ErrorMessages.original(cause))
+                        : cause);
     }
 
     private Reply<Response> callback(Request request) {

@@ -12,9 +12,9 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.connect.CAConfiguration;
 import dev.praetor.model.connect.CAConfigurationCodec;
 import dev.praetor.model.connect.CARequest;
-import dev.praetor.model.connect.CaErrors;
 import dev.praetor.model.connect.IndexedCARoots;
 import dev.praetor.model.connect.IndexedCARootsCodec;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.model.request.WriteRequest;
@@ -92,7 +92,7 @@ public final class CaEndpoints {
                 .call(ConnectCaMethods.CONFIGURATION_SET, call, common.caller(request))
                 .map(_ -> Response.empty())
                 .otherwise(cause -> Reply.failed(
-                        String.valueOf(cause.getMessage()).endsWith(CaErrors.STATE_READ_ONLY)
+                        ErrorCode.of(cause) == ErrorCode.CA_STATE_READ_ONLY
                                 ? new HttpError(
                                         400,
                                         "Provider State is read-only. It must be omitted or identical to the current"

@@ -6,6 +6,7 @@ import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.intention.IndexedIntentions;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionCodec;
@@ -14,7 +15,6 @@ import dev.praetor.model.intention.IntentionRequest;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.IntentionMethods;
-import dev.praetor.protocol.RpcException;
 import java.util.List;
 
 /** Helpers shared by the intention endpoints. */
@@ -50,15 +50,12 @@ final class IntentionCalls {
                 : Response.json(JsonWriter.encode(intentions.getFirst(), IntentionCodec.INSTANCE));
     }
 
-    /** Derives the status from the message, which is all that an RPC error carries. */
     private static Throwable withStatus(Throwable failure) {
         String message = String.valueOf(failure.getMessage());
-        if (!(failure instanceof RpcException)) {
-            return failure;
-        }
-        if (message.contains("Intention not found")) {
-            return new HttpError(404, message);
-        }
-        return message.contains("UUID") ? new HttpError(400, message) : failure;
+        return switch (ErrorCode.of(failure)) {
+            case INTENTION_NOT_FOUND -> new HttpError(404, message);
+            case INVALID_INTENTION_ID -> new HttpError(400, message);
+            default -> failure;
+        };
     }
 }

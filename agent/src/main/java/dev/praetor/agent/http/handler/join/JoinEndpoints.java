@@ -13,6 +13,8 @@ import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.error.ErrorMessages;
 import dev.praetor.model.join.JoinErrors;
 import dev.praetor.model.join.JoinRequest;
 import dev.praetor.model.join.JoinRequestCodec;
@@ -26,7 +28,6 @@ import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.JoinMethods;
 import dev.praetor.protocol.Method;
-import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
 import java.util.List;
@@ -129,18 +130,11 @@ public final class JoinEndpoints {
     }
 
     private static Throwable withStatus(Throwable cause) {
-        if (!(cause instanceof RpcException)) {
-            return cause;
-        }
-        String message = String.valueOf(cause.getMessage());
-        if (message.contains(JoinErrors.INVALID)) {
-            return new HttpError(400, message.substring(message.indexOf(JoinErrors.INVALID)));
-        }
-        if (message.contains(JoinErrors.CONFLICT)) {
-            return new HttpError(409, message.substring(message.indexOf(JoinErrors.CONFLICT)));
-        }
-        return message.contains("rpc: can't find ")
-                ? new HttpError(501, "The servers of this datacenter do not support join tokens")
-                : cause;
+        return switch (ErrorCode.of(cause)) {
+            case INVALID_REQUEST -> new HttpError(400, ErrorMessages.original(cause));
+            case CONFLICT -> new HttpError(409, ErrorMessages.original(cause));
+            case UNKNOWN_METHOD -> new HttpError(501, "The servers of this datacenter do not support join tokens");
+            default -> cause;
+        };
     }
 }

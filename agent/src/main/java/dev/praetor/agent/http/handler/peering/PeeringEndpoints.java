@@ -11,8 +11,9 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.error.ErrorMessages;
 import dev.praetor.model.peering.PeeringCodec;
-import dev.praetor.model.peering.PeeringErrors;
 import dev.praetor.model.peering.PeeringQuery;
 import dev.praetor.model.peering.PeeringRequest;
 import dev.praetor.model.peering.ResolvedExportCodec;
@@ -100,11 +101,11 @@ public final class PeeringEndpoints {
     }
 
     private static Throwable withStatus(Throwable cause) {
-        String message = String.valueOf(cause.getMessage());
-        if (message.contains(PeeringErrors.NEW_TOKEN_NEEDED)) {
-            return new HttpError(403, message.substring(message.indexOf(PeeringErrors.NEW_TOKEN_NEEDED)));
-        }
-        return message.contains(PeeringErrors.UNREACHABLE) ? new HttpError(503, message) : cause;
+        return switch (ErrorCode.of(cause)) {
+            case PEERING_TOKEN_REJECTED -> new HttpError(403, ErrorMessages.original(cause));
+            case PEER_UNREACHABLE -> new HttpError(503, String.valueOf(cause.getMessage()));
+            default -> cause;
+        };
     }
 
     private Reply<Response> delete(Request request) {

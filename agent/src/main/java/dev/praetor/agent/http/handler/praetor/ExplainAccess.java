@@ -11,6 +11,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.ACLAuthorizationRequest;
 import dev.praetor.model.acl.rule.ACLAuthorizationRequestCodec;
 import dev.praetor.model.acl.rule.AccessCheck;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.explain.ExplainAccessRequest;
 import dev.praetor.model.explain.ExplainLimits;
 import dev.praetor.model.explain.ExplainedAccess;
@@ -26,7 +27,7 @@ import java.util.List;
  */
 record ExplainAccess(PraetorCalls calls) implements Handler {
 
-    private static final String UNKNOWN_TOKEN = "does not exist: ACL not found";
+    private static final String UNKNOWN_TOKEN = "Requested token does not exist: ACL not found";
 
     @Override
     public Reply<Response> handle(Request request) {
@@ -41,8 +42,8 @@ record ExplainAccess(PraetorCalls calls) implements Handler {
         return calls.call(PraetorMethods.EXPLAIN_ACCESS, call, request)
                 .map(responses -> single ? toResponse(responses.getFirst()) : toResponse(responses))
                 .otherwise(cause -> Reply.failed(
-                        String.valueOf(cause.getMessage()).endsWith(UNKNOWN_TOKEN)
-                                ? new HttpError(404, "Requested token " + UNKNOWN_TOKEN)
+                        ErrorCode.of(cause) == ErrorCode.ACL_OBJECT_NOT_FOUND
+                                ? new HttpError(404, UNKNOWN_TOKEN)
                                 : cause));
     }
 

@@ -6,8 +6,9 @@ import dev.praetor.agent.http.JsonBody;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.error.ErrorMessages;
 import dev.praetor.model.recovery.RecoveryConfirmationCodec;
-import dev.praetor.model.recovery.RecoveryPlan;
 import dev.praetor.model.recovery.RecoveryPlanCodec;
 import dev.praetor.model.recovery.RecoveryRequest;
 import dev.praetor.model.recovery.RecoveryResultCodec;
@@ -46,8 +47,6 @@ record Recover(PraetorCalls calls) implements Handler {
     }
 
     private static Throwable withStatus(Throwable cause) {
-        String message = String.valueOf(cause.getMessage());
-        int start = message.indexOf(RecoveryPlan.CONFLICT);
-        return start < 0 ? cause : new HttpError(409, message.substring(start));
+        return ErrorCode.of(cause) == ErrorCode.CONFLICT ? new HttpError(409, ErrorMessages.original(cause)) : cause;
     }
 }

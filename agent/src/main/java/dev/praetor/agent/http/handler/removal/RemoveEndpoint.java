@@ -5,6 +5,7 @@ import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.JsonBody;
+import dev.praetor.agent.http.PraetorRouter;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
@@ -16,7 +17,6 @@ import dev.praetor.model.removal.RemoveRequestCodec;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.CatalogMethods;
-import dev.praetor.protocol.RpcException;
 import java.util.List;
 
 /** {@code PUT /v1/praetor/remove}: permanently removes a service instance or a node. */
@@ -53,8 +53,8 @@ public final class RemoveEndpoint implements Handler {
         return api.router()
                 .call(CatalogMethods.REMOVE, call, common.caller(request))
                 .map(response -> response(response.value()))
-                .otherwise(
-                        cause -> Reply.failed(isUnknownCall(cause) ? new HttpError(501, UNKNOWN_TO_SERVERS) : cause));
+                .otherwise(cause -> Reply.failed(
+                        PraetorRouter.isUnknownMethod(cause) ? new HttpError(501, UNKNOWN_TO_SERVERS) : cause));
     }
 
     private static Response response(RemoveReply reply) {
@@ -62,10 +62,5 @@ public final class RemoveEndpoint implements Handler {
             throw new HttpError(reply.unknown() ? 404 : 409, reply.refusal());
         }
         return Response.json(JsonWriter.encode(reply, RemoveReplyCodec.INSTANCE));
-    }
-
-    private static boolean isUnknownCall(Throwable cause) {
-        return cause instanceof RpcException
-                && String.valueOf(cause.getMessage()).contains("rpc: can't find ");
     }
 }

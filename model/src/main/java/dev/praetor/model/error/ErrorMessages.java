@@ -1,0 +1,51 @@
+package dev.praetor.model.error;
+
+import dev.praetor.model.peering.PeeringErrors;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The prefixes that agents add to an error message as they pass it on. None of them contains user input. */
+public final class ErrorMessages {
+
+    /** Added once for each hop. */
+    public static final String FORWARDED = "rpc error making call: ";
+
+    private static final Pattern PREFIX = Pattern.compile(String.join(
+            "|",
+            FORWARDED,
+            "rpc error: code = \\w+ desc = ",
+            "\\d+ errors? occurred:\n\t\\* (?=" + PeeringErrors.UNREACHABLE + ")",
+            "(?:raft )?apply failed: ",
+            "Failed to apply [a-z ]{1,40} request: ",
+            "ACL system must be bootstrapped before making any requests that require authorization: ",
+            "Error communicating with the ACL Datacenter: ",
+            "failed to fetch roots: ",
+            "failed to get CA roots from primary DC: ",
+            "the primary datacenter did not sign the intermediate certificate: "));
+
+    private ErrorMessages() {}
+
+    /** Returns a failure's message as the server that rejected the request wrote it. */
+    public static String original(Throwable failure) {
+        String message = String.valueOf(failure.getMessage());
+        int start = 0;
+        while (message.startsWith(FORWARDED, start)) {
+            start += FORWARDED.length();
+        }
+        return message.substring(start);
+    }
+
+    static String withoutPrefixes(String message) {
+        Matcher prefix = PREFIX.matcher(message);
+        int start = 0;
+        while (prefix.region(start, message.length()).lookingAt()) {
+            start = prefix.end();
+        }
+        return message.substring(start);
+    }
+
+    /** Recognizes the two messages of Consul that start with unquoted input, and so could imitate any other. */
+    static boolean startsWithInput(String message) {
+        return message.endsWith(PeeringErrors.INVALID_ADDRESS) || message.endsWith(PeeringErrors.INVALID_NAME);
+    }
+}
