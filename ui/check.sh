@@ -9,6 +9,7 @@ if ! command -v node >/dev/null || ! command -v npm >/dev/null; then
     exit 0
 fi
 npm ci --no-audit --no-fund
+echo "ui: randomized tests use PRAETOR_SEED=${PRAETOR_SEED-1}"
 npm run check
 rm -rf target/dist
 npm run build -- --outDir target/dist

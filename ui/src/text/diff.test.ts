@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type Change, diff, diffWords } from './diff';
+import { seededRandom } from './seededRandom';
 
 function apply(old: readonly string[], next: readonly string[], changes: readonly Change[]): string[] {
     const result: string[] = [];
@@ -30,11 +31,8 @@ function common(old: readonly string[], next: readonly string[]): number {
 
 describe('diff', () => {
     it('finds a minimal edit script', () => {
-        let state = 1;
-        const random = (limit: number) => {
-            state = (state * 48_271) % 2_147_483_647;
-            return state % limit;
-        };
+        const fraction = seededRandom();
+        const random = (limit: number) => Math.floor(fraction() * limit);
         for (let round = 0; round < 500; round++) {
             const lines = () => Array.from({ length: random(14) }, () => ' '.repeat(random(3)) + random(4));
             const old = lines();

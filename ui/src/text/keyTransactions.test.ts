@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { KeyPair } from '../api/records';
 import { bytesOf } from './bytes';
 import { type Change, compare, readsFor, stepsFor, transactionErrorText } from './keyTransactions';
+import { seededRandom } from './seededRandom';
 
 const MAX_BYTES = 524_288;
 
@@ -20,18 +21,9 @@ function costOf(changes: readonly Change[]): [number, number] {
     return [operations.length, bytesOf(JSON.stringify(operations)).length];
 }
 
-/** A seeded generator of numbers between 0 and 1. */
-function random(seed: number): () => number {
-    let state = seed;
-    return () => {
-        state = (state * 48_271) % 2_147_483_647;
-        return state / 2_147_483_647;
-    };
-}
-
 describe('key changes', () => {
     it('fill transactions up to both limits without exceeding them', () => {
-        const next = random(1);
+        const next = seededRandom();
         for (let round = 0; round < 4; round++) {
             // Large values hit the byte limit, and small values hit the operation limit.
             const largest = round % 2 === 0 ? 20 : 140_000;

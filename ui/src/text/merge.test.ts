@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { compareVersions, mergedText } from './merge';
+import { seededRandom } from './seededRandom';
 
 function parts(base: string, theirs: string, mine: string): string[] {
     return compareVersions([...base], [...theirs], [...mine]).map(
@@ -24,11 +25,8 @@ describe('a three-way merge', () => {
     });
 
     it('can reconstruct both versions and never loses a one-sided change', () => {
-        let state = 7;
-        const random = (limit: number) => {
-            state = (state * 48_271) % 2_147_483_647;
-            return state % limit;
-        };
+        const fraction = seededRandom();
+        const random = (limit: number) => Math.floor(fraction() * limit);
         for (let round = 0; round < 500; round++) {
             const lines = () => Array.from({ length: random(10) }, () => String(random(4)));
             const [base, theirs, mine] = [lines(), lines(), lines()];

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.praetor.build.Seed;
 import dev.praetor.cli.terminal.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -287,7 +288,7 @@ class CommandFuzzTest {
 
     @Test
     void neverThrowsOnRandomInput() throws IOException {
-        for (int seed = 0; seed < ROUNDS; seed++) {
+        for (long seed = Seed.VALUE; seed < Seed.VALUE + ROUNDS; seed++) {
             Random random = new Random(seed);
             responses = new Random(seed);
             List<String> arguments = new ArrayList<>();

@@ -3,6 +3,7 @@ package dev.praetor.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.build.Seed;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
@@ -51,7 +52,7 @@ class CommandCodecTest {
 
     @Test
     void corruptEntriesThrowOnlyExpectedExceptions() {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         List<Command> commands = Commands.oneOfEachType("");
         for (int round = 0; round < 20_000; round++) {

@@ -6,6 +6,7 @@ import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
+import dev.praetor.build.Seed;
 import dev.praetor.consensus.local.LocalCluster;
 import dev.praetor.consensus.local.LocalConsensus;
 import dev.praetor.model.kv.DirEntry;
@@ -34,7 +35,7 @@ class LocalSimulationTest {
 
     @Test
     void keepsSafetyPropertiesUnderRandomFaults() {
-        long first = Long.getLong("praetor.seed", 1);
+        long first = Seed.VALUE;
         for (long seed = first; seed < first + SEEDS; seed++) {
             new Run(seed).play();
         }
@@ -42,7 +43,7 @@ class LocalSimulationTest {
 
     @Test
     void repeatsARunExactly() {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         assertThat(new Run(seed).play()).as("seed %d", seed).isEqualTo(new Run(seed).play());
     }
 

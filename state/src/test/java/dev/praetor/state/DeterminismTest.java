@@ -2,6 +2,7 @@ package dev.praetor.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.SeedSource;
 import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
@@ -13,13 +14,12 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same commands produce the same state on every server and across restores (ARCHITECTURE.md section 3). */
 class DeterminismTest {
 
     @ParameterizedTest
-    @ValueSource(longs = {11, 12, 13, 14})
+    @SeedSource(count = 4)
     void sameLogGivesEqualStates(long seed) throws IOException {
         byte[] once = bytes(replay(seed, 1).snapshot());
         byte[] inBatches = bytes(replay(seed, 17).snapshot());
@@ -40,7 +40,7 @@ class DeterminismTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {21, 22, 23, 24})
+    @SeedSource(count = 4)
     void restoredServerMatchesOneThatNeverStopped(long seed) throws IOException {
         RandomCommands commands = new RandomCommands(seed);
         StateMachine original = new StateMachine();
@@ -68,7 +68,7 @@ class DeterminismTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {31, 32, 33, 34})
+    @SeedSource(count = 4)
     void rejectedCommandChangesNothingAndSnapshotsAreImmutable(long seed) throws IOException {
         RandomCommands commands = new RandomCommands(seed);
         StateMachine machine = new StateMachine();

@@ -3,6 +3,7 @@ package dev.praetor.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.build.Seed;
 import dev.praetor.model.catalog.ConnectProxyConfig;
 import dev.praetor.model.catalog.ConnectProxyConfigBuilder;
 import dev.praetor.model.catalog.Coord;
@@ -88,7 +89,7 @@ final class FailingCommandTest {
     void changesNothingWhateverTheBatchSize(int batch) throws IOException {
         Command failing = brokenCoordinates();
         StateMachine withoutFailures = new StateMachine();
-        RandomCommands commands = new RandomCommands(Long.getLong("praetor.seed", 1));
+        RandomCommands commands = new RandomCommands(Seed.VALUE);
         for (long index = 1; index <= 4_100; index++) {
             if (index % 2_000 == 0 || index == 4_001) {
                 assertThat(machine.apply(index, failing).result())

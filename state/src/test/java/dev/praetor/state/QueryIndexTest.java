@@ -2,6 +2,7 @@ package dev.praetor.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.SeedSource;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.interest.InterestIndex;
 import dev.praetor.state.interest.Query;
@@ -16,7 +17,6 @@ import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks the index and wake-up guarantees of ARCHITECTURE.md sections 3 and 4, for every query over random commands.
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class QueryIndexTest {
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @SeedSource(count = 8)
     void indexesAreMonotonicAndNoChangeGoesUnnoticed(long seed) {
         RandomCommands commands = new RandomCommands(seed);
         StateMachine machine = new StateMachine();

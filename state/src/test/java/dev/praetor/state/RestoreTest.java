@@ -2,6 +2,7 @@ package dev.praetor.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import dev.praetor.state.interest.Query;
 import dev.praetor.state.machine.StateMachine;
 import java.util.ArrayList;
@@ -13,8 +14,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RestoreTest {
 
     @ParameterizedTest
-    @CsvSource({"1, 300, 100", "2, 100, 300", "3, 200, 0"})
-    void noIndexGoesBackward(long seed, int before, int restored) {
+    @CsvSource({"300, 100", "100, 300", "200, 0"})
+    void noIndexGoesBackward(int before, int restored) {
+        long seed = Seed.VALUE + before;
         StateMachine source = new StateMachine();
         apply(new RandomCommands(seed + 100), source, 1, restored);
         StateMachine machine = new StateMachine();

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
+import dev.praetor.build.Seed;
 import dev.praetor.grpc.proto.BadMessageException;
 import dev.praetor.grpc.proto.MessageType;
 import dev.praetor.grpc.proto.ProtoJson;
@@ -33,7 +34,7 @@ final class AutoConfigFuzzTest {
          "ExtraCACertificates": ["x"], "Unknown": 1}
         """.getBytes(UTF_8);
 
-    private final Random random = new Random(1);
+    private final Random random = new Random(Seed.VALUE);
 
     private static AutoConfigResponse parse(byte[] json) {
         return ProtoJson.fromTree(RESPONSE, JsonTree.parse(json) instanceof Map<?, ?> object ? object : Map.of());

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.agent.local.CheckTypes;
 import dev.praetor.base.time.SleepingTimers;
+import dev.praetor.build.Seed;
 import dev.praetor.grpc.http2.BlockingClient;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -146,7 +147,7 @@ class Http2ProbersTest {
 
     @Test
     void corruptResponsesAreReturnedOrRejected() {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         SplittableRandom random = new SplittableRandom(seed);
         byte[] valid = concat(frame(SETTINGS, 0, 0, new byte[0]), health(1));
         List<Map.Entry<String, String>> headers = List.of(Map.entry(":method", "POST"), Map.entry(":path", "/"));

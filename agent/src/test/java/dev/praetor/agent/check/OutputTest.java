@@ -3,6 +3,7 @@ package dev.praetor.agent.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.agent.local.CheckTypes;
+import dev.praetor.build.Seed;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -47,7 +48,7 @@ class OutputTest {
 
     @Test
     void tailMatchesTheLastBytesWritten() {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         for (int round = 0; round < 500; round++) {
             int maximum = 1 + random.nextInt(20);

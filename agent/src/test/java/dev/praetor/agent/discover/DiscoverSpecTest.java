@@ -3,6 +3,7 @@ package dev.praetor.agent.discover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.build.Seed;
 import java.io.IOException;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,7 @@ class DiscoverSpecTest {
 
     @Test
     void readsAnyQuotedValueAndNeverCrashes() throws IOException {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         SplittableRandom random = new SplittableRandom(seed);
         String alphabet = "ab =\"\\'\n\té0x";
         for (int round = 0; round < 5000; round++) {

@@ -2,6 +2,7 @@ package dev.praetor.agent.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.SeedSource;
 import dev.praetor.model.event.UserEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +10,6 @@ import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Covers semantics.md rows 8.1 and 8.2. */
 class EventListTest {
@@ -46,7 +46,7 @@ class EventListTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @SeedSource(count = 3)
     void agreesWithASimpleList(long seed) {
         Random random = new Random(seed);
         List<UserEvent> all = new ArrayList<>();

@@ -2,6 +2,7 @@ package dev.praetor.agent.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.SeedSource;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Seeded fuzzing: no input may crash or hang the server, or affect the next client's connection. */
 class HttpFuzzTest {
@@ -94,7 +94,7 @@ class HttpFuzzTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @SeedSource(count = 3)
     void parsingDoesNotDependOnFragmentation(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 20_000; round++) {
@@ -142,7 +142,7 @@ class HttpFuzzTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {11, 12, 13})
+    @SeedSource(count = 3)
     void servesAValidRequestAfterAnyNoise(long seed) throws IOException {
         Random random = new Random(seed);
         try (TestServer server = new TestServer()) {
@@ -165,7 +165,7 @@ class HttpFuzzTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {21, 22})
+    @SeedSource(count = 2)
     void anyTargetIsParsedOrRejected(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 50_000; round++) {

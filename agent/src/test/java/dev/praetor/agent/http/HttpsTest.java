@@ -10,6 +10,7 @@ import dev.praetor.base.tls.ServerTls;
 import dev.praetor.base.tls.TlsContexts;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.base.tls.TlsLibrary;
+import dev.praetor.build.Seed;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -327,7 +328,7 @@ final class HttpsTest {
     void survivesNoise() throws Exception {
         ServerTls tls = tls(false);
         InetSocketAddress address = server.bindTls(() -> tls);
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         for (int i = 0; i < 60; i++) {
             byte[] noise = new byte[5 + random.nextInt(400)];

@@ -3,6 +3,7 @@ package dev.praetor.agent.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.praetor.build.Seed;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -79,7 +80,7 @@ final class UploadTest {
 
     @Test
     void acceptsChunksOfAnySize() throws IOException {
-        Random random = new Random(5);
+        Random random = new Random(Seed.VALUE);
         byte[] body = body(3_000_000);
         try (Socket socket = connect()) {
             send(socket, "PUT /v1/upload/a HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n");

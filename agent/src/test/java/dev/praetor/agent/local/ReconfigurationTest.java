@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.praetor.base.json.JsonTree;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
+import dev.praetor.build.SeedSource;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,7 +17,6 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reloading services and checks (config.md section 9), with the messages of Consul 1.21.4. */
 class ReconfigurationTest {
@@ -124,7 +124,7 @@ class ReconfigurationTest {
      * changed check was started once.
      */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5})
+    @SeedSource(count = 5)
     void alwaysConvergesToTheLastConfiguration(long seed) {
         Random random = new Random(seed);
         Set<String> apiServices = new HashSet<>();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
+import dev.praetor.build.SeedSource;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** profile.proto of github.com/google/pprof, read back by the protobuf library. */
 class ProfileTest {
@@ -83,7 +83,7 @@ class ProfileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5})
+    @SeedSource(count = 5)
     void roundTripsCollectedSamples(long seed) throws IOException {
         Random random = new Random(seed);
         Profile profile = new Profile(ProfileKind.CPU);

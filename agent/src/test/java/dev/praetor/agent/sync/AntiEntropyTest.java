@@ -17,6 +17,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
+import dev.praetor.build.Seed;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.removal.PendingRemoval;
 import java.io.IOException;
@@ -289,7 +290,7 @@ class AntiEntropyTest {
 
     @Test
     void catalogConvergesAfterRandomEditsAndFailures() {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         start();
         for (int edit = 0; edit < 2_000; edit++) {

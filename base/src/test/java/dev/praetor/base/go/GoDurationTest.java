@@ -3,12 +3,12 @@ package dev.praetor.base.go;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.build.SeedSource;
 import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Expected values generated with Go's {@code time} package. */
 class GoDurationTest {
@@ -81,7 +81,7 @@ class GoDurationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 7, 42})
+    @SeedSource(count = 3)
     void roundTrips(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 2_000; round++) {

@@ -3,6 +3,8 @@ package dev.praetor.base.go;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.build.Seed;
+import dev.praetor.build.SeedSource;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -81,7 +83,7 @@ class GoTextTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {3, 11})
+    @SeedSource(count = 2)
     void utf8ValidationMatchesTheJdkDecoder(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 5_000; round++) {
@@ -126,7 +128,7 @@ class GoTextTest {
 
     @Test
     void unquotesWhatItQuotes() {
-        Random random = new Random(7);
+        Random random = new Random(Seed.VALUE);
         for (int round = 0; round < 2_000; round++) {
             StringBuilder text = new StringBuilder();
             for (int length = random.nextInt(6); length > 0; length--) {

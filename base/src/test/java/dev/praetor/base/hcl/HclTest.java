@@ -3,6 +3,7 @@ package dev.praetor.base.hcl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.build.Seed;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -168,7 +169,7 @@ class HclTest {
 
     @Test
     void survivesAnyBytes() {
-        long seed = new Random().nextLong();
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         byte[] alphabet = "ab\"\"{}[]=,:.<<-E\n\n \t\\$#/*0189xe+tru\u00e9'".getBytes(StandardCharsets.UTF_8);
         for (int round = 0; round < 40_000; round++) {
@@ -192,7 +193,7 @@ class HclTest {
 
     @Test
     void survivesDamagedFiles() {
-        long seed = new Random().nextLong();
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         byte[] original = SAMPLE_CONFIG.getBytes(StandardCharsets.UTF_8);
         for (int round = 0; round < 10_000; round++) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.http.BadResponseException.Problem;
+import dev.praetor.build.Seed;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 final class ResponseReaderTest {
 
-    private static final long SEED = Long.getLong("praetor.seed", 1);
+    private static final long SEED = Seed.VALUE;
     private static final ResponseLimits LIMITS = new ResponseLimits(64, 4, 160);
     private static final int MAX_BODY = 16;
     private static final String OK = "HTTP/1.1 200 OK\r\n";

@@ -3,6 +3,7 @@ package dev.praetor.base.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.build.Seed;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -85,7 +86,7 @@ class JsonTreeTest {
 
     @Test
     void survivesAnyBytes() {
-        long seed = new Random().nextLong();
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         byte[] alphabet = "{}[]\",:\\u01e.-tfn x\u00e9".getBytes(StandardCharsets.UTF_8);
         for (int round = 0; round < 20_000; round++) {

@@ -2,13 +2,13 @@ package dev.praetor.base.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.SeedSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class DueHeapTest {
 
@@ -36,7 +36,7 @@ class DueHeapTest {
 
     /** Compares the heap with a list, using duplicate due times. */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @SeedSource(count = 8)
     void alwaysReturnsTheEarliestTask(long seed) {
         Random random = new Random(seed);
         List<WaitingTask> oracle = new ArrayList<>();

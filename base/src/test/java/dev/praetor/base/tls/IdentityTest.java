@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.build.Seed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -193,7 +194,7 @@ final class IdentityTest {
         KeyPair keys = TestPem.keys("EC");
         byte[] certificate = certificate(keys);
         byte[] key = TestPem.pem(keys.getPrivate());
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         for (int i = 0; i < 400; i++) {
             byte[] damaged = (i % 2 == 0 ? certificate : key).clone();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.build.Seed;
 import dev.praetor.consensus.Commands;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.ConsensusStartException;
@@ -138,7 +139,7 @@ class DamageTest {
         write(0, 200);
         // The restart flushed the earlier entries to a table file, so the log now has both kinds of file.
         write(200, 300);
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         Path original = directory.resolve("original");
         copy(raft(), original);

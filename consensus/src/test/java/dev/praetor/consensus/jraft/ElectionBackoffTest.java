@@ -2,6 +2,7 @@ package dev.praetor.consensus.jraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import java.time.Duration;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -63,7 +64,7 @@ class ElectionBackoffTest {
 
     @Test
     void staysWithinBoundsForAnyHistoryAndReloadedTimeout() {
-        Random random = new Random(1);
+        Random random = new Random(Seed.VALUE);
         for (int i = 0; i < 10_000; i++) {
             timeout = Duration.ofMillis(1 + random.nextInt(3000));
             assertThat(after(random.nextInt(5000), random.nextInt(3)))

@@ -3,6 +3,7 @@ package dev.praetor.consensus.jraft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.build.Seed;
 import dev.praetor.state.kv.GetKey;
 import java.io.BufferedReader;
 import java.io.File;
@@ -51,7 +52,7 @@ class KillTest {
 
     @Test
     void keepsEveryAcknowledgedWriteWhenKilledAtAnyMoment() throws Exception {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         int ready = 0;
         for (int round = 0; round < ROUNDS; round++) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.build.Seed;
 import dev.praetor.consensus.NotLeaderException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 final class ReadRoundsTest {
 
-    private static final long SEED = Long.getLong("praetor.seed", 1);
+    private static final long SEED = Seed.VALUE;
 
     /** A logical clock that gives the start of each read and round a distinct time. */
     private long now;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.util.JsonFormat;
+import dev.praetor.build.Seed;
 import dev.praetor.envoy.resource.ResourceType;
 import dev.praetor.envoy.testing.Recordings;
 import java.io.IOException;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EncoderTest {
 
     private static final String CLUSTER = ResourceType.CLUSTER.messageType();
-    private static final long SEED = Long.getLong("praetor.seed", 1);
+    private static final long SEED = Seed.VALUE;
     private static final JsonFormat.TypeRegistry REGISTRY = JsonFormat.TypeRegistry.newBuilder()
             .add(EnvoyDescriptors.messages())
             .build();

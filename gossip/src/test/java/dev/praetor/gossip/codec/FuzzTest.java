@@ -3,6 +3,7 @@ package dev.praetor.gossip.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.build.Seed;
 import dev.praetor.gossip.serf.Vectors;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 final class FuzzTest {
 
-    private static final long SEED = Long.getLong("praetor.seed", 1);
+    private static final long SEED = Seed.VALUE;
     private static final int ROUNDS = Integer.getInteger("praetor.fuzz.rounds", 20_000);
     private static final List<String> PACKETS = List.of(
             "ping",

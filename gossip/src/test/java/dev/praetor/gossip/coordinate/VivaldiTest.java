@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.json.JsonNumber;
+import dev.praetor.build.Seed;
 import dev.praetor.gossip.serf.Vectors;
 import dev.praetor.model.catalog.Coord;
 import dev.praetor.model.coordinate.Coordinates;
@@ -60,7 +61,7 @@ class VivaldiTest {
 
     @Test
     void convergesToNetworkDistances() {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         System.out.println("seed " + seed);
         Random random = new Random(seed);
         int nodes = 10;

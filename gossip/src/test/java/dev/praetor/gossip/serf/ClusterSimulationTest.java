@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.build.Seed;
 import dev.praetor.gossip.KeyringResult;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.codec.Keyring;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
  */
 class ClusterSimulationTest {
 
-    private final long seed = Long.getLong("praetor.seed", 1);
+    private final long seed = Seed.VALUE;
     private final SimulatedNetwork network = new SimulatedNetwork(seed);
     private final Map<String, SimulatedMember> members = new LinkedHashMap<>();
     private Keyring keyring;

@@ -2,6 +2,7 @@ package dev.praetor.gossip.serf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.swim.Node;
 import java.time.Duration;
@@ -16,7 +17,7 @@ class DamagedMessagesTest {
 
     @Test
     void survivesCorruptMessages() {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         System.out.println("seed " + seed);
         Random random = new Random(seed);
         List<byte[]> recorded = new ArrayList<>();

@@ -2,6 +2,7 @@ package dev.praetor.gossip.serf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
 import java.net.InetAddress;
@@ -17,7 +18,7 @@ class MemberTableTest {
         List<String> names = List.of("web", "Web", "WEB", "web1", "db", "DB", "ärger", "Ärger");
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 8301);
         Member.Versions versions = new Member.Versions(1, 5, 2, 2, 5, 4);
-        SplittableRandom random = new SplittableRandom(1);
+        SplittableRandom random = new SplittableRandom(Seed.VALUE);
         MemberTable table = new MemberTable();
         for (int step = 0; step < 500; step++) {
             String changed = names.get(random.nextInt(names.size()));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.base.go.GoAddress;
+import dev.praetor.build.Seed;
 import dev.praetor.gossip.codec.Ack;
 import dev.praetor.gossip.codec.Alive;
 import dev.praetor.gossip.codec.Dead;
@@ -451,7 +452,7 @@ final class MemberlistTest {
         Member second = new Member("n2", 2, keyring);
         second.join(first);
         SimulatedHost outside = network.host(address(66));
-        SplittableRandom random = new SplittableRandom(Long.getLong("praetor.seed", 1));
+        SplittableRandom random = new SplittableRandom(Seed.VALUE);
         for (int round = 0; round < 2_000; round++) {
             byte[] packet = noise(random, other, keyring);
             Member target = random.nextBoolean() ? first : second;
@@ -495,7 +496,7 @@ final class MemberlistTest {
     void unencryptedPoolSurvivesForgedPackets() {
         List<Member> members = pool(3);
         SimulatedHost outside = network.host(address(66));
-        SplittableRandom random = new SplittableRandom(Long.getLong("praetor.seed", 1));
+        SplittableRandom random = new SplittableRandom(Seed.VALUE);
         for (int round = 0; round < 3_000; round++) {
             byte[] packet = plainNoise(random);
             Member target = members.get(random.nextInt(3));

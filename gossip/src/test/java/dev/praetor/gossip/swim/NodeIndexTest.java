@@ -2,6 +2,7 @@ package dev.praetor.gossip.swim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
@@ -16,7 +17,7 @@ class NodeIndexTest {
 
     @Test
     void behavesLikeALinkedHashMap() {
-        SplittableRandom random = new SplittableRandom(1);
+        SplittableRandom random = new SplittableRandom(Seed.VALUE);
         NodeIndex index = new NodeIndex();
         Map<String, NodeRecord> oracle = new LinkedHashMap<>();
 

@@ -3,6 +3,7 @@ package dev.praetor.gossip.swim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.build.Seed;
 import dev.praetor.gossip.codec.Keyring;
 import dev.praetor.gossip.swim.Simulation.SimulatedNode;
 import dev.praetor.gossip.transport.SimulatedNetwork.Conditions;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class SimulationTest {
 
-    private static final long SEED = Long.getLong("praetor.seed", 1);
+    private static final long SEED = Seed.VALUE;
     private static final int ROUNDS = Integer.getInteger("praetor.simulation.rounds", 1);
     private static final int NODES = Integer.getInteger("praetor.simulation.nodes", 200);
 

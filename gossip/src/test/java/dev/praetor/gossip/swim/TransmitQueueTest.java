@@ -2,6 +2,7 @@ package dev.praetor.gossip.swim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the order of broadcasts (wire-gossip.md 4.10 and 6.8). */
 final class TransmitQueueTest {
 
-    private static final long SEED = Long.getLong("praetor.seed", 1);
+    private static final long SEED = Seed.VALUE;
 
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);

@@ -2,6 +2,7 @@ package dev.praetor.grpc.http2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import dev.praetor.grpc.proto.MessageWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -57,7 +58,7 @@ final class MessageBufferTest {
 
     @Test
     void keepsTheOtherFieldsWhereverFramesEnd() {
-        Random random = new Random(1);
+        Random random = new Random(Seed.VALUE);
         for (int round = 0; round < 500; round++) {
             int leading = random.nextInt(1 << random.nextInt(16));
             String rest = "x".repeat(random.nextInt(4));

@@ -2,6 +2,7 @@ package dev.praetor.grpc.peering;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.SeedSource;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
@@ -14,12 +15,11 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class EncodedServiceTest {
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @SeedSource(count = 3)
     void everyVersionEqualsAFreshEncoding(long seed) {
         Random random = new Random(seed);
         SortedMap<Integer, CheckServiceNode> rows = new TreeMap<>();

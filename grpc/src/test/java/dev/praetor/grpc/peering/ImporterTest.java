@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.praetor.base.pki.Issuer;
 import dev.praetor.base.pki.KeySpec;
 import dev.praetor.base.pki.SigningKey;
+import dev.praetor.build.Seed;
 import dev.praetor.grpc.proto.BadMessageException;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.NodeBuilder;
@@ -211,7 +212,7 @@ class ImporterTest {
 
     @Test
     void damagedResourcesAreRejectedOrStored() {
-        Random random = new Random(1);
+        Random random = new Random(Seed.VALUE);
         byte[] valid = StreamProto.INSTANCES.encode(new StreamProto.Instances(
                 List.of(instance("n1", web().tags(List.of("a")).meta(Map.of("k", "v"))))));
         int rejected = 0;

@@ -3,6 +3,7 @@ package dev.praetor.grpc.peering;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.build.SeedSource;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.NodeBuilder;
@@ -31,7 +32,6 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the log entries that hold only the changed instances of an imported service. */
 class InstanceChangesTest {
@@ -149,7 +149,7 @@ class InstanceChangesTest {
 
     /** The oracle gets a new importer for each resource, so it always writes the whole service. */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @SeedSource(count = 4)
     void changesProduceTheSameRowsAndIndexesAsWholeServices(long seed) {
         record Pending(Command command, List<CheckServiceNode> expected) {}
         Random random = new Random(seed);

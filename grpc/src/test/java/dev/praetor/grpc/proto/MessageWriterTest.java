@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnknownFieldSet;
+import dev.praetor.build.Seed;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the protobuf encoding against Google's library. */
 final class MessageWriterTest {
 
-    private static final long SEED = Long.getLong("praetor.seed", 1);
+    private static final long SEED = Seed.VALUE;
 
     private final SplittableRandom random = new SplittableRandom(SEED);
 

@@ -11,6 +11,7 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
+import dev.praetor.build.Seed;
 import dev.praetor.grpc.acl.AclProto;
 import dev.praetor.grpc.ca.CaProto;
 import dev.praetor.grpc.discovery.DiscoveryProto;
@@ -38,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Loads our descriptors into Google's library, and uses it as the oracle for every declared message. */
 final class DescriptorsTest {
 
-    private static final long SEED = Long.getLong("praetor.seed", 1);
+    private static final long SEED = Seed.VALUE;
 
     private static final List<Service> SERVICES = List.of(
             AclProto.SERVICE,

@@ -2,6 +2,7 @@ package dev.praetor.grpc.subscribe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.NodeBuilder;
 import dev.praetor.model.catalog.NodeServiceBuilder;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 final class ChangeTest {
 
-    private static final long SEED = Long.getLong("praetor.seed", 1);
+    private static final long SEED = Seed.VALUE;
 
     private static CheckServiceNode instance(String id, int port) {
         return new CheckServiceNode(

@@ -3,6 +3,7 @@ package dev.praetor.grpc.subscribe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.UnknownFieldSet;
+import dev.praetor.build.Seed;
 import dev.praetor.grpc.proto.BadMessageException;
 import dev.praetor.grpc.support.Recording;
 import dev.praetor.model.catalog.CheckServiceNode;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests how a client applies events from Consul 1.21.4 and from Praetor. */
 final class MaterializedInstancesTest {
 
-    private static final long SEED = Long.getLong("praetor.seed", 1);
+    private static final long SEED = Seed.VALUE;
 
     private static final String FULL_INSTANCE = """
         {"Node": {"ID": "11111111-2222-3333-4444-555555555555", "Node": "n", "Address": "10.0.0.1", "Datacenter": "dc1",

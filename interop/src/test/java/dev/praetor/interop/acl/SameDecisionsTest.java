@@ -3,6 +3,7 @@ package dev.praetor.interop.acl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.json.JsonText;
+import dev.praetor.build.Seed;
 import dev.praetor.interop.agent.RealConsul;
 import dev.praetor.interop.agent.TestAgent;
 import dev.praetor.model.acl.rule.Access;
@@ -44,7 +45,7 @@ final class SameDecisionsTest {
     private static final String MANAGEMENT = "aaaaaaaa-0000-4000-8000-000000000001";
     private static final Pattern RESPONSE = Pattern.compile("\"Allow\": ?(true|false)");
 
-    private final long seed = Long.getLong("praetor.seed", 1);
+    private final long seed = Seed.VALUE;
     private final Random random = new Random(seed);
     private final HttpClient client = HttpClient.newHttpClient();
 

@@ -2,6 +2,7 @@ package dev.praetor.interop.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import dev.praetor.interop.agent.Profile;
 import dev.praetor.interop.fault.cluster.Cluster;
 import dev.praetor.interop.fault.cluster.HttpConnection;
@@ -33,7 +34,7 @@ final class DamagedLogFaultTest {
     void aDamagedLogIsNeverDroppedSilently() throws IOException {
         Profile.require("fault");
         long deadline = System.nanoTime() + Settings.time(0.05).toNanos();
-        SplittableRandom random = new SplittableRandom(Settings.seed());
+        SplittableRandom random = new SplittableRandom(Seed.VALUE);
         int refused = 0;
         int intact = 0;
         try (Cluster cluster = Cluster.start(Layout.of(1, false, 0, false), directory)) {
@@ -54,13 +55,13 @@ final class DamagedLogFaultTest {
                 if (awaitStartOrExit(cluster, server)) {
                     intact++;
                     assertThat(count(cluster, server))
-                            .as("keys after damage of %s, seed %d", saved.file(), Settings.seed())
+                            .as("keys after damage of %s, seed %d", saved.file(), Seed.VALUE)
                             .isEqualTo(KEYS);
                     server.kill();
                 } else {
                     refused++;
                     assertThat(server.log().substring(logged))
-                            .as("seed %d", Settings.seed())
+                            .as("seed %d", Seed.VALUE)
                             .contains(saved.file().getFileName().toString());
                 }
                 saved.restore();
@@ -71,7 +72,7 @@ final class DamagedLogFaultTest {
         }
         System.err.printf(
                 "=== damaged log, seed %d === refused to start %d, started with everything %d%n",
-                Settings.seed(), refused, intact);
+                Seed.VALUE, refused, intact);
     }
 
     /** Returns true once the server is serving requests, or false if it exits. */

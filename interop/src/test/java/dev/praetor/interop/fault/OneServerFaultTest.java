@@ -2,6 +2,7 @@ package dev.praetor.interop.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import dev.praetor.interop.agent.Profile;
 import dev.praetor.interop.fault.cluster.Cluster;
 import dev.praetor.interop.fault.cluster.Layout;
@@ -25,11 +26,7 @@ final class OneServerFaultTest {
     void nothingAcknowledgedIsLostAndConsistentReadsAreLinearizable() throws IOException {
         Profile.require("fault");
         runAndVerify(new FaultRun(
-                "one server",
-                Layout.of(1, false, 0, true),
-                Settings.time(0.15),
-                Settings.seed(),
-                Settings::isSelected));
+                "one server", Layout.of(1, false, 0, true), Settings.time(0.15), Seed.VALUE, Settings::isSelected));
     }
 
     @Test
@@ -40,7 +37,7 @@ final class OneServerFaultTest {
                 "one server on a small disk",
                 Layout.of(1, true, DISK_MEGABYTES, false),
                 Settings.time(0.05),
-                Settings.seed(),
+                Seed.VALUE,
                 nemesis -> nemesis.name().matches("filled disk.*|kill leader|torn.*")));
     }
 

@@ -2,6 +2,7 @@ package dev.praetor.interop.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import dev.praetor.interop.agent.Profile;
 import dev.praetor.interop.fault.cluster.Cluster;
 import dev.praetor.interop.fault.cluster.HttpResponse;
@@ -205,9 +206,8 @@ final class RecoveryFaultTest {
     }
 
     private static void freezeAndResumeAMajority(Operator operator, List<ServerProcess> voters) throws IOException {
-        ServerProcess survivor = operator.cluster()
-                .follower(new SplittableRandom(Settings.seed()))
-                .orElseThrow();
+        ServerProcess survivor =
+                operator.cluster().follower(new SplittableRandom(Seed.VALUE)).orElseThrow();
         List<ServerProcess> frozen =
                 voters.stream().filter(server -> !server.equals(survivor)).toList();
         Map<String, Integer> logged = new HashMap<>();

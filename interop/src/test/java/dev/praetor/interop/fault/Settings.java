@@ -25,11 +25,6 @@ final class Settings {
         return nemesis.name().matches(System.getProperty("praetor.fault.kinds", ".*"));
     }
 
-    /** Returns {@code praetor.seed}, or else {@code praetor.fault.seed}, which CI derives from the commit. */
-    static long seed() {
-        return Long.getLong("praetor.seed", Long.getLong("praetor.fault.seed", 1));
-    }
-
     /** Returns a fraction of the total time. */
     static Duration time(double share) {
         double minutes = Double.parseDouble(System.getProperty("praetor.fault.time", Long.toString(MINUTES)));

@@ -2,6 +2,7 @@ package dev.praetor.interop.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import dev.praetor.interop.agent.Profile;
 import dev.praetor.interop.fault.cluster.Cluster;
 import dev.praetor.interop.fault.cluster.Layout;
@@ -41,7 +42,7 @@ final class SeveralServersFaultTest {
                 "three servers on 127.x.y.z",
                 Layout.of(3, false, 0, true),
                 Settings.time(0.1),
-                Settings.seed(),
+                Seed.VALUE,
                 Settings::isSelected));
     }
 
@@ -52,7 +53,7 @@ final class SeveralServersFaultTest {
                 title,
                 Layout.of(servers, true, DISK_MEGABYTES, true),
                 Settings.time(share),
-                Settings.seed(),
+                Seed.VALUE,
                 Settings::isSelected));
     }
 

@@ -2,6 +2,7 @@ package dev.praetor.interop.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import dev.praetor.interop.agent.Profile;
 import dev.praetor.interop.fault.cluster.TwoDatacenters;
 import dev.praetor.interop.fault.workload.CheckResult;
@@ -25,7 +26,7 @@ final class TwoDatacentersFaultTest {
     void datacentersServeDuringAPartitionAndConvergeAfterwards() throws IOException {
         Profile.require("fault");
         Settings.require(TwoDatacenters.unavailableReason(directory));
-        DatacentersRun.Result result = new DatacentersRun(Settings.time(0.05), Settings.seed()).run(directory);
+        DatacentersRun.Result result = new DatacentersRun(Settings.time(0.05), Seed.VALUE).run(directory);
         assertThat(result.violations()).isEmpty();
         for (CheckResult checkResult : result.checkResults()) {
             assertThat(checkResult.violations()).as(checkResult.report()).isEmpty();

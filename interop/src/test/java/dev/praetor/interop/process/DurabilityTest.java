@@ -2,6 +2,7 @@ package dev.praetor.interop.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import dev.praetor.interop.agent.TestAgent;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
@@ -26,7 +27,7 @@ final class DurabilityTest {
 
     @Test
     void everyAcknowledgedWriteSurvivesAKill() {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         SplittableRandom random = new SplittableRandom(seed);
         int surviving = 0;
         for (int round = 0; round < ROUNDS; round++) {

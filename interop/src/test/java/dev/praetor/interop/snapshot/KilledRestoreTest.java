@@ -2,6 +2,7 @@ package dev.praetor.interop.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import dev.praetor.interop.agent.TestAgent;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +25,7 @@ final class KilledRestoreTest {
 
     @Test
     void stateIsIntactAfterAKill() {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         SplittableRandom random = new SplittableRandom(seed);
         String currentPrefix = "";
         int applied = 0;

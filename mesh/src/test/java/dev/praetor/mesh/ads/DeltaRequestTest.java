@@ -3,6 +3,7 @@ package dev.praetor.mesh.ads;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.build.Seed;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.grpc.proto.BadMessageException;
 import java.nio.ByteBuffer;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Encodes requests with the type table, which comes from Envoy's own definitions. */
 final class DeltaRequestTest {
 
-    private static final long SEED = Long.getLong("praetor.seed", 1);
+    private static final long SEED = Seed.VALUE;
 
     private static final Message REQUEST = Message.of("node.id", "web-proxy")
             .with("node.metadata", Map.of("namespace", "default", "node_name", "n1", "other", 3))

@@ -2,6 +2,7 @@ package dev.praetor.mesh.graph;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.Instance;
 import dev.praetor.envoy.input.LeafCertificate;
@@ -46,7 +47,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the functions of all kinds of gateways on the incremental graph. */
 final class GatewayGraphTest {
-    private static final long SEED = Long.getLong("praetor.seed", 1);
+    private static final long SEED = Seed.VALUE;
     private static final List<String> SERVICES = List.of("a", "b", "c");
     private static final List<String> KINDS =
             List.of(Proxy.API_GATEWAY, Proxy.INGRESS_GATEWAY, Proxy.MESH_GATEWAY, Proxy.TERMINATING_GATEWAY);

@@ -2,6 +2,7 @@ package dev.praetor.model.coordinate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.SeedSource;
 import dev.praetor.model.catalog.Coord;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,7 +11,6 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Covers semantics.md row 7.1 and wire-gossip.md section 8, with precomputed distances. */
 class CoordinatesTest {
@@ -59,7 +59,7 @@ class CoordinatesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @SeedSource(count = 3)
     void distanceIsSymmetricAndNotLessThanTheHeights(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 2_000; round++) {

@@ -3,6 +3,7 @@ package dev.praetor.model.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.build.SeedSource;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.MsgpackWriter;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +12,6 @@ import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Covers wire-gossip.md rows 1.7 and 9.1. */
 class UserEventEncodingTest {
@@ -52,7 +52,7 @@ class UserEventEncodingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @SeedSource(count = 3)
     void roundTrips(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 3_000; round++) {
@@ -64,7 +64,7 @@ class UserEventEncodingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @SeedSource(count = 3)
     void survivesMutatedInput(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 20_000; round++) {

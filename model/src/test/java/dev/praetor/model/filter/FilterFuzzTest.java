@@ -2,6 +2,7 @@ package dev.praetor.model.filter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.SeedSource;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceSelectors;
 import java.util.List;
@@ -9,7 +10,6 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fuzzes filters: valid expressions match a naive evaluator, all others are rejected, and none crashes or hangs. */
 class FilterFuzzTest {
@@ -53,7 +53,7 @@ class FilterFuzzTest {
             "_");
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @SeedSource(count = 4)
     void matchesTheNaiveEvaluator(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 5_000; round++) {
@@ -69,7 +69,7 @@ class FilterFuzzTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @SeedSource(count = 4)
     void survivesAnyInput(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 20_000; round++) {
@@ -82,7 +82,7 @@ class FilterFuzzTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @SeedSource(count = 4)
     void survivesMutatedExpressions(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 20_000; round++) {

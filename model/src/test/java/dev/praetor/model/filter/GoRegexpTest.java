@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.go.GoParseException;
+import dev.praetor.build.Seed;
 import dev.praetor.model.catalog.NodeServiceSelectors;
 import java.util.Collections;
 import java.util.List;
@@ -107,7 +108,7 @@ final class GoRegexpTest {
      */
     @Test
     void randomPatternsAreRejectedOrStayWithinTheCountedSize() {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         List<String> parts = List.of(
                 "a",

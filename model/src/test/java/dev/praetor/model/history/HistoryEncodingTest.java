@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.build.Seed;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.wire.JsonWriter;
@@ -56,7 +57,7 @@ class HistoryEncodingTest {
         JournalCopy page = new JournalCopy(List.of(RECORD, RECORD.erased()), "57.AGE", 1, 2, List.of("vault/"));
         byte[] encoded = MsgpackWriter.encode(page, JournalCopyCodec.INSTANCE);
         assertThat(MsgpackReader.decode(encoded, JournalCopyCodec.INSTANCE)).isEqualTo(page);
-        Random random = new Random(Long.getLong("praetor.seed", 1));
+        Random random = new Random(Seed.VALUE);
         int rejected = 0;
         for (int round = 0; round < 20_000; round++) {
             byte[] damaged = encoded.clone();

@@ -3,6 +3,7 @@ package dev.praetor.model.intention;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.build.Seed;
 import dev.praetor.model.config.intention.IntentionHTTPPermission;
 import dev.praetor.model.config.intention.IntentionPermission;
 import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
@@ -24,7 +25,7 @@ class IntentionsTest {
 
     private static final List<String> NAMES = List.of("a", "b", "c", "*");
 
-    private final long seed = Long.getLong("praetor.seed", 1);
+    private final long seed = Seed.VALUE;
 
     private static SourceIntentionBuilder source(String name, String action) {
         return new SourceIntentionBuilder().name(name).action(action);

@@ -3,6 +3,7 @@ package dev.praetor.model.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.build.Seed;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ class JoinTokenTest {
 
     @Test
     void parsesOrRejectsMutatedTokensWithoutQuotingThem() {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         for (int round = 0; round < 5_000; round++) {
             char[] text = TOKEN.encode().toCharArray();

@@ -2,6 +2,7 @@ package dev.praetor.model.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.SeedSource;
 import dev.praetor.model.catalog.IndexedCheckServiceNodesCodec;
 import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.catalog.RegisterRequestCodec;
@@ -23,7 +24,7 @@ class CodecFuzzTest {
                 + "\"Checks\":[{\"CheckID\":\"c\",\"Definition\":{\"Interval\":\"10s\",\"Header\":{\"h\":[\"v\"]}}}]}";
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @SeedSource(count = 4)
     void survivesMutatedJson(long seed) {
         Random random = new Random(seed);
         byte[] original = SEED_BODY.getBytes(StandardCharsets.UTF_8);
@@ -41,7 +42,7 @@ class CodecFuzzTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @SeedSource(count = 4)
     void survivesMutatedMsgpack(long seed) {
         Random random = new Random(seed);
         RegisterRequest request = JsonReader.decode(
@@ -64,7 +65,7 @@ class CodecFuzzTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {5, 6})
+    @SeedSource(count = 2)
     void survivesNoise(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 50_000; round++) {

@@ -3,6 +3,7 @@ package dev.praetor.model.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.build.Seed;
 import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.entry.ConfigEntry;
@@ -91,7 +92,7 @@ class CodecRoundTripTest {
     @MethodSource("records")
     void readsWhatItWrites(Class<?> type) throws Exception {
         Codec<Object> codec = codec(type);
-        long seed = type.getName().hashCode();
+        long seed = Seed.VALUE + type.getName().hashCode();
         Random random = new Random(seed);
         for (int round = 0; round < ROUNDS; round++) {
             Object value = record(type, random);

@@ -3,6 +3,7 @@ package dev.praetor.model.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.build.Seed;
 import dev.praetor.model.catalog.HealthCheckDefinition;
 import dev.praetor.model.catalog.HealthCheckDefinitionBuilder;
 import dev.praetor.model.catalog.HealthCheckDefinitionCodec;
@@ -131,7 +132,7 @@ class JsonWriterTest {
 
     @Test
     void indentsAroundAnyString() {
-        Random random = new Random(7);
+        Random random = new Random(Seed.VALUE);
         List<String> pieces = List.of("a", "!", "#", "[", "]", "{", ",", ":", "\\\"", "\\\\", "\\n", "é", "¢", "ܢ");
         for (int round = 0; round < 5000; round++) {
             String text = random.ints(random.nextInt(30), 0, pieces.size())
@@ -146,7 +147,7 @@ class JsonWriterTest {
 
     @Test
     void indentingWhileWritingEqualsIndentingAfterward() {
-        Random random = new Random(11);
+        Random random = new Random(Seed.VALUE);
         for (int round = 0; round < 2000; round++) {
             long seed = random.nextLong();
             Consumer<JsonWriter> document = out -> writeRandom(out, new Random(seed), 6);

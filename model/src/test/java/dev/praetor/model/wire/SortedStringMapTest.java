@@ -3,6 +3,7 @@ package dev.praetor.model.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.build.SeedSource;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,7 +13,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the map with a {@link TreeMap} ordered by UTF-8 bytes. */
 class SortedStringMapTest {
@@ -22,7 +22,7 @@ class SortedStringMapTest {
     };
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @SeedSource(count = 3)
     void behavesLikeATreeMap(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 500; round++) {

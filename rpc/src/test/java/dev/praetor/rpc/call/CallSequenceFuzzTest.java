@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.build.Seed;
 import dev.praetor.model.request.ResponseHeader;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.rpc.CallHandler;
@@ -30,7 +31,7 @@ class CallSequenceFuzzTest {
 
     private static final CallOrigin ORIGIN = new CallOrigin(new InetSocketAddress("127.0.0.1", 1), false);
 
-    private final long seed = Long.getLong("praetor.seed", 1);
+    private final long seed = Seed.VALUE;
     private final MemoryBudget incoming = new MemoryBudget(1 << 20);
     private int totalResponses;
 

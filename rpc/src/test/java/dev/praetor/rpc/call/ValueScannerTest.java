@@ -3,6 +3,7 @@ package dev.praetor.rpc.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.build.Seed;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.MsgpackReader;
 import io.netty.buffer.ByteBuf;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
  */
 class ValueScannerTest {
 
-    private final long seed = Long.getLong("praetor.seed", 1);
+    private final long seed = Seed.VALUE;
 
     @Test
     void endsWhereTheReaderEnds() throws Exception {

@@ -3,6 +3,7 @@ package dev.praetor.rpc.port;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.praetor.build.Seed;
 import dev.praetor.rpc.Loops;
 import dev.praetor.rpc.RpcObserver;
 import dev.praetor.rpc.ServerAddress;
@@ -37,7 +38,7 @@ class PortFuzzTest {
     private static final List<String> RECORDINGS =
             List.of("yamux-frames", "single-stale-read", "single-ping", "snapshot-save-0x05", "single-listall");
 
-    private final long seed = Long.getLong("praetor.seed", 1);
+    private final long seed = Seed.VALUE;
     private final int runs = Integer.getInteger("praetor.runs", 100);
 
     /** Returns fuzzed bytes for a client or a server to send. */

@@ -2,6 +2,7 @@ package dev.praetor.rpc.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -65,7 +66,7 @@ class CloseNotifyInterceptorTest {
 
     @Test
     void interceptsAlertRegardlessOfFragmentation() {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         System.out.println("seed " + seed);
         Random random = new Random(seed);
         for (int round = 0; round < 500; round++) {

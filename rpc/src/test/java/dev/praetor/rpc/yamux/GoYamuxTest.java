@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 
+import dev.praetor.build.Seed;
 import dev.praetor.rpc.Loops;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
@@ -210,7 +211,7 @@ class GoYamuxTest {
 
     @Test
     void weDialGo() throws Exception {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         System.err.println("GoYamuxTest seed " + seed);
         Random random = new Random(seed);
         Process go = new ProcessBuilder(binary.toString(), "server")

@@ -3,6 +3,7 @@ package dev.praetor.rpc.yamux;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.time.ManualClock;
+import dev.praetor.build.Seed;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Random;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
  */
 class SessionFuzzTest {
 
-    private final long seed = Long.getLong("praetor.seed", 1);
+    private final long seed = Seed.VALUE;
 
     @Test
     void survivesRandomInput() {

@@ -3,6 +3,7 @@ package dev.praetor.rpc.yamux;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.time.ManualClock;
+import dev.praetor.build.Seed;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.time.Duration;
@@ -23,7 +24,7 @@ class SessionModelTest {
 
     private static final byte[] EMPTY = {};
 
-    private final long seed = Long.getLong("praetor.seed", 1);
+    private final long seed = Seed.VALUE;
 
     @Test
     void deliversWrittenDataUnderRandomInterleavings() {

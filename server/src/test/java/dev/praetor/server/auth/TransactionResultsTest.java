@@ -3,6 +3,7 @@ package dev.praetor.server.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.build.Seed;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.txn.TxnReadResponse;
@@ -32,7 +33,7 @@ class TransactionResultsTest {
 
     @Test
     void getTreeReturnsExactlyTheReadableKeys() {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         TreeSet<String> keys = new TreeSet<>();
         for (int count = 0; count < 60; count++) {

@@ -2,6 +2,7 @@ package dev.praetor.server.autopilot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import dev.praetor.consensus.Member;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.model.operator.AutopilotConfig;
@@ -158,7 +159,7 @@ class VoterPolicyTest {
 
     @Test
     void keepsQuorumUnderRandomFailuresAndConverges() {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         System.out.println("seed " + seed);
         SplittableRandom random = new SplittableRandom(seed);
         for (int round = 0; round < 100; round++) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.task.Tasks;
+import dev.praetor.build.Seed;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.config.ConfigEntryRequest;
@@ -52,7 +53,7 @@ final class CommandFuzzTest {
     private static final List<CommandType> RICH =
             List.of(MessageType.REGISTER, MessageType.TXN, MessageType.CONFIG_ENTRY, MessageType.SESSION);
 
-    private final long seed = Long.getLong("praetor.seed", 1);
+    private final long seed = Seed.VALUE;
     private final Random random = new Random(seed);
     private final Generators generators = new Generators(random);
     private final Mutator mutator = new Mutator(random);

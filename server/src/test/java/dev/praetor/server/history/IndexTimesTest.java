@@ -2,6 +2,7 @@ package dev.praetor.server.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -25,7 +26,7 @@ class IndexTimesTest {
 
     @Test
     void newerTimesAreMorePrecise() {
-        Random random = new Random(Long.getLong("praetor.seed", 1));
+        Random random = new Random(Seed.VALUE);
         IndexTimes times = new IndexTimes();
         TreeMap<Long, Long> actualTimes = new TreeMap<>();
         long now = START;
@@ -69,7 +70,7 @@ class IndexTimesTest {
 
     @Test
     void staysBoundedWhenClockJumps() {
-        Random random = new Random(Long.getLong("praetor.seed", 1));
+        Random random = new Random(Seed.VALUE);
         IndexTimes times = new IndexTimes();
         for (int index = 1; index < 200_000; index++) {
             times.reached(index, START + random.nextLong(100 * DAY), random.nextBoolean());

@@ -2,6 +2,7 @@ package dev.praetor.server.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
@@ -28,7 +29,7 @@ class StatusIndexesTest {
     private static final List<String> CHECKS = List.of("a", "B");
     private static final List<String> STATUSES = List.of("passing", "passing", "warning", "critical");
 
-    private final long seed = Long.getLong("praetor.seed", 1);
+    private final long seed = Seed.VALUE;
     private final Random random = new Random(seed);
 
     private <T> T any(List<T> values) {

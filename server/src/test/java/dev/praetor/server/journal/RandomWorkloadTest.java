@@ -3,6 +3,7 @@ package dev.praetor.server.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.build.Seed;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
 import dev.praetor.model.history.HistoryKind;
 import dev.praetor.model.history.HistoryObjects;
@@ -45,7 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Compares both stores with the states that a random workload went through. */
 class RandomWorkloadTest {
 
-    private static final long SEED = Long.getLong("praetor.seed", 1);
+    private static final long SEED = Seed.VALUE;
     private static final int WRITES = 400;
 
     @TempDir

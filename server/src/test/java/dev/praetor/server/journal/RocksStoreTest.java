@@ -3,6 +3,7 @@ package dev.praetor.server.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.build.SeedSource;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.history.HistoryKind;
 import dev.praetor.model.history.HistoryOp;
@@ -19,7 +20,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the store with a list of records, across block boundaries and crashes. */
 final class RocksStoreTest {
@@ -45,7 +45,7 @@ final class RocksStoreTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @SeedSource(count = 3)
     void scansMatchAListOfTheRecords(long seed) {
         random = new Random(seed);
         List<HistoryRecord> expected = new ArrayList<>(commands(MIDDLE, 1));

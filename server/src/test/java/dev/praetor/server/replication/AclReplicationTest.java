@@ -3,6 +3,7 @@ package dev.praetor.server.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.build.Seed;
 import dev.praetor.model.acl.ACLLink;
 import dev.praetor.model.acl.ACLPolicy;
 import dev.praetor.model.acl.ACLPolicyBuilder;
@@ -270,7 +271,7 @@ class AclReplicationTest {
     /** Applies random changes in the primary, with random outages. */
     @Test
     void convergesAfterRandomChanges() {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         startTasks();
         List<ACLPolicy> policies = new ArrayList<>();

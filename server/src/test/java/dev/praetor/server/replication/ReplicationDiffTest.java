@@ -3,6 +3,7 @@ package dev.praetor.server.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.build.Seed;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -36,7 +37,7 @@ class ReplicationDiffTest {
     /** Covers random changes between rounds, arbitrary list order and lost progress. */
     @Test
     void afterEachRoundBothSidesAreEqual() {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         Map<String, Entry> original = new TreeMap<>();
         Map<String, Entry> replica = new TreeMap<>();

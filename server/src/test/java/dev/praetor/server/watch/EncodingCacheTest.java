@@ -2,13 +2,13 @@ package dev.praetor.server.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.SeedSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class EncodingCacheTest {
 
@@ -68,7 +68,7 @@ class EncodingCacheTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @SeedSource(count = 3)
     void tracksSizeUnderRandomUseAndRelease(long seed) {
         Random random = new Random(seed);
         List<SharedEncodings> live = new ArrayList<>();

@@ -7,6 +7,7 @@ import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.SleepingTimers;
+import dev.praetor.build.SeedSource;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.IndexedDirEntries;
 import dev.praetor.model.kv.KVSRequest;
@@ -27,7 +28,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Writers, waiters and cancellations on real threads, through the router of a whole server. */
 class WatchConcurrencyTest {
@@ -111,7 +111,7 @@ class WatchConcurrencyTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @SeedSource(count = 3)
     void everyWaiterSeesTheIndexGrowAndTheLastWrite(long seed) throws InterruptedException {
         int keys = 8;
         List<Poller> pollers = new ArrayList<>();
@@ -174,7 +174,7 @@ class WatchConcurrencyTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {4, 5})
+    @SeedSource(count = 2)
     void cancellationDuringAStormLeaksNothing(long seed) throws InterruptedException {
         Random random = new Random(seed);
         AtomicInteger completed = new AtomicInteger();

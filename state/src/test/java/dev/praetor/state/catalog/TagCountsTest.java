@@ -2,6 +2,7 @@ package dev.praetor.state.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.state.Machine;
@@ -16,7 +17,7 @@ final class TagCountsTest {
 
     @Test
     void behavesLikeATreeMapAndKeepsOldVersions() {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         List<String> names = List.of("", "a", "ab", "A", "\0", "\u00e9", "\uffee", "\ud83d\ude00");
         TreeMap<String, Integer> expected = new TreeMap<>();

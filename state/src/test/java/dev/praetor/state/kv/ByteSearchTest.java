@@ -3,6 +3,7 @@ package dev.praetor.state.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.build.Seed;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +13,7 @@ class ByteSearchTest {
 
     @Test
     void matchesStringSearch() {
-        Random random = new Random(Long.getLong("praetor.seed", 1));
+        Random random = new Random(Seed.VALUE);
         for (int round = 0; round < ROUNDS; round++) {
             String needle = text(random, random.nextInt(6));
             String haystack = text(random, random.nextInt(30));

@@ -2,6 +2,7 @@ package dev.praetor.state.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import dev.praetor.model.catalog.ServiceConnect;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.entry.ConfigEntry;
@@ -30,7 +31,7 @@ class IntentionUpstreamsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void listsExactlyTheServicesThatIntentionsAllow(boolean defaultAllow) {
-        Random random = new Random(7);
+        Random random = new Random(Seed.VALUE);
         for (int round = 0; round < 30; round++) {
             Machine machine = randomMesh(random);
             BiPredicate<String, String> allowed = (source, destination) -> !source.equals(destination)

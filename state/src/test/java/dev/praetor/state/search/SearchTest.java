@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.build.Seed;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
@@ -47,7 +48,7 @@ class SearchTest {
             "nothing");
     private static final Search.Bounds WIDE = new Search.Bounds(1_000, 1_000);
 
-    private final long seed = Long.getLong("praetor.seed", 1);
+    private final long seed = Seed.VALUE;
     private final Random random = new Random(seed);
 
     private StateSnapshot randomState(int round) {

@@ -2,6 +2,7 @@ package dev.praetor.state.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Random;
@@ -13,7 +14,7 @@ class SearchTextTest {
 
     @Test
     void matchesTheNaiveSearch() {
-        Random random = new Random(Long.getLong("praetor.seed", 1));
+        Random random = new Random(Seed.VALUE);
         for (int round = 0; round < ROUNDS; round++) {
             String text = text(random, 1 + random.nextInt(4));
             String haystack = text(random, random.nextInt(12));

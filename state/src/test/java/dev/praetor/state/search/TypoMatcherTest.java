@@ -2,6 +2,7 @@ package dev.praetor.state.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Random;
@@ -15,7 +16,7 @@ class TypoMatcherTest {
 
     @Test
     void matchesTheNaiveSearch() {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         for (int round = 0; round < 5_000; round++) {
             String word = text(random, 5 + random.nextInt(3));

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.build.Seed;
+import dev.praetor.build.SeedSource;
 import dev.praetor.model.config.ConfigEntrySnapshotFormat;
 import dev.praetor.model.config.chain.ServiceSplitterConfigEntry;
 import dev.praetor.model.kv.DirEntry;
@@ -117,7 +119,7 @@ class ConsulArchiveTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+    @SeedSource(count = 12)
     void stateSurvivesSaveAndRestore(long seed) throws IOException {
         StateMachine source = new StateMachine();
         RandomCommands commands = new RandomCommands(seed);
@@ -278,7 +280,7 @@ class ConsulArchiveTest {
     @Test
     @Tag("slow")
     void corruptStatesAreHarmless() throws IOException {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         System.out.println("seed " + seed);
         Random random = new Random(seed);
         byte[] good = Variants.stateOf(Variants.vector("full-1.21.4.snap"));

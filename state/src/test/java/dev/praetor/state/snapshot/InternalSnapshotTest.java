@@ -3,6 +3,7 @@ package dev.praetor.state.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.build.SeedSource;
 import dev.praetor.state.RandomCommands;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.machine.StateMachine;
@@ -14,7 +15,6 @@ import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Corruption is always detected (ARCHITECTURE.md section 8). */
 class InternalSnapshotTest {
@@ -40,7 +40,7 @@ class InternalSnapshotTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @SeedSource(count = 3)
     void detectsEveryFlippedBit(long seed) throws IOException {
         byte[] good = bytes(state(seed));
         Random random = new Random(seed);
@@ -55,7 +55,7 @@ class InternalSnapshotTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {4, 5})
+    @SeedSource(count = 2)
     void detectsEveryTruncation(long seed) throws IOException {
         byte[] good = bytes(state(seed));
         for (int length = 0; length < good.length; length += 1 + length / 50) {
@@ -67,7 +67,7 @@ class InternalSnapshotTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {6, 7})
+    @SeedSource(count = 2)
     void rejectsRandomBytes(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 2_000; round++) {
@@ -81,7 +81,7 @@ class InternalSnapshotTest {
 
     /** Uses frames with valid checksums but unexpected content. */
     @ParameterizedTest
-    @ValueSource(longs = {8, 9})
+    @SeedSource(count = 2)
     void invalidContentInValidFramesIsRejectedOrHarmless(long seed) throws IOException {
         byte[] good = bytes(state(seed));
         Random random = new Random(seed);

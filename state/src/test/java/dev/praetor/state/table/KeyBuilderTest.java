@@ -2,6 +2,7 @@ package dev.praetor.state.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.SeedSource;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -10,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeyBuilderTest {
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @SeedSource(count = 3)
     void keysSortByTheirPartsAndNoPartRunsIntoTheNext(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 20_000; round++) {

@@ -2,6 +2,7 @@ package dev.praetor.state.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.SeedSource;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,7 +15,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the tree with a {@link TreeMap} ordered by unsigned bytes. */
 @Tag("slow")
@@ -24,7 +24,7 @@ class ArtTreeTest {
 
     @ParameterizedTest
     @DisplayName("behaves like a sorted map under random changes")
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+    @SeedSource(count = 12)
     void behavesLikeSortedMap(long seed) {
         Random random = new Random(seed);
         ArtEditor<Long> editor = ArtTree.<Long>empty().edit();
@@ -132,7 +132,7 @@ class ArtTreeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {21, 22, 23})
+    @SeedSource(count = 3)
     void markIsTheHighestMeasureBelowAPrefixWhileNothingIsRemoved(long seed) {
         Random random = new Random(seed);
         ArtEditor<Long> editor = ArtTree.<Long>empty(Long::longValue).edit();
@@ -153,7 +153,7 @@ class ArtTreeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {31, 32, 33})
+    @SeedSource(count = 3)
     void markStaysAnUpperBoundAfterRemovals(long seed) {
         Random random = new Random(seed);
         ArtEditor<Long> editor = ArtTree.<Long>empty(Long::longValue).edit();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.agent.dns.message.Packets;
 import dev.praetor.agent.dns.message.QueryParser;
+import dev.praetor.build.Seed;
 import java.net.DatagramSocket;
 import java.net.Socket;
 import java.util.SplittableRandom;
@@ -19,7 +20,7 @@ final class DnsFuzzTest {
     private static final String CONFIGURATION =
             "{\"dns_config\":{\"udp_answer_limit\":8,\"enable_truncate\":true,\"node_ttl\":\"5s\"}}";
 
-    private final long seed = Long.getLong("praetor.seed", 1);
+    private final long seed = Seed.VALUE;
     private final SplittableRandom random = new SplittableRandom(seed);
 
     private static TestDns start() throws Exception {

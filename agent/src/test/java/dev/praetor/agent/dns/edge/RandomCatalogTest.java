@@ -2,6 +2,7 @@ package dev.praetor.agent.dns.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeBuilder;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ final class RandomCatalogTest {
     private static final int SPARE_BYTES = 8;
     private static final int MAX_LENGTH = 65535;
 
-    private final long seed = Long.getLong("praetor.seed", 1);
+    private final long seed = Seed.VALUE;
     private final SplittableRandom random = new SplittableRandom(seed);
 
     /** An instance as it appears in responses. */

@@ -3,6 +3,7 @@ package dev.praetor.agent.dns.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.build.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -58,7 +59,7 @@ final class MessageWriterTest {
 
     @Test
     void dnsjavaParsesMessagesWithArbitraryNames() throws Exception {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         SplittableRandom random = new SplittableRandom(seed);
         String[] labels = {"a", "b", "node", "dc1", "consul", "web", "x\\.y", "\\255\\192"};
         for (int round = 0; round < 2_000; round++) {

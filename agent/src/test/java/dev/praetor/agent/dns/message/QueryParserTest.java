@@ -2,6 +2,7 @@ package dev.praetor.agent.dns.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import java.util.HexFormat;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.RepeatedTest;
@@ -83,7 +84,7 @@ final class QueryParserTest {
 
     @RepeatedTest(5)
     void survivesRandomInputAndMatchesDnsjava() throws Exception {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         SplittableRandom random = new SplittableRandom(seed);
         for (int i = 0; i < 20_000; i++) {
             byte[] packet = Packets.any(random);

@@ -2,6 +2,7 @@ package dev.praetor.agent.dns.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -43,7 +44,7 @@ final class ResponseReaderTest {
 
     @Test
     void readsAnyBytesWithoutFailing() throws Exception {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         SplittableRandom random = new SplittableRandom(seed);
         byte[] answer = answer();
         for (int i = 0; i < 100_000; i++) {

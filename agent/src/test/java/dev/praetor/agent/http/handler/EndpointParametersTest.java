@@ -15,6 +15,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
+import dev.praetor.build.SeedSource;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
@@ -179,7 +180,7 @@ class EndpointParametersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {31, 32, 33})
+    @SeedSource(count = 3)
     void noBodyBreaksAnEndpoint(long seed) throws IOException {
         Random random = new Random(seed);
         String[] targets = {"txn", "catalog/register", "catalog/deregister", "session/create", "kv/k"};

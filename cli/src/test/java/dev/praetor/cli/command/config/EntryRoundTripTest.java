@@ -9,6 +9,7 @@ import dev.praetor.agent.config.ConfigSources;
 import dev.praetor.agent.config.HostAddresses;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.base.json.JsonTree;
+import dev.praetor.build.Seed;
 import dev.praetor.cli.fixture.DevAgent;
 import dev.praetor.cli.fixture.Run;
 import dev.praetor.cli.fixture.TestAuthority;
@@ -51,7 +52,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class EntryRoundTripTest {
 
-    private static final long SEED = Long.getLong("praetor.seed", 1);
+    private static final long SEED = Seed.VALUE;
     private static final double[] DENSITIES = {1, 0.8, 0.6, 0.5, 0.3, 0};
 
     /** The entries that generated ones depend on. */

@@ -2,6 +2,7 @@ package dev.praetor.cli.command.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -18,7 +19,7 @@ class LineDiffTest {
 
     @Test
     void bothTextsCanBeRebuiltFromTheDiff() {
-        Random random = new Random(1);
+        Random random = new Random(Seed.VALUE);
         for (int round = 0; round < 300; round++) {
             // The first rounds exceed the limit on edits.
             int extra = round < 2 ? 5_000 : 0;

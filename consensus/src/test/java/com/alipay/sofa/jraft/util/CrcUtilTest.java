@@ -2,6 +2,7 @@ package com.alipay.sofa.jraft.util;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
@@ -18,7 +19,7 @@ class CrcUtilTest {
 
     @Test
     void matchesJRaftForEveryLengthAndKindOfBuffer() {
-        Random random = new Random(1);
+        Random random = new Random(Seed.VALUE);
         for (int length = 0; length < 400; length++) {
             int offset = random.nextInt(1, 20);
             byte[] bytes = new byte[offset + length + 3];

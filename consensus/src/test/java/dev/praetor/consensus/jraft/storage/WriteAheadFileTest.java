@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.build.Seed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ class WriteAheadFileTest {
     @BeforeEach
     void write() throws RocksDBException, IOException {
         RocksDB.loadLibrary();
-        Random random = new Random(1);
+        Random random = new Random(Seed.VALUE);
         Path database = directory.resolve("database");
         try (Options options = new Options().setCreateIfMissing(true);
                 WriteOptions synced = new WriteOptions().setSync(true);

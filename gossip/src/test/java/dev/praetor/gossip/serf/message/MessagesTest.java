@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.build.Seed;
 import dev.praetor.gossip.serf.Vectors;
 import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.MsgpackException;
@@ -73,7 +74,7 @@ class MessagesTest {
 
     @Test
     void corruptMessagesThrowOnlyMsgpackException() throws IOException {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         System.out.println("seed " + seed);
         Random random = new Random(seed);
         List<byte[]> all = new ArrayList<>();

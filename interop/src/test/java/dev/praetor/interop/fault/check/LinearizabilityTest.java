@@ -2,6 +2,7 @@ package dev.praetor.interop.fault.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that the checker rejects invalid histories and accepts valid histories. */
 final class LinearizabilityTest {
 
-    private static final long SEED = Long.getLong("praetor.seed", 1);
+    private static final long SEED = Seed.VALUE;
 
     private static final Linearizability<KvModel.State, KvCall, KvResponse> KEYS =
             new Linearizability<>(new KvModel(), Duration.ofSeconds(5));

@@ -2,6 +2,7 @@ package dev.praetor.model.acl.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
  */
 class AccessExplainerTest {
 
-    private final long seed = Long.getLong("praetor.seed", 1);
+    private final long seed = Seed.VALUE;
 
     private static Authorizer authorizer(List<NamedRules> policies, String extraRules, boolean allowByDefault)
             throws RulesException {

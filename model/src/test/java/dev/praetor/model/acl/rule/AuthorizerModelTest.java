@@ -2,6 +2,7 @@ package dev.praetor.model.acl.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Compares the authorizer with a naive model on random policies. Set the seed with {@code -Dpraetor.seed=N}. */
 class AuthorizerModelTest {
 
-    private final long seed = Long.getLong("praetor.seed", 1);
+    private final long seed = Seed.VALUE;
 
     private static Authorizer authorizer(NaiveAuthorizer naive) throws RulesException {
         List<RuleSet> policies = new ArrayList<>();

@@ -2,6 +2,7 @@ package dev.praetor.model.acl.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,7 @@ class RulesFuzzTest {
             "\\",
             ".");
 
-    private final long seed = Long.getLong("praetor.seed", 1);
+    private final long seed = Seed.VALUE;
 
     @Test
     void parsesOrRejectsAnyInput() {

@@ -3,6 +3,7 @@ package dev.praetor.client.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.praetor.build.Seed;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,7 +79,7 @@ final class JsonTextTest {
     /** Parsing any input either returns a value or throws {@link JsonException}. */
     @Test
     void corruptedInputParsesOrThrowsJsonException() {
-        Random random = new Random(Long.getLong("praetor.seed", 1));
+        Random random = new Random(Seed.VALUE);
         int values = 0;
         for (int i = 0; i < 2_000; i++) {
             String text = JsonText.write(tree(random, 3));

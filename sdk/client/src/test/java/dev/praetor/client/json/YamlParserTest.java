@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.build.Seed;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -76,7 +77,7 @@ final class YamlParserTest {
 
     @Test
     void mutatedDocumentsParseOrFailWithALineNumber() {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         String alphabet = " \n\t\r-:#'\"\\[]{},|>+a\u2003";
         for (int round = 0; round < 5_000; round++) {

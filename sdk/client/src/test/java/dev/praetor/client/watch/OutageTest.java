@@ -2,6 +2,7 @@ package dev.praetor.client.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import dev.praetor.client.PraetorException;
 import dev.praetor.client.http.Address;
 import dev.praetor.client.http.Addresses;
@@ -63,7 +64,7 @@ final class OutageTest {
                 new Addresses(List.of(Address.parse("127.0.0.1:1"))),
                 new Reachability(thread),
                 Duration.ofSeconds(5));
-        Backoff backoff = new Backoff(Duration.ofSeconds(20), new Random(Long.getLong("praetor.seed", 1)));
+        Backoff backoff = new Backoff(Duration.ofSeconds(20), new Random(Seed.VALUE));
         loop = new WatchLoop(
                 agents, new WatchQuery("/v1/kv/a", WatchQuery.CursorType.INDEX), backoff, (request, response) -> {});
         thread.execute(() -> loop.add(new WatchLoopListener() {

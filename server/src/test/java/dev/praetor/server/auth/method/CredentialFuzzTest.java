@@ -3,6 +3,7 @@ package dev.praetor.server.auth.method;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.praetor.build.Seed;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class CredentialFuzzTest {
 
-    private static final long SEED = Long.getLong("praetor.seed", 1);
+    private static final long SEED = Seed.VALUE;
     private static final Signer SIGNER = Signer.of("EdDSA");
     private static final String CLAIMS =
             "{\"iss\":\"i\",\"aud\":[\"a\",\"b\"],\"sub\":\"alice\",\"exp\":" + TestTools.NOW

@@ -2,6 +2,7 @@ package dev.praetor.server.endpoint.coordinate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.SeedSource;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.Coord;
 import dev.praetor.model.catalog.Coordinate;
@@ -33,7 +34,6 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** semantics.md section 7. The expected orders were observed on Consul. */
 class CoordinateTest {
@@ -256,7 +256,7 @@ class CoordinateTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @SeedSource(count = 3)
     void matchesAReferenceSort(long seed) {
         Random random = new Random(seed);
         List<String> names = new ArrayList<>();

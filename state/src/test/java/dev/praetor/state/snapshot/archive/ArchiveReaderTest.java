@@ -12,6 +12,7 @@ import static dev.praetor.state.snapshot.archive.Variants.vector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.build.Seed;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -218,7 +219,7 @@ class ArchiveReaderTest {
 
     @Test
     void anyCorruptionIsRejectedOrHarmless() {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         System.out.println("seed " + seed);
         Random random = new Random(seed);
         byte[] archive = vector("full-1.10.11.snap");

@@ -2,12 +2,12 @@ package dev.praetor.agent.http.handler.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.SeedSource;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** http-api.md row 159; the expected results were recorded from Consul. */
 class MetricsPathTest {
@@ -63,7 +63,7 @@ class MetricsPathTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @SeedSource(count = 3)
     void noPathEscapesTheBase(long seed) {
         Random random = new Random(seed);
         MetricsPath paths = new MetricsPath("/a/b", List.of());
