@@ -1,6 +1,8 @@
 package dev.praetor.envoy.type;
 
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
@@ -10,24 +12,33 @@ import com.google.protobuf.StructProto;
 import com.google.protobuf.WrappersProto;
 import io.envoyproxy.envoy.config.cluster.v3.Cluster;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URISyntaxException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** The descriptors of Envoy's v3 configuration types and of all types that they use, from Envoy's API jar. */
+/**
+ * The descriptors of Envoy's v3 configuration types and of all types that they use. The current API and the contrib
+ * types come from {@code descriptors.gz}, which {@code envoy/update-descriptors.py} writes. Envoy's API jar supplies the
+ * files that they import, and those that only older versions of Envoy have.
+ */
 final class EnvoyDescriptors {
 
     private static final Pattern ROOT_FILES = Pattern.compile(
-            "(envoy/(config|extensions|type|watchdog|service/discovery)(/.+)?/v3\\w*|xds/type/.+|udpa/type/v1)/\\w+\\.proto");
+            "((contrib/)?envoy/(config|extensions|type|watchdog|service/discovery)(/.+)?/v3\\w*|xds/type/.+|udpa/type/v1)/\\w+\\.proto");
 
     /** Messages and enums by full name. */
     static final SortedMap<String, GenericDescriptor> TYPES = load();
@@ -42,10 +53,12 @@ final class EnvoyDescriptors {
     }
 
     private static SortedMap<String, GenericDescriptor> load() {
+        Map<String, FileDescriptorProto> sources = new TreeMap<>();
         List<FileDescriptor> files = new ArrayList<>(List.of(
                 WrappersProto.getDescriptor(),
                 StructProto.getDescriptor(),
                 Empty.getDescriptor().getFile()));
+        Map<String, FileDescriptor> linked = new HashMap<>();
         try (ZipFile jar = new ZipFile(Path.of(Cluster.class
                         .getProtectionDomain()
                         .getCodeSource()
@@ -57,15 +70,60 @@ final class EnvoyDescriptors {
                     String source = new String(jar.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8);
                     Class<?> outer = Class.forName(
                             option(source, "java_package") + "." + option(source, "java_outer_classname"));
-                    files.add((FileDescriptor) outer.getMethod("getDescriptor").invoke(null));
+                    collect((FileDescriptor) outer.getMethod("getDescriptor").invoke(null), sources, linked);
                 }
             }
-        } catch (IOException | URISyntaxException | ReflectiveOperationException e) {
+            readCurrent(sources);
+            for (String name : sources.keySet()) {
+                if (ROOT_FILES.matcher(name).matches()) {
+                    files.add(link(name, sources, linked));
+                }
+            }
+        } catch (IOException | URISyntaxException | ReflectiveOperationException | DescriptorValidationException e) {
             throw new IllegalStateException(e);
         }
         SortedMap<String, GenericDescriptor> types = new TreeMap<>();
         files.forEach(file -> file.getMessageTypes().forEach(message -> add(message, types)));
         return types;
+    }
+
+    private static void collect(
+            FileDescriptor file, Map<String, FileDescriptorProto> sources, Map<String, FileDescriptor> linked) {
+        if (sources.put(file.getName(), file.toProto()) == null) {
+            if (!file.getName().startsWith("envoy/")) {
+                linked.put(file.getName(), file);
+            }
+            file.getDependencies().forEach(dependency -> collect(dependency, sources, linked));
+        }
+    }
+
+    private static void readCurrent(Map<String, FileDescriptorProto> sources) throws IOException {
+        try (InputStream in = new GZIPInputStream(
+                Objects.requireNonNull(EnvoyDescriptors.class.getResourceAsStream("descriptors.gz")))) {
+            ByteBuffer content = ByteBuffer.wrap(in.readAllBytes());
+            while (content.hasRemaining()) {
+                byte[] bytes = new byte[content.getInt()];
+                content.get(bytes);
+                FileDescriptorProto file = FileDescriptorProto.parseFrom(bytes);
+                sources.put(file.getName(), file);
+            }
+        }
+    }
+
+    private static FileDescriptor link(
+            String name, Map<String, FileDescriptorProto> sources, Map<String, FileDescriptor> linked)
+            throws DescriptorValidationException {
+        FileDescriptor file = linked.get(name);
+        if (file == null) {
+            FileDescriptorProto source = Objects.requireNonNull(sources.get(name), name);
+            FileDescriptor[] imports = new FileDescriptor[source.getDependencyCount()];
+            for (int i = 0; i < imports.length; i++) {
+                imports[i] = link(source.getDependency(i), sources, linked);
+            }
+            file = FileDescriptor.buildFrom(source, imports);
+            linked.put(name, file);
+        }
+        return file;
     }
 
     private static String option(String source, String name) {
