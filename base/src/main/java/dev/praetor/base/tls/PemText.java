@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPrivateKey;
+import java.util.stream.Collectors;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.util.io.pem.PemObject;
@@ -39,6 +40,13 @@ public final class PemText {
         } catch (IOException e) {
             throw new IllegalArgumentException("cannot PEM-encode " + key, e);
         }
+    }
+
+    /** Encodes the blocks of a text again, for readers that allow no indentation or byte order mark. */
+    public static String normalize(String text) {
+        return PemBlock.all(text.getBytes(StandardCharsets.UTF_8)).stream()
+                .map(block -> write(new PemObject(block.type(), block.bytes())))
+                .collect(Collectors.joining());
     }
 
     /** Whether the text contains a PEM block. */

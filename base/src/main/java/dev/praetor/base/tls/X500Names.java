@@ -7,12 +7,12 @@ import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 
 /** Parts of X.500 names (RFC 4514). Pure. */
-final class X500Names {
+public final class X500Names {
 
     private X500Names() {}
 
     /** The common name; empty without one. */
-    static String commonName(X500Principal name) {
+    public static String commonName(X500Principal name) {
         return part(name, "CN");
     }
 

@@ -6,7 +6,6 @@ import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.resource.Reader;
 import dev.praetor.envoy.resource.ResourceType;
-import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.MeshDirectionalTLSConfig;
@@ -15,24 +14,16 @@ import dev.praetor.model.config.gateway.APIGatewayListener;
 import dev.praetor.model.config.gateway.APIGatewayTLSConfiguration;
 import dev.praetor.model.config.gateway.FileSystemCertificateConfigEntry;
 import dev.praetor.model.config.gateway.InlineCertificateConfigEntry;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** The certificates of an API gateway's listener. */
 record ApiCertificates(String gateway, APIGatewayListener listener) {
-    private static final Integer DNS_NAME = 2;
-
     /** Returns whether the listener serves TLS. */
     boolean required() {
         return !Lists.orEmpty(listener.tls().certificates()).isEmpty();
@@ -64,7 +55,7 @@ record ApiCertificates(String gateway, APIGatewayListener listener) {
     }
 
     /**
-     * Returns the filter chains. Among several inline certificates, each serves the host names that only it has. Other
+     * Returns the filter chains. Among several inline certificates, the newest one for a host name serves it. Other
      * clients get a certificate from the file system, or else the gateway's own.
      *
      * @param chain builds a filter chain without TLS from the name of its metrics
@@ -90,17 +81,24 @@ record ApiCertificates(String gateway, APIGatewayListener listener) {
             return List.of(
                     chain.apply(inline.getFirst().name()).with("transport_socket", tls.inline(inline.getFirst())));
         }
-        List<String> allHosts = inline.stream()
-                .flatMap(certificate -> hostNames(certificate).stream())
-                .toList();
+        List<InlineCertificate> parsed =
+                inline.stream().map(InlineCertificate::parse).toList();
+        Map<String, InlineCertificate> byHost = new HashMap<>();
+        for (InlineCertificate certificate : parsed) {
+            certificate
+                    .hosts()
+                    .forEach(host ->
+                            byHost.merge(host, certificate, BinaryOperator.maxBy(InlineCertificate.PREFERENCE)));
+        }
         List<Message> chains = new ArrayList<>();
-        for (InlineCertificateConfigEntry certificate : inline) {
-            List<String> hosts = hostNames(certificate).stream()
-                    .filter(host -> Collections.frequency(allHosts, host) == 1)
+        for (InlineCertificate certificate : parsed) {
+            List<String> hosts = certificate.hosts().stream()
+                    .filter(host -> certificate.equals(byHost.get(host)))
                     .toList();
             if (!hosts.isEmpty()) {
-                chains.add(SniListeners.matching(hosts, chain.apply(certificate.name()))
-                        .with("transport_socket", tls.inline(certificate)));
+                chains.add(SniListeners.matching(
+                                hosts, chain.apply(certificate.entry().name()))
+                        .with("transport_socket", tls.inline(certificate.entry())));
             }
         }
         chains.add(chain.apply(files.size() == 1 ? files.getFirst() : "default")
@@ -112,24 +110,5 @@ record ApiCertificates(String gateway, APIGatewayListener listener) {
 
     private static Optional<ConfigEntry> read(Reader reader, ResourceReference reference) {
         return reader.get(new Input.Entry(reference.kind(), reference.name()));
-    }
-
-    /** Returns the DNS names of a certificate, without the partial wildcards that Envoy rejects. */
-    private static List<String> hostNames(InlineCertificateConfigEntry entry) {
-        try {
-            X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
-                    .generateCertificate(
-                            new ByteArrayInputStream(entry.certificate().getBytes(StandardCharsets.UTF_8)));
-            return Stream.ofNullable(certificate.getSubjectAlternativeNames())
-                    .flatMap(Collection::stream)
-                    .filter(name -> DNS_NAME.equals(name.getFirst()))
-                    .map(name -> String.valueOf(name.get(1)).toLowerCase(Locale.ROOT))
-                    .filter(name -> !name.replaceFirst("^\\*\\.", "").contains("*"))
-                    .distinct()
-                    .toList();
-        } catch (CertificateException e) {
-            throw UnavailableException.failed(
-                    "invalid inline-certificate " + GoQuote.quote(entry.name()) + ": " + e.getMessage());
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.praetor.envoy.gateway;
 
+import dev.praetor.base.tls.PemText;
 import dev.praetor.envoy.common.ConfigSources;
 import dev.praetor.envoy.common.HttpProtocols;
 import dev.praetor.envoy.common.MeshTls;
@@ -31,7 +32,8 @@ record ServerTls(MeshDirectionalTLSConfig limits, String protocol) {
     Message inline(InlineCertificateConfigEntry entry) {
         return socket(Message.of(
                 "tls_certificates",
-                List.of(MeshTls.inline(new LeafCertificate(entry.certificate(), entry.privateKey())))));
+                List.of(MeshTls.inline(new LeafCertificate(
+                        PemText.normalize(entry.certificate()), PemText.normalize(entry.privateKey()))))));
     }
 
     /** Presents secrets from the gateway's own xDS stream. */
