@@ -77,6 +77,8 @@ public final class Bootstrap {
             return cluster;
         }
         Message tls = Message.any("envoy.extensions.transport_sockets.tls.v3.UpstreamTlsContext")
+                // As a client, Envoy offers only TLS 1.2 by default.
+                .with("common_tls_context.tls_params.tls_maximum_protocol_version", "TLSv1_3")
                 .withIf(!ca.isEmpty(), "common_tls_context.validation_context.trusted_ca.inline_string", ca);
         return cluster.with("transport_socket", ListenerOptions.filter("tls", tls));
     }

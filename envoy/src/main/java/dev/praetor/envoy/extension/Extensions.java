@@ -118,7 +118,7 @@ public final class Extensions {
         Message filter = ListenerOptions.filter(
                 "envoy.filters.http.lua",
                 Message.any("envoy.extensions.filters.http.lua.v3.Lua")
-                        .with("inline_code", arguments.required("Script")));
+                        .with("default_source_code.inline_string", arguments.required("Script")));
         return Extension.of(new FilterInsertion(
                 Patch.Direction.read(arguments, "Listener", ""),
                 filter,

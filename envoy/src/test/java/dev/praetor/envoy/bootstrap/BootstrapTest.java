@@ -12,6 +12,7 @@ import dev.praetor.model.catalog.AccessLogsConfig;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,6 +48,14 @@ class BootstrapTest {
     }
 
     @Test
+    void offersTls13ToTheAgent() {
+        BootstrapOptions options = options(new AccessLogsConfig(false, false, "", "", "", ""), false, "ca");
+
+        assertThat(Bootstrap.json(options, Map.of(), Map.of()))
+                .contains("\"tls_maximum_protocol_version\": \"TLSv1_3\"");
+    }
+
+    @Test
     void expandsVariablesInSinkUrls() {
         Map<String, String> config =
                 Map.of("envoy_statsd_url", "udp://${HOST_IP}:8125", "envoy_dogstatsd_url", "$SINK");
@@ -72,13 +81,17 @@ class BootstrapTest {
     }
 
     private static BootstrapOptions options(AccessLogsConfig logs, boolean flags) {
+        return options(logs, flags, null);
+    }
+
+    private static BootstrapOptions options(AccessLogsConfig logs, boolean flags, @Nullable String ca) {
         return new BootstrapOptions(
                 "web-sidecar-proxy",
                 "web",
                 "web",
                 "dc1",
                 "",
-                new BootstrapOptions.Agent(local("agent.grpc").address(), null, ""),
+                new BootstrapOptions.Agent(local("agent.grpc").address(), ca, ""),
                 local("web.admin"),
                 "/dev/null",
                 logs,

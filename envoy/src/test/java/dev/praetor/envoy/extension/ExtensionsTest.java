@@ -75,7 +75,8 @@ class ExtensionsTest {
     @Test
     void luaPatchesOnlyItsSide() {
         ProxyResources proxy = proxy("web", LUA);
-        assertThat(listener(proxy, "db:")).containsSubsequence("inline_code=x", "envoy.filters.http.router");
+        assertThat(listener(proxy, "db:"))
+                .containsSubsequence("default_source_code={inline_string=x}", "envoy.filters.http.router");
         assertThat(listener(proxy, "public")).doesNotContain("lua");
     }
 
