@@ -44,6 +44,12 @@ public sealed interface Input<T> extends Key<T> {
      * @param filter a subset's filter expression, or empty
      */
     record Instances(String service, String datacenter, String filter) implements Input<List<Instance>> {
+        /** Returns the filter to query with. Terminating gateways always pass, because they apply the subset. */
+        public String queryFilter() {
+            // "or" has the lowest precedence.
+            return filter.isEmpty() ? "" : "Service.Kind == \"" + Proxy.TERMINATING_GATEWAY + "\" or " + filter;
+        }
+
         @Override
         public String describe() {
             return "instances of " + GoQuote.quote(service) + " in " + datacenter;

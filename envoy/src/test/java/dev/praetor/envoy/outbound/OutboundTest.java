@@ -311,4 +311,30 @@ class OutboundTest {
                         .replaceFirst("\\..*", ""))
                 .toList();
     }
+
+    @Test
+    void aSubsetIncludesTerminatingGatewaysButNotOtherSidecars() {
+        Scenario scenario = scenario(
+                "{'config': {'Kind': 'terminating-gateway', 'Name': 'gw', 'Services': [{'Name': 'db'}]}}",
+                "{'config': {'Kind': 'service-resolver', 'Name': 'db', 'DefaultSubset': 'new', 'Subsets': {'new':"
+                        + " {'Filter': 'Service.Meta.version == v2 and Service.Port == 1'}}}}",
+                "{'service': {'Kind': 'terminating-gateway', 'Name': 'gw', 'Port': 8443}}",
+                proxy("db1", "db", "'Upstreams': []"),
+                proxy("web", "web", "'Upstreams': [" + DB + "]"));
+
+        assertThat(new ProxyResources(scenario, "web").tree(ENDPOINTS, "new.db").toString())
+                .containsOnlyOnce("port_value")
+                .contains("port_value=8443");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.0.0.0,1000,1", "127.0.0.1,1000,1", "127.0.0.2,1000,0", "0.0.0.0,1001,0"})
+    void warnsOfAnUpstreamOnTheSidecarsOwnPort(String address, int port, int warnings) {
+        String config =
+                "'Config': {'bind_address': '%s', 'bind_port': %d}, 'Upstreams': [%s]".formatted(address, port, DB);
+
+        assertThat(new ProxyResources(scenario(proxy("web", "web", config)), "web").problems())
+                .hasSize(warnings)
+                .allMatch(problem -> problem.contains("db:127.0.0.1:1000") && problem.contains("public_listener"));
+    }
 }

@@ -211,10 +211,11 @@ public final class Scenario {
             case Input.Registration(String _, String id) ->
                 services.containsKey(id) ? Proxy.of(merged(services.get(id)), DATACENTER) : null;
             case Input.Chain chain -> compile(chain);
-            case Input.Instances(String service, String datacenter, String filter) ->
-                datacenter.equals(DATACENTER)
-                        ? instances(service, filter)
-                        : otherDatacenters.getOrDefault(datacenter, ofSteps("")).instances(service, filter);
+            case Input.Instances query ->
+                (query.datacenter().equals(DATACENTER)
+                                ? this
+                                : otherDatacenters.getOrDefault(query.datacenter(), ofSteps("")))
+                        .instances(query.service(), query.queryFilter());
             case Input.QueryInstances(String query, String _) -> instances(queries.get(query), "");
             case Input.MeshGateways(String datacenter) ->
                 otherDatacenters.getOrDefault(datacenter, this).meshGateways();

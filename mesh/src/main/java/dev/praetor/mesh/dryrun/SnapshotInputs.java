@@ -148,7 +148,7 @@ final class SnapshotInputs {
                         .run(state)
                         .value());
         Filter<CheckServiceNode> subset = Filters.expression(
-                new QueryOptionsBuilder().filter(key.filter()).build(), CheckServiceNodeSelectors.ALL);
+                new QueryOptionsBuilder().filter(key.queryFilter()).build(), CheckServiceNodeSelectors.ALL);
         return Instance.of(Filters.keep(nodes, subset), key.service(), key.datacenter());
     }
 

@@ -2,6 +2,7 @@ package dev.praetor.mesh.explain;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.envoy.common.Lists;
+import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.Proxy;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.catalog.Upstream;
@@ -267,7 +268,14 @@ public final class ConnectionReader {
         String location = target.peer().isEmpty() ? target.datacenter() : datacenter;
         return call(
                 HealthMethods.SERVICE_NODES,
-                request(target.service(), location, target.subset().filter())
+                request(
+                                target.service(),
+                                location,
+                                new Input.Instances(
+                                                target.service(),
+                                                location,
+                                                target.subset().filter())
+                                        .queryFilter())
                         .peerName(target.peer())
                         .connect(true)
                         .build());

@@ -7,6 +7,7 @@ import static dev.praetor.model.connect.ConnectionStep.WARNING;
 
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.envoy.common.Addresses;
+import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.input.Instance;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.HealthCheck;
@@ -51,7 +52,23 @@ final class InstanceSteps {
     }
 
     private static boolean failsOver(Facts facts, DiscoveryTarget target) {
-        return of(facts, target).status().equals(BROKEN) || firstBroken(HopSteps.visible(facts, target)) != null;
+        return (of(facts, target).status().equals(BROKEN) && !hasHealthyEndpoint(facts, target))
+                || firstBroken(HopSteps.visible(facts, target)) != null;
+    }
+
+    /** An instance with the wrong certificate still counts as healthy. */
+    private static boolean hasHealthyEndpoint(Facts facts, DiscoveryTarget target) {
+        IndexedCheckServiceNodes found = facts.instancesOf(target).value();
+        return found != null
+                && target.peer().isEmpty()
+                && Instance.of(Lists.orEmpty(found.nodes()), target.service(), target.datacenter()).stream()
+                        .anyMatch(instance -> instance.healthy(target.subset().onlyPassing())
+                                && Addresses.isIp(address(facts, target, instance)));
+    }
+
+    private static String address(Facts facts, DiscoveryTarget target, Instance instance) {
+        boolean direct = Hops.gatewayDatacenters(target, facts.datacenter()).isEmpty();
+        return (direct ? instance.addressFrom(facts.datacenter()) : instance.lan()).address();
     }
 
     private static ConnectionStep failedOver(ConnectionStep broken, ConnectionStep failover) {
@@ -83,21 +100,23 @@ final class InstanceSteps {
         if (!target.peer().isEmpty()) {
             return HopSteps.imported(NAME, name, target, found);
         }
-        boolean dialed = Hops.gatewayDatacenters(target, facts.datacenter()).isEmpty();
         List<CheckServiceNode> nodes = Objects.requireNonNullElse(found.nodes(), List.of());
         List<String> hostNames = new ArrayList<>();
         List<String> unhealthy = new ArrayList<>();
+        List<String> otherNames = new ArrayList<>();
         for (CheckServiceNode node : nodes) {
             for (Instance instance : Instance.of(List.of(node), target.service(), target.datacenter())) {
-                String address = (dialed ? instance.addressFrom(facts.datacenter()) : instance.lan()).address();
+                String address = address(facts, target, instance);
                 if (!Addresses.isIp(address)) {
                     hostNames.add(Phrases.instance(node) + " (" + address + ")");
                 } else if (!instance.healthy(target.subset().onlyPassing())) {
                     unhealthy.add(Phrases.instance(node) + " (" + cause(node) + ")");
+                } else if (!instance.service().equals(target.service())) {
+                    otherNames.add(Phrases.instance(node) + " (" + instance.service() + ")");
                 }
             }
         }
-        int usable = nodes.size() - hostNames.size() - unhealthy.size();
+        int usable = nodes.size() - hostNames.size() - unhealthy.size() - otherNames.size();
         if (usable == 0 && found.meta().resultsFilteredByAcls()) {
             return new ConnectionStep(NAME, UNKNOWN, "ACLs hide instances of " + name + ".", READ_ALL);
         }
@@ -110,6 +129,11 @@ final class InstanceSteps {
         if (!hostNames.isEmpty()) {
             detail += " Left out for a host name address: " + Phrases.list(hostNames) + ".";
             fixes.add("Register each sidecar with an IP address.");
+        }
+        if (!otherNames.isEmpty()) {
+            detail += " Registered in another letter case, so the certificate check fails: " + Phrases.list(otherNames)
+                    + ".";
+            fixes.add("Spell the service's name the same way in its registration, upstreams and config entries.");
         }
         if (!unhealthy.isEmpty()) {
             detail += " Unhealthy: " + Phrases.list(unhealthy) + ".";

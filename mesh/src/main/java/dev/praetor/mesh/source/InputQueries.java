@@ -116,7 +116,7 @@ record InputQueries(Environment agent) {
                         .serviceName(input.service())
                         .connect(true)
                         .options(QueryOptionsBuilder.from(options)
-                                .filter(input.filter())
+                                .filter(input.queryFilter())
                                 .build())
                         .build(),
                 IndexedCheckServiceNodes::meta,

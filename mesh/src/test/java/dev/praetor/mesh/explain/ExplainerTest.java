@@ -87,6 +87,15 @@ final class ExplainerTest {
     }
 
     @Test
+    void reportsAServiceWhoseCertificateHasAnotherLetterCase() {
+        entry("{'Kind':'service-resolver','Name':'api','Failover':{'*':{'Service':'backup'}}}");
+        instances.put("backup", List.of(sidecar("backup", "10.0.0.4", "passing")));
+        instances.put("api", List.of(sidecar("API", "10.0.0.2", "passing")));
+
+        assertThat(broken().detail()).contains("0 of 1", "the certificate check fails: API-proxy on n1 (API)");
+    }
+
+    @Test
     void doesNotCallALinkBrokenIfAclsHideIt() {
         instances.clear();
         filtered = true;

@@ -9,6 +9,7 @@ import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.config.AnyEntryCodec;
+import dev.praetor.model.config.batch.HttpRouteWarnings;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.wire.JsonWriter;
 import java.io.IOException;
@@ -78,6 +79,7 @@ public final class ConfigWriteCommand implements Command {
             return fail(terminal, "Error writing config entry " + name + ": " + e.getMessage());
         }
         terminal.out().println("Config entry written: " + name);
+        HttpRouteWarnings.of(entry).forEach(warning -> terminal.error().println("Warning: " + warning));
         return 0;
     }
 
