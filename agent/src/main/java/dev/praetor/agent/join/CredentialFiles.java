@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.local.PrivateFiles;
+import dev.praetor.base.file.DurableFile;
 import dev.praetor.base.go.FileErrors;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.pki.Certificate;
@@ -121,7 +122,7 @@ public record CredentialFiles(Path directory) {
     }
 
     void deleteSeed() throws IOException {
-        Files.deleteIfExists(seedFile());
+        DurableFile.delete(seedFile());
     }
 
     private static String read(Path file) throws IOException {

@@ -1,25 +1,17 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.base.file.DurableFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.Set;
 
 /**
  * Writes owner-only files atomically: after a process or machine crash, a file has either its old or its new content.
  */
 public final class PrivateFiles {
-
-    private static final String TEMPORARY = ".tmp";
 
     private PrivateFiles() {}
 
@@ -35,7 +27,7 @@ public final class PrivateFiles {
 
     /** Whether a file was left behind by a crash in the middle of a write. */
     static boolean isTemporary(Path file) {
-        return file.toString().endsWith(TEMPORARY);
+        return file.toString().endsWith(DurableFile.TEMPORARY_SUFFIX);
     }
 
     /** Durably replaces a file's content, creating its directory if needed. */
@@ -44,33 +36,7 @@ public final class PrivateFiles {
         if (directory == null) {
             throw new IOException("path has no parent directory: " + file);
         }
-        Files.createDirectories(
-                directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        Path temporary = directory.resolve(file.getFileName() + TEMPORARY);
-        Files.deleteIfExists(temporary);
-        try (FileChannel channel = FileChannel.open(
-                temporary,
-                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
-            ByteBuffer rest = ByteBuffer.wrap(content);
-            while (rest.hasRemaining()) {
-                channel.write(rest);
-            }
-            channel.force(true);
-        }
-        try {
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        } catch (IOException cause) {
-            Files.deleteIfExists(temporary);
-            throw cause;
-        }
-        syncDirectory(directory);
-    }
-
-    /** Makes a rename durable. */
-    private static void syncDirectory(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        DurableFile.createDirectories(directory);
+        DurableFile.replace(file, content);
     }
 }

@@ -1,5 +1,6 @@
 package dev.praetor.consensus.jraft;
 
+import dev.praetor.base.file.DurableFile;
 import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
 import dev.praetor.base.text.TextDecoder;
@@ -98,7 +99,7 @@ final class PeersFile {
     void delete() {
         try {
             Files.delete(file);
-            PrivateFiles.syncDirectory(directory);
+            DurableFile.syncDirectory(directory);
         } catch (IOException cause) {
             throw new ConsensusStartException(
                     "recovery failed to delete peers.json, please delete manually (see peers.info for details): "

@@ -1,11 +1,10 @@
 package dev.praetor.consensus.jraft;
 
 import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
-import dev.praetor.consensus.jraft.storage.PrivateFiles;
+import dev.praetor.base.file.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import org.apache.commons.io.FileUtils;
 
 /** Moves a snapshot aside while another with the same index is written, because JRaft's storage cannot hold both. */
@@ -33,14 +32,13 @@ final class SnapshotBackup {
             return;
         }
         Files.delete(index);
-        Files.move(backup, original, StandardCopyOption.ATOMIC_MOVE);
+        DurableFile.rename(backup, original);
     }
 
     void moveAside(long index) throws IOException {
         Path original = directory.resolve(Snapshot.JRAFT_SNAPSHOT_PREFIX + index);
-        Files.writeString(original.resolve(NAME), Long.toString(index));
-        Files.move(original, backup, StandardCopyOption.ATOMIC_MOVE);
-        PrivateFiles.syncDirectory(directory);
+        DurableFile.replace(original.resolve(NAME), Long.toString(index));
+        DurableFile.rename(original, backup);
     }
 
     void drop() {

@@ -1,6 +1,7 @@
 package dev.praetor.gossip.serf;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.base.file.DurableFile;
 import dev.praetor.base.go.GoBase64;
 import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
@@ -8,18 +9,12 @@ import dev.praetor.base.text.TextDecoder;
 import dev.praetor.gossip.codec.Keyring;
 import dev.praetor.gossip.codec.KeyringException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -87,32 +82,18 @@ public final class KeyringFile {
             Files.createDirectories(
                     directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         }
-        replace("[\"" + base64(key) + "\"]");
+        DurableFile.replace(path, "[\"" + base64(key) + "\"]");
     }
 
     public void write(Keyring keyring) throws IOException {
-        replace(keyring.keys().stream()
-                .map(key -> "\n  \"" + base64(key) + "\"")
-                .collect(Collectors.joining(",", "[", "\n]")));
+        DurableFile.replace(
+                path,
+                keyring.keys().stream()
+                        .map(key -> "\n  \"" + base64(key) + "\"")
+                        .collect(Collectors.joining(",", "[", "\n]")));
     }
 
     static String base64(Bytes key) {
         return Base64.getEncoder().encodeToString(key.array());
-    }
-
-    private void replace(String text) throws IOException {
-        Path next = path.resolveSibling(path.getFileName() + ".new");
-        Files.deleteIfExists(next);
-        try (FileChannel channel = FileChannel.open(
-                next,
-                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
-            ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
-            channel.force(true);
-        }
-        Files.move(next, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 }

@@ -1,20 +1,17 @@
 package dev.praetor.gossip.serf;
 
+import dev.praetor.base.file.DurableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/**
- * The serf snapshot file. It is replaced by writing a {@code .compact} file and renaming it, so a crash leaves either
- * the old or the new version. All methods block. Not thread-safe.
- */
+/** The serf snapshot file. All methods block. Not thread-safe. */
 final class RejoinFile {
 
     private final Path path;
@@ -42,7 +39,7 @@ final class RejoinFile {
      * @param sync whether to sync them to disk before returning
      */
     void append(String lines, boolean sync) throws IOException {
-        try (FileChannel channel = open(path, StandardOpenOption.APPEND)) {
+        try (FileChannel channel = openForAppend()) {
             write(channel, lines);
             if (sync) {
                 channel.force(true);
@@ -52,19 +49,13 @@ final class RejoinFile {
 
     /** Replaces the contents atomically. */
     void replace(String text) throws IOException {
-        Path compact = path.resolveSibling(path.getFileName() + ".compact");
-        Files.deleteIfExists(compact);
-        try (FileChannel channel = open(compact, StandardOpenOption.WRITE)) {
-            write(channel, text);
-            channel.force(true);
-        }
-        Files.move(compact, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        DurableFile.replace(path, text);
     }
 
-    private static FileChannel open(Path file, StandardOpenOption mode) throws IOException {
+    private FileChannel openForAppend() throws IOException {
         return FileChannel.open(
-                file,
-                Set.of(StandardOpenOption.CREATE, mode),
+                path,
+                Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
 

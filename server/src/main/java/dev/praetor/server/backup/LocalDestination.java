@@ -1,18 +1,15 @@
 package dev.praetor.server.backup;
 
+import dev.praetor.base.file.DurableFile;
 import dev.praetor.server.snapshot.SavedSnapshot;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -31,26 +28,14 @@ public record LocalDestination(Path directory) implements Destination {
 
     @Override
     public void store(String fileName, SavedSnapshot.Archive archive) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            Files.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        }
+        DurableFile.createDirectories(directory);
         deletePartialFiles();
-        Path partial = Files.createTempFile(directory, PARTIAL_PREFIX, PARTIAL_SUFFIX);
-        try {
-            try (FileChannel file = FileChannel.open(partial, StandardOpenOption.WRITE)) {
-                OutputStream out = new BufferedOutputStream(Channels.newOutputStream(file), BUFFER_BYTES);
-                archive.writeTo(out);
-                out.flush();
-                file.force(true);
-            }
-            Files.move(partial, directory.resolve(fileName), StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(partial);
-        }
-        // The new name must be durable before retention deletes an older snapshot.
-        try (FileChannel entries = FileChannel.open(directory, StandardOpenOption.READ)) {
-            entries.force(true);
+        Path partial = directory.resolve(PARTIAL_PREFIX + UUID.randomUUID() + PARTIAL_SUFFIX);
+        try (DurableFile file = DurableFile.open(directory.resolve(fileName), partial)) {
+            OutputStream out = new BufferedOutputStream(file.stream(), BUFFER_BYTES);
+            archive.writeTo(out);
+            out.flush();
+            file.commit();
         }
     }
 

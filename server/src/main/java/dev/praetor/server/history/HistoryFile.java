@@ -1,6 +1,6 @@
 package dev.praetor.server.history;
 
-import dev.praetor.consensus.jraft.storage.PrivateFiles;
+import dev.praetor.base.file.DurableFile;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,16 +39,13 @@ record HistoryFile(@Nullable Path directory) {
         }
     }
 
-    void write(SavedCheckHistory history) {
+    synchronized void write(SavedCheckHistory history) {
         if (directory == null) {
             return;
         }
         Path file = directory.resolve(NAME);
-        Path next = directory.resolve(NAME + ".tmp");
         try {
-            Files.write(next, MsgpackWriter.encode(history, SavedCheckHistoryCodec.INSTANCE));
-            PrivateFiles.restrictFile(next);
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            DurableFile.replace(file, MsgpackWriter.encode(history, SavedCheckHistoryCodec.INSTANCE));
         } catch (IOException cause) {
             LOG.warn("failed to write the check history: {}", cause.getMessage());
         }

@@ -1,7 +1,7 @@
 package dev.praetor.server.recovery;
 
+import dev.praetor.base.file.DurableFile;
 import dev.praetor.base.go.GoAddress;
-import dev.praetor.consensus.jraft.storage.AtomicFile;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.cluster.ServerLinks;
 import java.io.IOException;
@@ -97,7 +97,7 @@ final class PeerAddresses {
             return;
         }
         try {
-            AtomicFile.replace(file, text.toString());
+            DurableFile.replace(file, text.toString());
             stored = addresses;
         } catch (IOException cause) {
             LOG.warn("failed to save the server addresses to {}: {}", file, cause.getMessage());

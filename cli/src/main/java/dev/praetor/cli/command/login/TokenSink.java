@@ -1,18 +1,15 @@
 package dev.praetor.cli.command.login;
 
+import dev.praetor.base.file.DurableFile;
 import dev.praetor.base.go.FileErrors;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The file that receives the token. It is readable only by its owner at all times and is replaced atomically. Special
@@ -21,17 +18,16 @@ import java.util.UUID;
  */
 final class TokenSink implements AutoCloseable {
 
-    private static final FileAttribute<?> OWNER_ONLY =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-
     private final Path file;
-    private final Path writePath;
-    private final FileChannel out;
+    private final OutputStream out;
 
-    private TokenSink(Path file, Path writePath, FileChannel out) {
+    /** Null for a special file. */
+    private final @Nullable DurableFile replacement;
+
+    private TokenSink(Path file, OutputStream out, @Nullable DurableFile replacement) {
         this.file = file;
-        this.writePath = writePath;
         this.out = out;
+        this.replacement = replacement;
     }
 
     /**
@@ -46,14 +42,14 @@ final class TokenSink implements AutoCloseable {
         }
         try {
             if (isDevice(file)) {
-                return new TokenSink(file, file, FileChannel.open(file, StandardOpenOption.WRITE));
+                return new TokenSink(file, Files.newOutputStream(file, StandardOpenOption.WRITE), null);
             }
             if (file.getParent() != null) {
                 Files.createDirectories(file.getParent());
             }
             Path temporary = file.resolveSibling(file.getFileName() + "-" + UUID.randomUUID() + ".tmp");
-            Set<StandardOpenOption> options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-            return new TokenSink(file, temporary, FileChannel.open(temporary, options, OWNER_ONLY));
+            DurableFile replacement = DurableFile.open(file, temporary);
+            return new TokenSink(file, replacement.stream(), replacement);
         } catch (IOException e) {
             throw new IOException("open " + name + ": " + FileErrors.reason(e), e);
         }
@@ -81,13 +77,9 @@ final class TokenSink implements AutoCloseable {
      */
     void commit(String token) throws IOException {
         try {
-            ByteBuffer bytes = ByteBuffer.wrap(token.getBytes(StandardCharsets.UTF_8));
-            while (bytes.hasRemaining()) {
-                out.write(bytes);
-            }
-            if (!writePath.equals(file)) {
-                out.force(true);
-                Files.move(writePath, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            out.write(token.getBytes(StandardCharsets.UTF_8));
+            if (replacement != null) {
+                replacement.commit();
             }
         } catch (IOException e) {
             throw new IOException("write " + file + ": " + FileErrors.reason(e), e);
@@ -97,9 +89,6 @@ final class TokenSink implements AutoCloseable {
     /** Deletes the temporary file unless {@link #commit} has moved it into place. */
     @Override
     public void close() throws IOException {
-        out.close();
-        if (!writePath.equals(file)) {
-            Files.deleteIfExists(writePath);
-        }
+        (replacement == null ? out : replacement).close();
     }
 }

@@ -1,5 +1,6 @@
 package dev.praetor.cli.command.snapshot;
 
+import dev.praetor.base.file.DurableFile;
 import dev.praetor.base.go.FileErrors;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -7,23 +8,19 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A temporary file next to its target, named with an {@code .unverified} suffix. It is created on the first write and
- * is readable only by its owner. {@link #commit} renames it to the target; otherwise {@link #close} deletes it. Not
+ * is readable only by its owner. {@link #commit} durably replaces the target; otherwise {@link #close} deletes it. Not
  * thread-safe.
  */
 final class UnverifiedFile extends OutputStream {
 
     private final String target;
     private final String name;
-    private @Nullable OutputStream out;
+    private @Nullable DurableFile out;
     private String error = "";
 
     /**
@@ -41,15 +38,13 @@ final class UnverifiedFile extends OutputStream {
         return error;
     }
 
-    private OutputStream ensureOpen() throws IOException {
-        OutputStream stream = out;
-        if (stream != null) {
-            return stream;
+    private DurableFile ensureOpen() throws IOException {
+        if (out != null) {
+            return out;
         }
-        FileAttribute<?> ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
         try {
-            Files.createFile(Path.of(name), ownerOnly);
-            stream = Files.newOutputStream(Path.of(name), StandardOpenOption.WRITE);
+            out = DurableFile.open(Path.of(target), Path.of(name));
+            return out;
         } catch (NoSuchFileException missing) {
             error = "open " + name + ": no such file or directory";
             throw new IOException(error, missing);
@@ -57,8 +52,6 @@ final class UnverifiedFile extends OutputStream {
             error = "open " + name + ": " + FileErrors.reason(cause);
             throw new IOException(error, cause);
         }
-        out = stream;
-        return stream;
     }
 
     @Override
@@ -68,7 +61,7 @@ final class UnverifiedFile extends OutputStream {
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-        OutputStream stream = ensureOpen();
+        OutputStream stream = ensureOpen().stream();
         try {
             stream.write(bytes, offset, length);
         } catch (IOException cause) {
@@ -82,13 +75,13 @@ final class UnverifiedFile extends OutputStream {
         write(bytes, 0, bytes.length);
     }
 
-    /** Finishes writing and returns the temporary file's name. */
+    /** Returns the name of the temporary file, creating it if nothing was written. */
     String finish() throws IOException {
-        ensureOpen().close();
+        ensureOpen();
         return name;
     }
 
-    /** Renames the file to its target. */
+    /** Syncs the file and renames it to its target. */
     void commit() throws IOException {
         String prefix = "rename " + target + ".unverified " + target + ": ";
         if (target.isEmpty()) {
@@ -99,7 +92,7 @@ final class UnverifiedFile extends OutputStream {
             throw new IOException(prefix + "file exists");
         }
         try {
-            Files.move(Path.of(name), file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            ensureOpen().commit();
         } catch (FileSystemException cause) {
             throw new IOException(prefix + FileErrors.reason(cause), cause);
         }
@@ -111,7 +104,7 @@ final class UnverifiedFile extends OutputStream {
             if (out != null) {
                 out.close();
             }
-            Files.deleteIfExists(Path.of(name));
+
         } catch (IOException cause) {
             // The leftover file's name cannot be mistaken for a snapshot.
             error = String.valueOf(cause.getMessage());

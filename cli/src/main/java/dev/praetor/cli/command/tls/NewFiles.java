@@ -1,27 +1,19 @@
 package dev.praetor.cli.command.tls;
 
+import dev.praetor.base.file.DurableFile;
 import dev.praetor.base.go.FileErrors;
 import dev.praetor.base.tls.TlsException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Set;
 
 /** Writes certificates and keys without overwriting existing files. */
 final class NewFiles {
 
-    private static final FileAttribute<?> PRIVATE =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-
-    private static final FileAttribute<?> PUBLIC =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r--r--"));
+    private static final String PRIVATE = "rw-------";
+    private static final String PUBLIC = "rw-r--r--";
 
     private NewFiles() {}
 
@@ -40,19 +32,13 @@ final class NewFiles {
         write(file, pem, PRIVATE);
     }
 
-    private static void write(String file, String pem, FileAttribute<?> permissions) throws TlsException {
+    private static void write(String file, String pem, String permissions) throws TlsException {
         Path path = Path.of(file);
         try {
             if (path.getParent() != null) {
                 Files.createDirectories(path.getParent());
             }
-            Set<StandardOpenOption> options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-            try (SeekableByteChannel channel = Files.newByteChannel(path, options, permissions)) {
-                ByteBuffer bytes = ByteBuffer.wrap(pem.getBytes(StandardCharsets.US_ASCII));
-                while (bytes.hasRemaining()) {
-                    channel.write(bytes);
-                }
-            }
+            DurableFile.create(path, pem.getBytes(StandardCharsets.US_ASCII), permissions);
         } catch (IOException e) {
             throw new TlsException("open " + file + ": " + FileErrors.reason(e), e);
         }

@@ -5,11 +5,13 @@ import dev.praetor.client.json.JsonException;
 import dev.praetor.client.json.JsonText;
 import dev.praetor.client.time.ClientThread;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -138,7 +140,11 @@ public final class LastKnown {
                 Files.createDirectories(directory);
                 // Temporary files are created with owner-only permissions.
                 Path temporary = Files.createTempFile(directory, "praetor", ".tmp");
+                // Without the sync, a power failure could replace the previous data with an empty file.
                 Files.writeString(temporary, json);
+                try (FileChannel written = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
+                    written.force(true);
+                }
                 Files.move(
                         temporary,
                         file(directory),

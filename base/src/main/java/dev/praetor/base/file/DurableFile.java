@@ -1,0 +1,152 @@
+package dev.praetor.base.file;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Replaces a file atomically and durably. After a crash or power failure, the file has either its old or its new
+ * contents, and it has the new ones once {@link #commit} has returned. All methods block. Not thread-safe.
+ */
+public final class DurableFile implements Closeable {
+
+    /** The suffix of the file that a crash during {@link #replace} can leave behind. The next call deletes it. */
+    public static final String TEMPORARY_SUFFIX = ".tmp";
+
+    private static final String OWNER_ONLY = "rw-------";
+
+    private final Path target;
+    private final Path temporary;
+    private final FileChannel channel;
+
+    private DurableFile(Path target, Path temporary, FileChannel channel) {
+        this.target = target;
+        this.temporary = temporary;
+        this.channel = channel;
+    }
+
+    /** Replaces a file with one that only its owner can read. Calls for the same file must not overlap. */
+    public static void replace(Path file, byte[] content) throws IOException {
+        Path temporary = file.resolveSibling(file.getFileName() + TEMPORARY_SUFFIX);
+        Files.deleteIfExists(temporary);
+        try (DurableFile next = open(file, temporary)) {
+            next.stream().write(content);
+            next.commit();
+        }
+    }
+
+    /** Like {@link #replace(Path, byte[])}, for UTF-8 text. */
+    public static void replace(Path file, String text) throws IOException {
+        replace(file, text.getBytes(UTF_8));
+    }
+
+    /**
+     * Starts a replacement that only its owner can read. Closing it without a commit leaves the target unchanged.
+     *
+     * @param temporary holds the contents until the commit; must be in the target's directory and must not exist
+     */
+    public static DurableFile open(Path target, Path temporary) throws IOException {
+        return new DurableFile(target, temporary, createNew(temporary, OWNER_ONLY));
+    }
+
+    /** Returns an unbuffered stream for the new contents. Do not close it. */
+    public OutputStream stream() {
+        return Channels.newOutputStream(channel);
+    }
+
+    /** Syncs the contents, moves them into place and syncs the directory. */
+    public void commit() throws IOException {
+        channel.force(true);
+        channel.close();
+        rename(temporary, target);
+    }
+
+    /** Discards the contents unless they were committed. */
+    @Override
+    public void close() throws IOException {
+        try {
+            channel.close();
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+    }
+
+    /**
+     * Creates a file durably, but not atomically. Fails if it exists.
+     *
+     * @param permissions such as {@code rw-r--r--}; the umask applies
+     */
+    public static void create(Path file, byte[] content, String permissions) throws IOException {
+        try (FileChannel channel = createNew(file, permissions)) {
+            Channels.newOutputStream(channel).write(content);
+            channel.force(true);
+        }
+        syncParent(file);
+    }
+
+    /** Durably renames a file or directory within its parent. Its contents must already be synced. */
+    public static void rename(Path source, Path target) throws IOException {
+        Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
+        syncParent(target);
+    }
+
+    /** Durably deletes a file if it exists. */
+    public static void delete(Path file) throws IOException {
+        if (Files.deleteIfExists(file)) {
+            syncParent(file);
+        }
+    }
+
+    /** Durably creates a directory and its missing parents, accessible only to their owner. */
+    public static void createDirectories(Path directory) throws IOException {
+        List<Path> missing = new ArrayList<>();
+        for (Path each = directory; each != null && !Files.isDirectory(each); each = each.getParent()) {
+            missing.add(each);
+        }
+        Files.createDirectories(directory, attributes(directory, "rwx------"));
+        for (Path created : missing) {
+            syncParent(created);
+        }
+    }
+
+    /** Makes the creation, renaming and deletion of a directory's entries durable. */
+    public static void syncDirectory(Path directory) throws IOException {
+        try (FileChannel entries = FileChannel.open(directory, StandardOpenOption.READ)) {
+            entries.force(true);
+        } catch (AccessDeniedException unreadable) {
+            // A write-only directory cannot be opened, so there is no way to sync it.
+        }
+    }
+
+    private static void syncParent(Path file) throws IOException {
+        syncDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+    }
+
+    private static FileChannel createNew(Path file, String permissions) throws IOException {
+        return FileChannel.open(
+                file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), attributes(file, permissions));
+    }
+
+    private static FileAttribute<?>[] attributes(Path path, String permissions) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix")
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
+                }
+                : new FileAttribute<?>[0];
+    }
+}

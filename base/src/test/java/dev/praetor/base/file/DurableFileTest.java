@@ -1,0 +1,76 @@
+package dev.praetor.base.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Comparator;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordedEvent;
+import jdk.jfr.consumer.RecordingFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DurableFileTest {
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void syncsNewDirectoriesThenTheContentsThenTheRename() throws IOException {
+        Path parent = directory.resolve("new");
+        Path events = directory.resolve("events.jfr");
+        try (Recording recording = new Recording()) {
+            recording.enable("jdk.FileForce").withoutThreshold();
+            recording.start();
+            DurableFile.createDirectories(parent);
+            DurableFile.replace(parent.resolve("file"), "contents");
+            recording.dump(events);
+        }
+
+        assertThat(RecordingFile.readAllEvents(events).stream()
+                        .sorted(Comparator.comparing(RecordedEvent::getStartTime))
+                        .map(event -> Path.of(event.getString("path")))
+                        .filter(path -> path.startsWith(directory) && !path.equals(events)))
+                .containsExactly(directory, parent.resolve("file.tmp"), parent);
+    }
+
+    @Test
+    void replacesWithAPrivateFileAndDoesNotFollowALeftoverLink() throws IOException {
+        Path file = Files.writeString(directory.resolve("file"), "old and longer");
+        Path other = Files.writeString(directory.resolve("other"), "other");
+        Files.createSymbolicLink(directory.resolve("file.tmp"), other);
+
+        DurableFile.replace(file, "new");
+
+        assertThat(file).hasContent("new");
+        assertThat(other).hasContent("other");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-------");
+        assertThat(directory.toFile().list()).containsExactlyInAnyOrder("file", "other");
+    }
+
+    @Test
+    void keepsTheOldContentsWithoutACommit() throws IOException {
+        Path file = Files.writeString(directory.resolve("file"), "old");
+
+        try (DurableFile next = DurableFile.open(file, directory.resolve("partial"))) {
+            next.stream().write(new byte[100]);
+        }
+
+        assertThat(file).hasContent("old");
+        assertThat(directory.toFile().list()).containsExactly("file");
+    }
+
+    @Test
+    void failedRenameLeavesNoTemporaryFile() throws IOException {
+        Path occupied = Files.createDirectory(directory.resolve("occupied"));
+
+        assertThatThrownBy(() -> DurableFile.replace(occupied, "new")).isInstanceOf(IOException.class);
+
+        assertThat(directory.toFile().list()).containsExactly("occupied");
+    }
+}
