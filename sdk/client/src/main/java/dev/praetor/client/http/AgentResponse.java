@@ -103,9 +103,14 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
         return status == 404 || body.length < 8 && (text().equals("[]") || text().equals("{}"));
     }
 
+    /** Classifies the message of an error response. */
+    AgentError error() {
+        return AgentError.parse(excerpt());
+    }
+
     /** Returns whether the token of the request has expired or was deleted. */
     public boolean isUnknownToken() {
-        return status == 403 && text().contains("ACL not found");
+        return status == 403 && error() == AgentError.ACL_NOT_FOUND;
     }
 
     /** Whether it has the headers that an agent adds to a query's result. A proxy's own responses lack them. */
@@ -155,7 +160,7 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
             case 403 -> " Use an ACL token with the required permissions.";
             case 200, 404 -> isNotFound() ? "" : CHECK_ADDRESS;
             default ->
-                text().contains(ServerFailure.NO_PATH)
+                error() == AgentError.NO_PATH_TO_DATACENTER
                         ? " Check the datacenter name, and that the datacenters are joined."
                         : "";
         };

@@ -8,24 +8,11 @@ public final class ServerFailure extends IOException {
 
     private static final long serialVersionUID = 1;
 
-    static final String NO_PATH = "No path to datacenter";
-
-    /** Errors that any endpoint returns for a request that cannot succeed. */
-    private static final Pattern PERMANENT =
-            Pattern.compile(NO_PATH + "|boolean expression|Selector |error finding value");
-
     /** These endpoints report invalid input with status 500, so there only known errors are temporary. */
     private static final Pattern VALIDATING = Pattern.compile("/v1/(acl|config|query|event|agent/service)\\b.*");
 
-    /** Validation errors quote their input, which may happen to look like a temporary error. */
-    private static final Pattern INVALID =
-            Pattern.compile("^(rpc error making call: )*([Ii]nvalid |Failed to parse|No such ACL|Cannot |cannot find)");
-
-    private static final Pattern TEMPORARY = Pattern.compile(
-            "(?i)leader|raft|no known \\w+ servers|time(d )?out|deadline|EOF|connection|broken pipe|shut"
-                    + " ?down|shutting|stream closed|not ready|rate limit|try again|no server");
-
     private final int status;
+    private final AgentError error;
 
     /** Keeps the status and message of the response. */
     public ServerFailure(AgentResponse response) {
@@ -35,6 +22,7 @@ public final class ServerFailure extends IOException {
                                 + " use fewer watches"
                         : "status " + response.status() + ", " + response.excerpt());
         this.status = response.status();
+        this.error = response.error();
     }
 
     /** Returns whether a response is a failure that a retry may resolve, as opposed to a result or a rejection. */
@@ -46,12 +34,12 @@ public final class ServerFailure extends IOException {
         if (response.status() != 500) {
             return response.status() > 500 || response.status() == 429;
         }
-        String message = response.excerpt();
-        boolean validated = response.isFromAgent()
-                && VALIDATING.matcher(request.target()).matches()
-                && (INVALID.matcher(message).find()
-                        || !TEMPORARY.matcher(message).find());
-        return !validated && !PERMANENT.matcher(message).find();
+        return switch (response.error()) {
+            case NO_LEADER, UNAVAILABLE -> true;
+            case NO_PATH_TO_DATACENTER, INVALID_FILTER -> false;
+            default ->
+                !(response.isFromAgent() && VALIDATING.matcher(request.target()).matches());
+        };
     }
 
     /** Returns whether the agent is rate limiting. */
@@ -61,6 +49,6 @@ public final class ServerFailure extends IOException {
 
     /** Returns whether the request definitely had no effect. */
     boolean hadNoEffect() {
-        return isRateLimited() || String.valueOf(getMessage()).contains("No cluster leader");
+        return isRateLimited() || error == AgentError.NO_LEADER;
     }
 }
