@@ -17,6 +17,7 @@ import dev.praetor.server.module.ServerTools;
 import dev.praetor.server.replication.Replication;
 import dev.praetor.server.route.AppliedIndex;
 import dev.praetor.server.route.CallTimes;
+import dev.praetor.server.route.ForwardedReads;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.LeaderTokens;
 import dev.praetor.server.route.Placement;
@@ -47,6 +48,7 @@ final class RequestRouting implements AutoCloseable {
     private final Replication replication;
     private final @Nullable RemoteLeader leader;
     private final LeaderHold hold;
+    private final ForwardedReads reads;
     private final Placement placement;
     private final TokenResolver tokens;
     private final GuardedCalls guard;
@@ -62,6 +64,7 @@ final class RequestRouting implements AutoCloseable {
         ServerTimings timings = settings.timings();
         leader = links == null ? null : new RemoteLeader(consensus, settings.nodeId(), links.servers());
         hold = new LeaderHold(timings.rpcHold(), tools.timers(), tools.watchExecutor(), tools.random(), leader != null);
+        reads = new ForwardedReads(tools.watchExecutor());
         placement = new Placement(settings.datacenter(), hold);
         tokens = settings.acl().enabled() ? createTokenResolver() : TokenResolver.OFF;
         guard = new GuardedCalls(tokens, this::hasInitialTokens);
@@ -99,7 +102,8 @@ final class RequestRouting implements AutoCloseable {
     Router createRouter(Services services, FeatureGate gate, AppliedIndex applied) {
         ServerLinks links = tools.links();
         ServerClient leaderClient = links == null || leader == null ? null : new ServerClient(links.calls(), leader);
-        Router router = new ServerRouter(services, placement, leaderClient, datacenters.calls(), times, guard, applied);
+        Router router =
+                new ServerRouter(services, placement, leaderClient, reads, datacenters.calls(), times, guard, applied);
         return replication.router(new GatedRouter(router, gate, settings.datacenter()), datacenters.calls()::names);
     }
 
@@ -142,6 +146,7 @@ final class RequestRouting implements AutoCloseable {
 
     void onLeadership(Leadership leadership) {
         hold.leadership(leadership);
+        reads.leadership(leadership);
     }
 
     @Override

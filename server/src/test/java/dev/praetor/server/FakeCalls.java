@@ -11,7 +11,9 @@ import dev.praetor.rpc.RemoteException;
 import dev.praetor.rpc.ServerAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 
 /**
@@ -24,12 +26,18 @@ final class FakeCalls implements CallClient {
 
     private final IntFunction<Optional<CallHandler>> servers;
 
+    /** The ports of servers that accept calls but never respond. */
+    final Set<Integer> frozen = new HashSet<>();
+
     FakeCalls(IntFunction<Optional<CallHandler>> servers) {
         this.servers = servers;
     }
 
     @Override
     public Reply<byte[]> call(ServerAddress server, String method, byte[] body, Duration timeout) {
+        if (frozen.contains(server.address().getPort())) {
+            return new PendingReply<>();
+        }
         Optional<CallHandler> handler = servers.apply(server.address().getPort());
         if (handler.isEmpty()) {
             return Reply.failed(new CallFailedException("dial tcp: connection refused", false, null));

@@ -94,6 +94,11 @@ public final class TestCluster implements AutoCloseable {
         delayed.remove(id(number)).forEach(executor::execute);
     }
 
+    /** Makes a member accept RPCs without ever responding. */
+    public void freeze(int number) {
+        calls.frozen.add(port(id(number)));
+    }
+
     Executor applyExecutor(String id) {
         return task -> {
             if (delayed.containsKey(id)) {

@@ -25,6 +25,7 @@ public final class ServerRouter implements Router {
     private final Services services;
     private final Placement placement;
     private final @Nullable ServerClient leader;
+    private final ForwardedReads reads;
     private final DatacenterCalls datacenters;
     private final CallTimes times;
     private final GuardedCalls guard;
@@ -41,6 +42,7 @@ public final class ServerRouter implements Router {
             Services services,
             Placement placement,
             @Nullable ServerClient leader,
+            ForwardedReads reads,
             DatacenterCalls datacenters,
             CallTimes times,
             GuardedCalls guard,
@@ -48,6 +50,7 @@ public final class ServerRouter implements Router {
         this.services = services;
         this.placement = placement;
         this.leader = leader;
+        this.reads = reads;
         this.datacenters = datacenters;
         this.times = times;
         this.guard = guard;
@@ -106,6 +109,8 @@ public final class ServerRouter implements Router {
     private <Q, R> Reply<RpcResponse<R>> callLeader(
             ServerClient leaderClient, Method<Q, R> method, Q request, Caller caller) {
         QueryOptions options = method.routing().optionsOf(request);
-        return leaderClient.call(method, request, options != null, times.of(options), caller);
+        Supplier<Reply<RpcResponse<R>>> send =
+                () -> leaderClient.call(method, request, options != null, times.of(options), caller);
+        return options == null ? send.get() : reads.forward(send, () -> call(method, request, caller));
     }
 }

@@ -1,0 +1,45 @@
+package dev.praetor.server.route;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.base.Bytes;
+import dev.praetor.model.kv.DirEntryBuilder;
+import dev.praetor.model.kv.IndexedDirEntries;
+import dev.praetor.model.kv.KVSRequest;
+import dev.praetor.protocol.KvMethods;
+import dev.praetor.server.TestCluster;
+import dev.praetor.server.TestServer;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ForwardedReadsTest {
+
+    @Test
+    void electionReroutesReadsFromAFrozenLeaderButNotWrites() {
+        try (TestCluster cluster = new TestCluster(3)) {
+            TestServer leader = cluster.start(0);
+            List<TestServer> followers = List.of(cluster.start(1), cluster.start(2));
+            leader.advance(Duration.ofSeconds(5));
+            leader.put("k", "old");
+            long index = leader.get("k").meta().index();
+            KVSRequest set = new KVSRequest(
+                    "", "set", new DirEntryBuilder().key(Bytes.of("unsent")).build(), TestServer.NO_TOKEN);
+
+            cluster.freeze(0);
+            List<TestServer.Call<IndexedDirEntries>> reads = followers.stream()
+                    .map(follower -> follower.watch("k", index))
+                    .toList();
+            TestServer.Call<Boolean> write = followers.getLast().start(KvMethods.APPLY, set);
+            cluster.consensus.isolate(List.of(TestCluster.id(0)));
+            leader.advance(Duration.ofSeconds(5));
+            followers.getFirst().put("k", "new");
+
+            assertThat(reads)
+                    .map(read -> read.value().entries().getFirst().value())
+                    .containsExactly(Bytes.of("new"), Bytes.of("new"));
+            assertThat(write.isDone()).isFalse();
+            assertThat(followers.getFirst().get("unsent").entries()).isNullOrEmpty();
+        }
+    }
+}
