@@ -15,7 +15,10 @@ import dev.praetor.model.error.ErrorCode;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.auth.TokenSummary;
 import java.io.IOException;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -102,22 +105,35 @@ public final class AuditLog implements RequestAuditor, AutoCloseable {
         }
         lookUp(
                 token,
-                caller -> mayBeSecret(pathId, secret -> {
+                caller -> mayBeSecret(spellings(pathId), secret -> {
                     lookups.decrementAndGet();
                     events.identified(summarize(caller), secret ? summary.withoutId(route, pathId) : summary);
                 }));
         return events::completed;
     }
 
-    private void mayBeSecret(String id, Consumer<Boolean> result) {
-        if (id.isEmpty()) {
+    /** Secrets are case-sensitive, but one in the wrong case is just as easy to recover. */
+    private static Iterator<String> spellings(String id) {
+        return id.isEmpty()
+                ? Collections.emptyIterator()
+                : Stream.of(id, id.toLowerCase(Locale.ROOT), id.toUpperCase(Locale.ROOT))
+                        .distinct()
+                        .iterator();
+    }
+
+    private void mayBeSecret(Iterator<String> spellings, Consumer<Boolean> result) {
+        if (!spellings.hasNext()) {
             result.accept(false);
             return;
         }
-        lookUp(
-                id,
-                outcome -> result.accept(!(outcome instanceof Outcome.Failure<Permissions>(Throwable cause)
-                        && ErrorCode.of(cause).isAclNotFound())));
+        lookUp(spellings.next(), outcome -> {
+            if (outcome instanceof Outcome.Failure<Permissions>(Throwable cause)
+                    && ErrorCode.of(cause).isAclNotFound()) {
+                mayBeSecret(spellings, result);
+            } else {
+                result.accept(true);
+            }
+        });
     }
 
     private void lookUp(String token, Consumer<Outcome<Permissions>> result) {

@@ -7,9 +7,9 @@ import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.text.Excerpt;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /**
  * The part of a request that may be logged: free of secrets and bounded in size.
@@ -28,15 +28,30 @@ record RequestSummary(
     private static final PathSecrets PATH_SECRETS = new PathSecrets(HIDDEN);
 
     /** The parameters that change what a write affects or how much a read returns. Any other one may hold a secret. */
-    private static final List<String> PARAMETERS =
-            List.of("cas", "dc", "enable", "keys", "peer", "prune", "recurse", "wan");
-
-    /** Hiding shorter tokens, such as {@code root} in development, would garble ordinary paths. */
-    private static final int MIN_HIDDEN_LENGTH = 16;
-
-    private static final Pattern DOT_SEGMENT = Pattern.compile("(?i)(/|%2f)(\\.|%2e){2}");
+    private static final List<String> PARAMETERS = List.of(
+            "address",
+            "at",
+            "cas",
+            "dc",
+            "destination",
+            "dry-run",
+            "enable",
+            "keys",
+            "kind",
+            "name",
+            "node",
+            "peer",
+            "prefix",
+            "prune",
+            "recurse",
+            "since",
+            "source",
+            "to",
+            "ttl",
+            "wan");
 
     private static final int MAX_PATH_LENGTH = 4096;
+    private static final int MAX_VALUE_LENGTH = 1024;
     private static final int MAX_FIELD_LENGTH = 256;
 
     /**
@@ -46,26 +61,13 @@ record RequestSummary(
         InetSocketAddress remote = request.remote();
         return new RequestSummary(
                 field(request.method(), token),
-                Excerpt.of(endpoint(request, token), MAX_PATH_LENGTH),
+                Excerpt.of(
+                        PATH_SECRETS.path(request.escapedPath(), request.cleanPath(), request.route(), token),
+                        MAX_PATH_LENGTH),
                 parameters(request.parameters(), token),
                 remote.getAddress() == null ? remote.getHostString() : GoAddress.text(remote),
                 field(request.userAgent(), token),
                 field(request.host(), token));
-    }
-
-    private static String endpoint(AuditedRequest request, String token) {
-        String clean = request.cleanPath();
-        String hidden = hide(PATH_SECRETS.hide(clean, request.route()), token);
-        // The path as sent can hold a secret in an escaped form, or in a segment that cleaning removed.
-        boolean usePathAsSent = hidden.equals(clean)
-                && !hasDotSegment(request.escapedPath())
-                && PathSecrets.id(clean, request.route()).isEmpty();
-        return usePathAsSent ? hide(request.escapedPath(), token) : hidden;
-    }
-
-    private static boolean hasDotSegment(String escapedPath) {
-        return (escapedPath.contains("..") || escapedPath.indexOf('%') >= 0)
-                && DOT_SEGMENT.matcher(escapedPath).find();
     }
 
     private static Map<String, String> parameters(Parameters query, String token) {
@@ -76,19 +78,16 @@ record RequestSummary(
         for (String name : PARAMETERS) {
             String value = query.first(name);
             if (value != null) {
-                // A client that joins parameters with the wrong separator sends "dc=a?token=b".
-                recorded.put(name, value.contains("=") || PathSecrets.isToken(value) ? HIDDEN : field(value, token));
+                // A history request applies to every kind that it lists.
+                value = name.equals("kind") ? String.join(",", new LinkedHashSet<>(query.all(name))) : value;
+                recorded.put(name, Excerpt.of(PATH_SECRETS.parameter(name, value, token), MAX_VALUE_LENGTH));
             }
         }
         return recorded;
     }
 
     private static String field(String text, String token) {
-        return Excerpt.of(hide(text, token), MAX_FIELD_LENGTH);
-    }
-
-    private static String hide(String text, String token) {
-        return token.length() < MIN_HIDDEN_LENGTH ? text : text.replace(token, HIDDEN);
+        return Excerpt.of(PATH_SECRETS.hideToken(text, token), MAX_FIELD_LENGTH);
     }
 
     /** Returns a copy without the ID that {@link PathSecrets#id} found. */

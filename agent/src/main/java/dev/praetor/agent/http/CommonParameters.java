@@ -58,7 +58,7 @@ public final class CommonParameters {
     }
 
     /** Returns the token in the query or else in the headers, or an empty string. */
-    static String suppliedToken(Parameters parameters, Function<String, @Nullable String> headers) {
+    public static String suppliedToken(Parameters parameters, Function<String, @Nullable String> headers) {
         String token = parameters.text("token");
         return token.isEmpty() ? headerToken(headers) : token;
     }

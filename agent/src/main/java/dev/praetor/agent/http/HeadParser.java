@@ -29,7 +29,8 @@ final class HeadParser {
     sealed interface Result {
         record Accepted(RequestHead head) implements Result {}
 
-        record Refused(Rejection rejection) implements Result {}
+        /** A rejected request. Its head is only for the audit log, and is null if the request line is malformed. */
+        record Refused(Rejection rejection, @Nullable RequestHead head) implements Result {}
     }
 
     /**
@@ -57,10 +58,14 @@ final class HeadParser {
         String rawTarget = line.substring(first + 1, second);
         boolean authorityOnly = method.equals("CONNECT") && !rawTarget.startsWith("/");
         RequestTarget target = RequestTarget.parse(authorityOnly ? "http://" + rawTarget : rawTarget);
-        if (target == null || !readHeaders()) {
-            return rejected(Rejection.BAD_REQUEST);
+        Result result =
+                readHeaders() && target != null ? accept(method, target, version) : rejected(Rejection.BAD_REQUEST);
+        if (result instanceof Result.Refused refused) {
+            RequestTarget audited = target == null ? RequestTarget.malformed(rawTarget) : target;
+            return new Result.Refused(
+                    refused.rejection(), new RequestHead(method, audited, headers, 0, false, false, false));
         }
-        return accept(method, target, version);
+        return result;
     }
 
     private Result accept(String method, RequestTarget target, String version) {
@@ -103,7 +108,7 @@ final class HeadParser {
     }
 
     private static Result rejected(Rejection rejection) {
-        return new Result.Refused(rejection);
+        return new Result.Refused(rejection, null);
     }
 
     /** Parses the header lines. Returns false if any is malformed. */

@@ -513,6 +513,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void reject(Rejection rejection) {
+        RequestHead head = parser.rejectedHead();
+        if (head != null) {
+            sender.beginAudit(head, remote);
+            sender.completeAudit(rejection.status());
+        }
         finished = true;
         channel.write(Unpooled.wrappedBuffer(rejection.bytes()), channel.voidPromise());
         closeAfterSending();

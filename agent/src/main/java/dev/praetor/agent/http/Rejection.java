@@ -29,6 +29,10 @@ record Rejection(byte[] bytes) {
     static final Rejection BARE_BAD_REQUEST =
             ofBytes("HTTP/1.1 400 Bad Request\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
 
+    int status() {
+        return Integer.parseInt(new String(bytes, "HTTP/1.1 ".length(), 3, StandardCharsets.US_ASCII));
+    }
+
     /** Builds the error for a request whose head is incomplete. */
     static Rejection of(Response response) {
         return of(

@@ -58,6 +58,7 @@ final class RequestParser {
     private boolean withinRequest;
     private @Nullable RequestHead head;
     private Rejection rejection = Rejection.BAD_REQUEST;
+    private @Nullable RequestHead rejectedHead;
     private String problem = "";
     private long remaining;
     private long received;
@@ -82,6 +83,12 @@ final class RequestParser {
 
     Rejection rejection() {
         return rejection;
+    }
+
+    /** Returns what could be parsed of a rejected head, or null. */
+    @Nullable
+    RequestHead rejectedHead() {
+        return rejectedHead;
     }
 
     /** Returns Go's error message for the malformed body. */
@@ -193,7 +200,10 @@ final class RequestParser {
                 withinRequest = accepted.head().hasBody();
                 yield Step.HEAD;
             }
-            case HeadParser.Result.Refused refused -> rejected(refused.rejection());
+            case HeadParser.Result.Refused refused -> {
+                rejectedHead = refused.head();
+                yield rejected(refused.rejection());
+            }
         };
     }
 

@@ -3,6 +3,8 @@ package dev.praetor.agent.http;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param query the raw query without the question mark
  */
 record RequestTarget(byte[] path, String escapedPath, String query) {
+    private static final Pattern BAD_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
     private static final String HEX = "0123456789ABCDEF";
     private static final String UNRESERVED = "-_.~";
     private static final String PLAIN_IN_PATH = "$&+,/:;=@";
@@ -51,6 +54,18 @@ record RequestTarget(byte[] path, String escapedPath, String query) {
             return null;
         }
         return new RequestTarget(decoded, isWellEscaped(path) ? path : escapePath(decoded), query);
+    }
+
+    /** Splits a target that {@link #parse} rejects, so that it can be audited. Never route the result. */
+    static RequestTarget malformed(String target) {
+        String[] parts = target.split("\\?", 2);
+        String path = Objects.requireNonNullElse(pathOf(parts[0]), "");
+        return new RequestTarget(unescapeLeniently(path), path, parts.length == 2 ? parts[1] : "");
+    }
+
+    /** Decodes percent escapes, and keeps the malformed ones. */
+    static byte[] unescapeLeniently(String text) {
+        return Objects.requireNonNull(unescape(BAD_ESCAPE.matcher(text).replaceAll("%25"), false));
     }
 
     private static @Nullable String pathOf(String text) {

@@ -49,7 +49,7 @@ final class ResponseSender {
         audit = request == null ? null : server.auditor().begin(request);
     }
 
-    private void completeAudit(int status) {
+    void completeAudit(int status) {
         if (audit != null) {
             audit.accept(status);
             audit = null;

@@ -39,7 +39,7 @@ public final class HttpTelemetry implements RequestObserver {
         if (log.isDebugEnabled()) {
             log.atDebug()
                     .addKeyValue("method", request.method())
-                    .addKeyValue("url", LoggedUrl.of(request.path(), pattern, escapedPath, query))
+                    .addKeyValue("url", LoggedUrl.of(request, pattern, escapedPath, query))
                     .addKeyValue("from", from(request))
                     .addKeyValue("latency", GoDuration.format(nanoseconds))
                     .log("Request finished");
@@ -50,7 +50,7 @@ public final class HttpTelemetry implements RequestObserver {
     public void failed(Request request, String pattern, String escapedPath, String query, String error) {
         log.atError()
                 .addKeyValue("method", request.method())
-                .addKeyValue("url", LoggedUrl.of(request.path(), pattern, escapedPath, query))
+                .addKeyValue("url", LoggedUrl.of(request, pattern, escapedPath, query))
                 .addKeyValue("from", from(request))
                 .addKeyValue("error", Excerpt.of(error, LoggedUrl.MAX_LENGTH))
                 .log("Request error");

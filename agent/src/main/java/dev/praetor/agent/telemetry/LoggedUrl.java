@@ -1,8 +1,9 @@
 package dev.praetor.agent.telemetry;
 
+import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.PathSecrets;
+import dev.praetor.agent.http.Request;
 import dev.praetor.base.text.Excerpt;
-import dev.praetor.base.text.RedactedUrl;
 
 /** Formats a request URL for logging, with tokens redacted and the length limited. */
 final class LoggedUrl {
@@ -15,10 +16,9 @@ final class LoggedUrl {
 
     private LoggedUrl() {}
 
-    /** Shows the path as it was sent, unless its decoded form contains a secret. */
-    static String of(String decodedPath, String route, String escapedPath, String query) {
-        String hidden = PATH_SECRETS.hide(decodedPath, route);
-        String path = hidden.equals(decodedPath) ? escapedPath : hidden;
-        return Excerpt.of(query.isEmpty() ? path : path + "?" + RedactedUrl.query(query, HIDDEN), MAX_LENGTH);
+    static String of(Request request, String route, String escapedPath, String query) {
+        String token = CommonParameters.suppliedToken(request.parameters(), request::header);
+        String path = PATH_SECRETS.shortenId(PATH_SECRETS.path(escapedPath, request.path(), route, token), route);
+        return Excerpt.of(query.isEmpty() ? path : path + "?" + PATH_SECRETS.query(query, token), MAX_LENGTH);
     }
 }

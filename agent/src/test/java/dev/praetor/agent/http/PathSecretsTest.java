@@ -39,4 +39,17 @@ final class PathSecretsTest {
     void keepsNamesAndPublicIds(String route, String argument) {
         assertThat(new PathSecrets("hidden").hide(route + argument, route)).isEqualTo(route + argument);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "dc=a%3Ftoken%3Ds3cret&stale, dc=hidden&stale",
+        "x=%zz" + UUID + ", x=hidden",
+        "note=MY-OWN-LONG-SECRET, note=hidden",
+        "name=" + UUID + ", name=hidden",
+        "prefix=jobs/" + UUID + ", prefix=jobs/" + UUID,
+        "filter=Node%3D%3Da, filter=Node%3D%3Da"
+    })
+    void hidesSecretsButNotNamesInAQuery(String query, String expected) {
+        assertThat(new PathSecrets("hidden").query(query, "my-own-long-secret")).isEqualTo(expected);
+    }
 }

@@ -111,6 +111,9 @@ class AuditLogTest {
     @ParameterizedTest
     @CsvSource({
         "GET /v1/no-such-endpoint, '', 404",
+        "GET /v1/kv/%zz, '', 400",
+        "GET /v1/kv/bad-header, no colon, 400",
+        "PUT /v1/kv/bad-expectation, Expect: more, 417",
         "POST /v1/kv/wrong-method, '', 405",
         "GET /v1/kv/bad-query?a=%zz, '', 500",
         "GET /v1/kv/unknown-token?token=nope, '', 403",
@@ -121,6 +124,16 @@ class AuditLogTest {
     void recordsRejectedRequests(String requestLine, String header, int status) throws IOException {
         call(requestLine, header.isEmpty() ? "" : header + "\r\n");
         assertThat(events(requestLine.split("[ ?]", -1)[1], 2).getLast()).contains("\"status\":\"" + status + "\"");
+    }
+
+    @Test
+    void recordsWhatIsErasedOrRolledBack() throws IOException {
+        call("DELETE /v1/praetor/history?kind=key&name=erased/a%3Db", "");
+        call("PUT /v1/praetor/rollback?kind=key&prefix=undone/&to=5&dry-run", "");
+
+        assertThat(events("erased/", 2).getLast()).contains("{\"kind\":\"key\",\"name\":\"erased/a=b\"}");
+        assertThat(events("undone/", 2).getLast())
+                .contains("{\"dry-run\":\"\",\"kind\":\"key\",\"prefix\":\"undone/\",\"to\":\"5\"}");
     }
 
     @Test
@@ -149,6 +162,10 @@ class AuditLogTest {
                 "/v1//acl/destroy/%s",
                 "/v1/acl/token/%s",
                 "/v1/acl/token/%s/clone",
+                "/v1/acl/token/%S",
+                "/v1/acl/token/%s%%zz",
+                "/v1/kv/%1$S?token=%1$s",
+                "/v1/praetor/history?prefix=a?token=%s",
                 "/v1/acl/token/self/%s",
                 "/v1/acl/token/%s%%20",
                 "/v1/acl/token/%s/../self",
@@ -169,7 +186,8 @@ class AuditLogTest {
 
         assertThat(events("\"secrets\"", 2 * (targets.size() + 2)))
                 .anyMatch(line -> line.contains("/v1/acl/token/00000000-"));
-        assertThat(file()).content().doesNotContain(OTHER, ROOT, "confidential", "\"/ui/");
+        assertThat(file()).content().doesNotContainIgnoringCase(OTHER, ROOT, "confidential", "\"/ui/");
+        assertThat(server.log()).contains("/v1/acl/token/bbbbbbbb-<hidden>").doesNotContainIgnoringCase(OTHER);
     }
 
     @Test
