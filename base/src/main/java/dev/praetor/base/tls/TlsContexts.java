@@ -1,12 +1,15 @@
 package dev.praetor.base.tls;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -63,6 +66,22 @@ public final class TlsContexts {
             }
             throw new IllegalStateException("every JDK has a trust manager for X.509");
         } catch (GeneralSecurityException | IOException e) {
+            throw new TlsException("tls: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Loads the classes and algorithms of a client handshake. That can take seconds on a busy machine, so call this before
+     * the first connection starts the server's handshake timeout.
+     */
+    public static void preload(SSLContext context) throws TlsException {
+        try {
+            SSLEngine engine = context.createSSLEngine();
+            engine.setUseClientMode(true);
+            engine.wrap(
+                    ByteBuffer.allocate(0),
+                    ByteBuffer.allocate(engine.getSession().getPacketBufferSize()));
+        } catch (SSLException e) {
             throw new TlsException("tls: " + e.getMessage(), e);
         }
     }

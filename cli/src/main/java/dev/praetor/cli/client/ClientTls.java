@@ -7,8 +7,10 @@ import dev.praetor.base.tls.SystemCas;
 import dev.praetor.base.tls.TlsContexts;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.base.tls.TrustAll;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -19,10 +21,17 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds TLS to a client's connections. TLS classes and trust anchors are loaded on the first connection and then reused.
+ * Adds TLS to a client's connections. TLS classes and trust anchors are loaded once, by {@link #prepare}.
  * Thread-safe.
  */
 final class ClientTls {
+
+    /** On busy machines, a JVM's first handshake can exceed the server's handshake timeout. */
+    static final int MAX_HANDSHAKES = 3;
+
+    /** Ends the errors for a connection that the server closed without saying why. */
+    static final String TIMEOUT_ADVICE =
+            "; if either machine is overloaded, raise the agent's limits.https_handshake_timeout";
 
     /** The handshake timeout, the same as in Consul's client. */
     private static final int HANDSHAKE_MILLIS = 10_000;
@@ -34,6 +43,9 @@ final class ClientTls {
 
     /** Created lazily. Guarded by {@code this}. */
     private @Nullable X509ExtendedTrustManager trust;
+
+    /** Guarded by {@code this}. */
+    private boolean prepared;
 
     /**
      * Creates an instance without reading any files.
@@ -50,6 +62,18 @@ final class ClientTls {
         this.verify = verify;
     }
 
+    /** Initializes TLS. Call it before connecting, because the server limits the time until the handshake ends. */
+    synchronized void prepare() throws ClientException {
+        if (!prepared) {
+            try {
+                TlsContexts.preload(context());
+            } catch (TlsException e) {
+                throw new ClientException(String.valueOf(e.getMessage()));
+            }
+            prepared = true;
+        }
+    }
+
     /** Wraps a connected socket in TLS and performs the handshake. */
     Socket secure(Socket plain, String host, int port) throws IOException, ClientException {
         String name = serverName.isEmpty() ? host : serverName;
@@ -62,6 +86,11 @@ final class ClientTls {
             socket.startHandshake();
         } catch (SocketTimeoutException timeout) {
             throw new ClientException("net/http: TLS handshake timeout");
+        } catch (IOException e) {
+            boolean closed = e instanceof SocketException
+                    || e.getCause() instanceof SocketException
+                    || e.getCause() instanceof EOFException;
+            throw closed ? new HandshakeClosedException(e) : e;
         }
         socket.setSoTimeout(0);
         return socket;

@@ -77,13 +77,13 @@ record Connection(Closeable socket, InputStream in, OutputStream out) implements
     }
 
     /** Runs {@code handshake} on the socket, and closes the socket if it fails. */
-    static Connection establish(Socket socket, Handshake handshake) throws ClientException {
+    static Connection establish(Socket socket, Handshake handshake) throws ClientException, HandshakeClosedException {
         String endpoints = formatAddress(socket.getLocalAddress()) + ":" + socket.getLocalPort() + "->"
                 + formatAddress(socket.getInetAddress()) + ":" + socket.getPort();
         try {
             Socket prepared = handshake.apply(socket);
             return new Connection(prepared, prepared.getInputStream(), prepared.getOutputStream());
-        } catch (ClientException e) {
+        } catch (ClientException | HandshakeClosedException e) {
             closeQuietly(socket);
             throw e;
         } catch (SSLException e) {

@@ -2,9 +2,11 @@ package dev.praetor.cli.client;
 
 import dev.praetor.base.tls.TlsFailure;
 import java.io.BufferedOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -47,10 +49,8 @@ public final class ConsulClient {
         String path = address.pathPrefix() + target;
         try {
             return upload(path, body);
-        } catch (SSLException e) {
-            throw new ClientException(errorMessage("PUT", path, TlsFailure.describeHttp(e)));
         } catch (ClientException | IOException e) {
-            throw new ClientException(errorMessage("PUT", path, String.valueOf(e.getMessage())));
+            throw new ClientException(errorMessage("PUT", path, describe(e)));
         }
     }
 
@@ -96,10 +96,8 @@ public final class ConsulClient {
         String path = address.pathPrefix() + target;
         try {
             return followRedirects(method, path, body, sink);
-        } catch (SSLException e) {
-            throw new ClientException(errorMessage(method, path, TlsFailure.describeHttp(e)));
         } catch (ClientException | IOException e) {
-            throw new ClientException(errorMessage(method, path, String.valueOf(e.getMessage())));
+            throw new ClientException(errorMessage(method, path, describe(e)));
         }
     }
 
@@ -127,6 +125,15 @@ public final class ConsulClient {
             currentPath = location;
         }
         throw new ClientException("stopped after " + MAX_REDIRECTS + " redirects");
+    }
+
+    private String describe(Exception failure) {
+        if (failure instanceof SSLException rejected) {
+            return TlsFailure.describeHttp(rejected);
+        }
+        // In TLS 1.3, the client's handshake succeeds even if the server has stopped waiting for it.
+        boolean closed = route.isSecure() && (failure instanceof EOFException || failure instanceof SocketException);
+        return failure.getMessage() + (closed ? ": the server closed the connection" + ClientTls.TIMEOUT_ADVICE : "");
     }
 
     private String errorMessage(String method, String path, String cause) {

@@ -18,9 +18,6 @@ public final class PinnedServer {
 
     private static final int TIMEOUT_MILLIS = 10_000;
 
-    /** On busy machines, the first handshake between two new JVMs can exceed the server's handshake timeout. */
-    static final int MAX_HANDSHAKES = 3;
-
     /**
      * A verified server.
      *
@@ -51,6 +48,7 @@ public final class PinnedServer {
 
     private static List<X509Certificate> presentedChain(Address address, String serverName) throws ClientException {
         ClientTls unverified = new ClientTls(null, null, serverName, false);
+        unverified.prepare();
         for (int attempt = 1; ; attempt++) {
             boolean connected = false;
             try (Socket socket = new Socket(Proxy.NO_PROXY)) {
@@ -62,7 +60,7 @@ public final class PinnedServer {
                             .toList();
                 }
             } catch (IOException | IllegalArgumentException e) {
-                if (!connected || attempt == MAX_HANDSHAKES) {
+                if (!connected || attempt == ClientTls.MAX_HANDSHAKES) {
                     throw new ClientException(String.valueOf(e.getMessage()));
                 }
             }

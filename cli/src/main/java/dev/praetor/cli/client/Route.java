@@ -27,7 +27,7 @@ final class Route {
         return address;
     }
 
-    private boolean isSecure() {
+    boolean isSecure() {
         return address.scheme().equals("https");
     }
 
@@ -71,6 +71,21 @@ final class Route {
             return Connection.openUnix(address.host());
         }
         ProxyAddress proxy = proxy();
+        if (isSecure() || (proxy != null && proxy.scheme().equals("https"))) {
+            tls.prepare();
+        }
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return connect(proxy);
+            } catch (HandshakeClosedException closed) {
+                if (attempt == ClientTls.MAX_HANDSHAKES) {
+                    throw new ClientException(String.valueOf(closed.getMessage()));
+                }
+            }
+        }
+    }
+
+    private Connection connect(@Nullable ProxyAddress proxy) throws ClientException, HandshakeClosedException {
         if (proxy == null) {
             return Connection.establish(Connection.dial(address.bareHost(), address.port()), this::applyTls);
         }

@@ -3,6 +3,7 @@ package dev.praetor.cli.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.base.proxy.ProxySettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 final class PinnedServerTest {
 
     @Test
-    void retriesAHandshakeThatTheServerEnds() throws IOException {
+    void retriesAHandshakeThatTheServerEnds() throws IOException, ClientException {
         AtomicInteger connections = new AtomicInteger();
         try (ServerSocket server = new ServerSocket(0, 8, InetAddress.getByName("127.0.0.1"))) {
             Thread.startVirtualThread(() -> {
@@ -31,7 +32,14 @@ final class PinnedServerTest {
             assertThatThrownBy(
                             () -> PinnedServer.connect("127.0.0.1:" + server.getLocalPort(), "00", "server.dc1.consul"))
                     .isInstanceOf(ClientException.class);
+            Route route = new Route(
+                    Address.parse("127.0.0.1:" + server.getLocalPort(), true),
+                    new ClientTls(null, null, "", false),
+                    ProxySettings.NONE);
+            assertThatThrownBy(route::open)
+                    .hasMessageContainingAll(
+                            "closed the connection during the TLS handshake", "https_handshake_timeout");
         }
-        assertThat(connections).hasValue(PinnedServer.MAX_HANDSHAKES);
+        assertThat(connections).hasValue(2 * ClientTls.MAX_HANDSHAKES);
     }
 }

@@ -23,14 +23,18 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +47,17 @@ final class PeerConnector {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
 
+    private static final int SLOW_HANDSHAKE_FACTOR = 4;
+    private static final int MAX_SLOW_ADDRESSES = 1024;
+
     private final Timers timers;
+    private final Duration handshakeTimeout;
+
+    /**
+     * The addresses whose last handshake timed out. The first timeout is short, to skip a frozen server quickly. The next
+     * one is longer, in case the server is only busy.
+     */
+    private final Set<String> slow = ConcurrentHashMap.newKeySet();
 
     /** Guarded by this, like the next field. */
     private @Nullable Loops loops;
@@ -59,7 +73,12 @@ final class PeerConnector {
     }
 
     PeerConnector(Timers timers) {
+        this(timers, HANDSHAKE_TIMEOUT);
+    }
+
+    PeerConnector(Timers timers, Duration handshakeTimeout) {
         this.timers = timers;
+        this.handshakeTimeout = handshakeTimeout;
     }
 
     /** Connects and verifies the peer's server name against its roots. The caller must consume the reply. */
@@ -69,7 +88,7 @@ final class PeerConnector {
             try (Deadline deadline = new Deadline(timers, CONNECT_TIMEOUT)) {
                 InetSocketAddress[] resolved = Lookup.resolve(HostPort.parse(address), deadline);
                 InetSocketAddress target = resolved[ThreadLocalRandom.current().nextInt(resolved.length)];
-                dial(target, engine(peering, target.getPort()), peering.peerServerName(), reply);
+                dial(address, target, engine(peering, target.getPort()), peering.peerServerName(), reply);
             } catch (IOException | TlsException | RuntimeException failure) {
                 reply.fail(failure);
             }
@@ -77,9 +96,14 @@ final class PeerConnector {
         return reply;
     }
 
-    private void dial(InetSocketAddress target, SSLEngine engine, String serverName, PendingReply<Connection> reply) {
+    private void dial(
+            String address,
+            InetSocketAddress target,
+            SSLEngine engine,
+            String serverName,
+            PendingReply<Connection> reply) {
         SslHandler tls = new SslHandler(engine);
-        tls.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT.toMillis());
+        tls.setHandshakeTimeoutMillis(handshakeTimeout.toMillis() * (slow.remove(address) ? SLOW_HANDSHAKE_FACTOR : 1));
         Loops group = loops();
         ChannelFuture connecting = new Bootstrap()
                 .group(group.group())
@@ -106,13 +130,19 @@ final class PeerConnector {
                     reply.succeed(new Connection(channel, calls));
                 } else {
                     channel.close();
+                    if (handshake.cause() instanceof SslHandshakeTimeoutException) {
+                        if (slow.size() >= MAX_SLOW_ADDRESSES) {
+                            slow.clear();
+                        }
+                        slow.add(address);
+                    }
                     reply.fail(handshake.cause());
                 }
             });
         });
     }
 
-    private static SSLEngine engine(Peering peering, int port) throws TlsException {
+    private static SSLEngine engine(Peering peering, int port) throws TlsException, SSLException {
         String roots = String.join("\n", Objects.requireNonNullElse(peering.peerCaPems(), List.of()));
         ServerTrust trust = ServerTrust.of(CaCertificates.certificates(roots.getBytes(StandardCharsets.UTF_8)));
         SSLEngine engine = TlsEngines.verifyingWith(null, trust, TLS_VERSIONS, List.of())
@@ -120,6 +150,8 @@ final class PeerConnector {
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setApplicationProtocols(new String[] {ServerTls.HTTP_2});
         engine.setSSLParameters(parameters);
+        // Builds the client hello now, because the first one is slow and the peer's timeout starts with the connection.
+        engine.beginHandshake();
         return engine;
     }
 

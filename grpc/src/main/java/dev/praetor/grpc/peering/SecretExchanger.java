@@ -16,7 +16,6 @@ import dev.praetor.model.peering.SecretExchange;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.peering.LeaderTerm;
 import dev.praetor.server.peering.PeerAddresses;
-import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +32,7 @@ final class SecretExchanger {
     /** A local gateway first has to learn its route from the pending peering. */
     private static final Duration MIN_DURATION_THROUGH_GATEWAYS = Duration.ofSeconds(7);
 
-    private static final Duration MAX_DURATION = Duration.ofSeconds(15);
+    private static final Duration MAX_DURATION = Duration.ofSeconds(25);
 
     private static final int MAX_ERROR_LENGTH = 512;
 
@@ -66,11 +65,13 @@ final class SecretExchanger {
     private void attempt() {
         String address = addresses.get(attempts % addresses.size());
         attempts++;
+        Instant began = leader.now();
         connector.connect(peering, address).then(this::call).whenDone(outcome -> {
             switch (outcome) {
                 case Outcome.Success<String>(String secret) -> reply.succeed(secret);
                 case Outcome.Failure<String>(RpcException denied) -> reply.fail(denied);
-                case Outcome.Failure<String>(Throwable cause) -> leader.after(RETRY_DELAY, () -> retry(address, cause));
+                case Outcome.Failure<String>(Throwable cause) ->
+                    leader.after(RETRY_DELAY, () -> retry(address, began, cause));
             }
         });
     }
@@ -101,12 +102,13 @@ final class SecretExchanger {
         return result;
     }
 
-    private void retry(String address, Throwable cause) {
+    private void retry(String address, Instant began, Throwable cause) {
         errors.add(PeeringErrors.UNREACHABLE + GoQuote.quote(address) + ": rpc error: code = Unavailable desc = "
                 + Excerpt.of(String.valueOf(cause.getMessage()), MAX_ERROR_LENGTH));
         Duration elapsed = Duration.between(started, leader.now());
         // A server that accepted the connection may only be busy, and its first handshake is by far the slowest.
-        boolean promising = attempts < addresses.size() || cause instanceof SslHandshakeTimeoutException;
+        // Either side may have timed out, so the duration decides and not the error.
+        boolean promising = attempts < addresses.size() || leader.now().isAfter(began.plus(MIN_DURATION));
         if (elapsed.compareTo(promising ? MAX_DURATION : minDuration) < 0) {
             attempt();
         } else {
