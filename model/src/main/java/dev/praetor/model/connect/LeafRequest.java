@@ -7,6 +7,7 @@ import dev.praetor.base.pki.SubjectNames;
 import dev.praetor.model.request.WriteRequest;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * A new private key and the signing request for its leaf certificate.
@@ -16,10 +17,28 @@ import java.util.List;
  */
 public record LeafRequest(String privateKeyPem, String csrPem) {
 
-    /** Generates a key and a request. The first call loads BouncyCastle, so do not call this on an event loop. */
+    private static final int MAX_HOST_LENGTH = 260;
+    private static final Pattern HOST_NAME = Pattern.compile("[-\\w*]+(?:\\.[-\\w*]+)*\\.?(?::[0-9]+)?");
+
+    /**
+     * Returns whether the CA signs a DNS name. Envoy takes any name in a certificate for an identity, and copies it into
+     * headers unescaped. Wildcards and a port are allowed, because Consul's ingress gateways request them.
+     */
+    public static boolean isHostName(String name) {
+        return name.length() <= MAX_HOST_LENGTH && HOST_NAME.matcher(name).matches();
+    }
+
+    /**
+     * Generates a key and a request. The first call loads BouncyCastle, so do not call this on an event loop.
+     *
+     * @param dnsNames those that are not {@linkplain #isHostName host names} are left out; no client could dial them
+     */
     public static LeafRequest generate(SpiffeId id, List<String> dnsNames, List<InetAddress> addresses) {
         SigningKey key = SigningKey.generate(KeySpec.DEFAULT);
-        SubjectNames names = new SubjectNames(List.of(id.uri()), dnsNames, addresses);
+        SubjectNames names = new SubjectNames(
+                List.of(id.uri()),
+                dnsNames.stream().filter(LeafRequest::isHostName).toList(),
+                addresses);
         return new LeafRequest(key.pem(), SigningRequest.forLeaf(key, names));
     }
 

@@ -27,6 +27,9 @@ public sealed interface SpiffeId {
     record Service(String host, String partition, String namespace, String datacenter, String service)
             implements SpiffeId {
 
+        /** A regular expression for the path of any service's ID, in the one spelling that intentions match. */
+        public static final String CANONICAL_PATH = "/ns/default/dc/[-\\w.]+/svc/" + SpiffeUris.CANONICAL_SEGMENT;
+
         public Service(String host, String datacenter, String service) {
             this(host, DEFAULT, DEFAULT, datacenter, service);
         }

@@ -20,6 +20,10 @@ final class SpiffeUris {
     /** The punctuation that Go does not escape in a path. */
     private static final String UNESCAPED = "-_.~$&+,/:;=@";
 
+    /** Matches the path segments that {@link #format} produces, in which only the other bytes are escaped. */
+    static final String CANONICAL_SEGMENT =
+            "(?:[-\\w.~$&+,:;=@]|%(?:[0189A-F][0-9A-F]|2[0-35789A]|3[CEF]|5[B-E]|60|7[B-DF]))+";
+
     private SpiffeUris() {}
 
     static String format(String host, String partition, String path) {

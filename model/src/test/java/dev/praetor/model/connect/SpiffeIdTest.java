@@ -41,4 +41,18 @@ class SpiffeIdTest {
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("SPIFFE ID");
     }
+
+    @Test
+    void canonicalPathAdmitsOneSpellingOfEachCharacter() {
+        String prefix = "spiffe://a/ns/default/dc/dc1/svc/x";
+        for (char character = 0; character < 128; character++) {
+            String canonical = new SpiffeId.Service("a", "dc1", "x" + character).uri();
+            for (String format : List.of("%c", "%%%02X", "%%%02x")) {
+                String uri = prefix + format.formatted((int) character);
+                assertThat(uri.matches("spiffe://a" + SpiffeId.Service.CANONICAL_PATH))
+                        .as(uri)
+                        .isEqualTo(uri.equals(canonical) && character != '/');
+            }
+        }
+    }
 }

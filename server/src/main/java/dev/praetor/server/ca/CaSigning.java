@@ -30,10 +30,10 @@ record CaSigning(CaTools tools, CaManager manager) {
     Reply<IssuedCert> leaf(String pem, boolean generatedLocally, Consumer<LeafCsr> authorization) {
         return Work.on(tools.executor(), () -> LeafCsr.parse(pem)).then(csr -> {
             authorization.accept(csr);
-            LeafCsr.rejectServerNames(
-                    csr.request().names(), tools.settings().connect().domain());
             return ready().then(authority -> {
-                SubjectNames names = csr.names(authority.config().trustDomain());
+                SubjectNames names = csr.names(
+                        authority.config().trustDomain(),
+                        tools.settings().connect().domain());
                 return manager.limiter()
                         .run(
                                 authority.provider().settings(),
@@ -51,8 +51,10 @@ record CaSigning(CaTools tools, CaManager manager) {
             requireValid("intermediate", authority.signer().certificate().notAfter());
             return authority.signer().signLeaf(csr.request(), names).then(leaf -> {
                 // Vault also certifies the request's common name.
-                LeafCsr.rejectServerNames(
-                        leaf.names(), tools.settings().connect().domain());
+                csr.requireCertifiable(
+                        leaf.names(),
+                        authority.config().trustDomain(),
+                        tools.settings().connect().domain());
                 return manager.log().nextIndex().map(index -> {
                     requireActive(authority);
                     return csr.issued(leaf, authority.root(), index);

@@ -9,6 +9,7 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.connect.CARoot;
 import dev.praetor.model.connect.IssuedCert;
 import dev.praetor.model.connect.IssuedCertBuilder;
+import dev.praetor.model.connect.LeafRequest;
 import dev.praetor.model.connect.SpiffeId;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.protocol.RpcException;
@@ -21,10 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request for a leaf certificate with exactly one SPIFFE ID (semantics.md 12.3). Its checks throw
  * {@link RpcException}.
- *
- * @param uri the ID as it is written in the request
  */
-record LeafCsr(SigningRequest request, SpiffeId id, String uri) {
+record LeafCsr(SigningRequest request, SpiffeId id) {
 
     private static final int MAX_LENGTH = 64 * 1024;
 
@@ -48,7 +47,13 @@ record LeafCsr(SigningRequest request, SpiffeId id, String uri) {
         SigningRequest request = parseRequest(pem);
         String uri = request.names().uris().getFirst();
         try {
-            return new LeafCsr(request, SpiffeId.parse(uri), uri);
+            SpiffeId id = SpiffeId.parse(uri);
+            // Permissions apply to the parsed ID, but Vault signs the text and Envoy matches it.
+            if (!id.uri().equals(uri)) {
+                throw new RpcException("SPIFFE ID in CSR is not in canonical form: " + GoQuote.quote(uri)
+                        + "; write it as " + GoQuote.quote(id.uri()));
+            }
+            return new LeafCsr(request, id);
         } catch (IllegalArgumentException malformed) {
             throw new RpcException(String.valueOf(malformed.getMessage()));
         }
@@ -88,7 +93,7 @@ record LeafCsr(SigningRequest request, SpiffeId id, String uri) {
      */
     void requireAgent(@Nullable String node) {
         if (!(id instanceof SpiffeId.Agent agent)) {
-            throw new RpcException("SPIFFE ID in CSR must be an agent ID: " + uri);
+            throw new RpcException("SPIFFE ID in CSR must be an agent ID: " + id.uri());
         }
         requireDefault("partition", agent.partition());
         if (node != null && !agent.node().equals(node)) {
@@ -98,31 +103,37 @@ record LeafCsr(SigningRequest request, SpiffeId id, String uri) {
     }
 
     /** Returns the names to certify. An agent may not know the trust domain yet, so its host is replaced. */
-    SubjectNames names(String trustDomain) {
+    SubjectNames names(String trustDomain, String domain) {
         SubjectNames names = request.names();
+        requireCertifiable(names, trustDomain, domain);
+        if (id instanceof SpiffeId.Agent agent) {
+            String certified = new SpiffeId.Agent(trustDomain, agent.datacenter(), agent.node()).uri();
+            return new SubjectNames(List.of(certified), names.dnsNames(), names.addresses());
+        }
+        requireSame("trust domain", id.host(), trustDomain);
+        return names;
+    }
+
+    /** Checks the DNS names of this request, or of the certificate that a provider issued for it. */
+    void requireCertifiable(SubjectNames names, String trustDomain, String domain) {
+        // Peers identify this cluster's servers by such a name alone.
+        String peering = ".peering." + trustDomain.toLowerCase(Locale.ROOT) + ".";
         for (String name : names.dnsNames()) {
-            // Peers identify this cluster's servers by such a name alone.
-            if (!(id instanceof SpiffeId.Server)
-                    && (name.toLowerCase(Locale.ROOT) + ".")
-                            .contains(".peering." + trustDomain.toLowerCase(Locale.ROOT) + ".")) {
+            if (!LeafRequest.isHostName(name)) {
+                throw new RpcException("CSR SAN contains an invalid DNS name: " + GoQuote.quote(name));
+            }
+            if (!(id instanceof SpiffeId.Server) && (name.toLowerCase(Locale.ROOT) + ".").contains(peering)) {
                 throw new RpcException("CSR SAN does not allow the server name " + GoQuote.quote(name));
             }
         }
-        if (id instanceof SpiffeId.Agent) {
-            String path = uri.substring(uri.indexOf('/', "spiffe://".length()));
-            return new SubjectNames(List.of("spiffe://" + trustDomain + path), names.dnsNames(), names.addresses());
-        }
-        if (!id.host().equalsIgnoreCase(trustDomain)) {
-            requireSame("trust domain", id.host(), trustDomain);
-        }
-        return names;
+        rejectServerNames(names, domain);
     }
 
     /**
      * Rejects DNS names that match {@code server.<datacenter>.<domain>}. Consul's agents trust the mesh CA for server
      * connections, so such a leaf could impersonate a server.
      */
-    static void rejectServerNames(SubjectNames names, String domain) {
+    private static void rejectServerNames(SubjectNames names, String domain) {
         String suffix = "." + domain.toLowerCase(Locale.ROOT);
         for (String name : names.dnsNames()) {
             String host = name.toLowerCase(Locale.ROOT);
@@ -162,7 +173,7 @@ record LeafCsr(SigningRequest request, SpiffeId id, String uri) {
             case SpiffeId.Agent agent -> issued.agent(agent.node()).agentUri(certified);
             case SpiffeId.MeshGateway _ -> issued.kind("mesh-gateway").kindUri(certified);
             case SpiffeId.Server _ -> issued.serverUri(certified);
-            case SpiffeId.Signing _ -> throw new IllegalStateException("not a leaf: " + uri);
+            case SpiffeId.Signing _ -> throw new IllegalStateException("not a leaf: " + id.uri());
         };
         return named.build();
     }

@@ -124,6 +124,33 @@ class MeshCaTest {
     }
 
     @Test
+    void signsOnlyCanonicalIdsAndHostNames() {
+        String domain = ca.roots().trustDomain();
+        String web = new SpiffeId.Service(domain, "dc1", "web").uri();
+        for (String uri : List.of(
+                web.replace("web", "%77eb"),
+                web.replace("default", "%64efault"),
+                web.replace("spiffe", "SPIFFE"),
+                web.replace("/ns/", "/ap/default/ns/"),
+                web + "%2Fx",
+                web + " x",
+                "spiffe://" + domain + "/agent/client/dc/dc1/id/%6E1")) {
+            assertThat(rejection(request(uri))).contains("not in canonical form", uri);
+        }
+        assertThat(rejection(request(web.replace(".consul", ".CONSUL")))).contains("different trust domain");
+        for (String name : List.of(web + "2", "x;URI=y", "a,b", "a b", "a..b", "")) {
+            assertThat(rejection(request(web, name))).isEqualTo("CSR SAN contains an invalid DNS name: \"%s\"", name);
+        }
+        assertThat(ca.sign(request(web + "%20x", "a_b.example:8080")).service()).isEqualTo("web x");
+    }
+
+    private static CASignRequest request(String uri, String... dnsNames) {
+        SubjectNames names = new SubjectNames(List.of(uri), List.of(dnsNames), List.of());
+        return new CASignRequest(
+                "dc1", SigningRequest.forLeaf(SigningKey.generate(KeySpec.DEFAULT), names), TestServer.NO_TOKEN);
+    }
+
+    @Test
     void rejectsServerNames() {
         for (String name : List.of("server.dc1.consul", "Server.DC2.consul.", "*.dc1.consul", "s1.server.dc1.consul")) {
             assertThat(rejection(ca.webRequest(name))).contains("does not allow the server name");
