@@ -4,7 +4,6 @@ import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.LeafCertificate;
 import dev.praetor.envoy.input.PeerBundle;
 import dev.praetor.envoy.input.TrustBundle;
-import dev.praetor.envoy.input.TrustedPeers;
 import dev.praetor.envoy.resource.Reader;
 import dev.praetor.envoy.resource.Resource;
 import dev.praetor.envoy.resource.ResourceKey;
@@ -63,16 +62,10 @@ public record MeshTls(String service, boolean sds) {
     }
 
     /**
-     * Returns the transport socket of a listener that requires a client certificate from this mesh, or from a peer that
-     * the service is exported to.
+     * Returns the transport socket of a listener that requires a client certificate from this mesh or one of the peers.
      *
      * @param clientMatchers string matchers of which a client's SPIFFE ID must match one; none to accept any ID
      */
-    public Message downstreamSocket(Reader reader, List<String> alpnProtocols, List<Message> clientMatchers) {
-        return downstreamSocket(reader, alpnProtocols, clientMatchers, TrustedPeers.of(reader, service));
-    }
-
-    /** Returns the transport socket of a listener that accepts clients from this mesh and from the given peers. */
     public Message downstreamSocket(
             Reader reader, List<String> alpnProtocols, List<Message> clientMatchers, List<PeerBundle> peers) {
         Message trust = peers.isEmpty() ? null : rootsByTrustDomain(reader, peers);

@@ -2,6 +2,7 @@ package dev.praetor.envoy.gateway;
 
 import dev.praetor.envoy.common.ListenerOptions;
 import dev.praetor.envoy.common.Routes;
+import dev.praetor.envoy.inbound.RequestNormalization;
 import dev.praetor.envoy.outbound.Chains;
 import dev.praetor.envoy.outbound.Names;
 import dev.praetor.envoy.resource.ListenerBody;
@@ -16,10 +17,14 @@ import org.jspecify.annotations.Nullable;
 record EdgeFilters(
         ListenerOptions options,
         String datacenter,
-        @Nullable Duration fetchTimeout) {
+        @Nullable Duration fetchTimeout,
+        RequestNormalization normalization) {
     static EdgeFilters of(Gateway gateway) {
         return new EdgeFilters(
-                gateway.options(), gateway.datacenter(), gateway.proxySettings().xdsFetchTimeout());
+                gateway.options(),
+                gateway.datacenter(),
+                gateway.proxySettings().xdsFetchTimeout(),
+                RequestNormalization.read(gateway.reader()));
     }
 
     /** Returns a filter chain that forwards connections to a service. */
@@ -36,7 +41,10 @@ record EdgeFilters(
         return Message.of(
                 "filters",
                 List.of(options.httpManager(
-                        "ingress_upstream_" + statName, protocol, List.of(), Routes.rds(routeName, fetchTimeout))));
+                        "ingress_upstream_" + statName,
+                        protocol,
+                        List.of(),
+                        normalization.applyTo(Routes.rds(routeName, fetchTimeout)))));
     }
 
     ListenerBody listener(List<Message> chains, boolean inspectTls) {

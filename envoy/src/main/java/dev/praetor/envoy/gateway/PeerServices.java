@@ -5,6 +5,7 @@ import dev.praetor.envoy.common.ListenerOptions;
 import dev.praetor.envoy.common.MeshTls;
 import dev.praetor.envoy.common.Routes;
 import dev.praetor.envoy.inbound.ClientIdentity;
+import dev.praetor.envoy.inbound.RequestNormalization;
 import dev.praetor.envoy.input.ImportedService;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.PeerBundle;
@@ -14,6 +15,7 @@ import dev.praetor.envoy.outbound.Chains;
 import dev.praetor.envoy.outbound.ExportedChain;
 import dev.praetor.envoy.outbound.Names;
 import dev.praetor.envoy.outbound.PeerTarget;
+import dev.praetor.envoy.rbac.CertificateGuard;
 import dev.praetor.envoy.resource.Derived;
 import dev.praetor.envoy.resource.Manifest;
 import dev.praetor.envoy.resource.Reader;
@@ -91,11 +93,12 @@ record PeerServices(String gateway, String datacenter, GatewaySettings.Dialing d
                     reader.get(new TrustedPeers(new Input.PeerBundles(owner.gateway(), true))).stream()
                             .filter(bundle -> peers.contains(bundle.peer()))
                             .toList();
-            // Intentions trust the first forwarded certificate, so the client's own header must not survive.
-            Message fields = Routes.rds(service, owner.dialing().fetchTimeout())
-                    .withAll(ClientIdentity.FORWARDING)
-                    .with("forward_client_cert_details", "SANITIZE_SET");
-            return Message.of("filters", List.of(owner.options().httpManager(stats, protocol, List.of(), fields)))
+            Message fields = RequestNormalization.read(reader)
+                    .applyTo(Routes.rds(service, owner.dialing().fetchTimeout()))
+                    .withAll(ClientIdentity.ATTESTING);
+            Message guard = CertificateGuard.forMeshGateway(reader.get(new TrustDomain()));
+            return Message.of(
+                            "filters", List.of(guard, owner.options().httpManager(stats, protocol, List.of(), fields)))
                     .with(
                             "transport_socket",
                             MeshTls.MESH_GATEWAY.downstreamSocket(reader, List.of(), List.of(), trusted));

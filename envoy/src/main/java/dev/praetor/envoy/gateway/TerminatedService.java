@@ -5,11 +5,11 @@ import dev.praetor.envoy.common.FixedResource;
 import dev.praetor.envoy.common.HttpProtocols;
 import dev.praetor.envoy.common.ListenerOptions;
 import dev.praetor.envoy.common.Lists;
-import dev.praetor.envoy.common.MeshEntry;
 import dev.praetor.envoy.common.MeshTls;
 import dev.praetor.envoy.common.Routes;
 import dev.praetor.envoy.extension.Lambda;
 import dev.praetor.envoy.inbound.ClientIdentity;
+import dev.praetor.envoy.inbound.InboundSecurity;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.ServiceSettings;
 import dev.praetor.envoy.input.TrustDomain;
@@ -18,7 +18,7 @@ import dev.praetor.envoy.outbound.Clusters;
 import dev.praetor.envoy.outbound.Endpoints;
 import dev.praetor.envoy.outbound.HostNames;
 import dev.praetor.envoy.outbound.Names;
-import dev.praetor.envoy.rbac.Authorization;
+import dev.praetor.envoy.rbac.EnforceableIntentions;
 import dev.praetor.envoy.rbac.JwksClusters;
 import dev.praetor.envoy.resource.Derived;
 import dev.praetor.envoy.resource.Manifest;
@@ -30,8 +30,6 @@ import dev.praetor.envoy.type.Message;
 import dev.praetor.model.catalog.EnvoyExtension;
 import dev.praetor.model.config.Protocols;
 import dev.praetor.model.config.chain.ServiceResolverSubset;
-import dev.praetor.model.config.entry.MeshConfigEntry;
-import dev.praetor.model.config.entry.MeshHTTPConfig;
 import dev.praetor.model.config.gateway.LinkedService;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -96,6 +95,7 @@ record TerminatedService(
             }
         });
         if (http) {
+            reader.get(new EnforceableIntentions.Warnings(link.name())).forEach(manifest::warn);
             manifest.attempt(
                     "JWT providers",
                     Set.of(ResourceType.CLUSTER),
@@ -163,35 +163,31 @@ record TerminatedService(
         public List<Chain> compute(Reader reader) {
             String name = service.link().name();
             ServiceSettings settings = reader.get(new Input.ServiceDefaults(name));
-            Authorization authorization = Authorization.read(reader, name);
-            Message socket = new MeshTls(name, false).downstreamSocket(reader, List.of(), List.of());
+            UnaryOperator<Message> secure =
+                    new InboundSecurity(new MeshTls(name, false), settings.protocol(), List.of(), false).read(reader);
             List<Chain> chains = new ArrayList<>();
             for (String sni : Stream.concat(
                             service.subsets(reader).keySet().stream(), service.destinations(reader).keySet().stream())
                     .toList()) {
-                Message chain = Message.of("filters", filters(reader, sni, settings.protocol(), authorization));
+                Message chain = secure.apply(Message.of("filters", List.of(filter(reader, sni, settings.protocol()))));
                 Message patched = Lambda.find(settings.extensions())
                         .map(lambda -> Lambda.filterChain(lambda, chain))
                         .orElse(chain);
-                Encoded encoded = SniListeners.matching(List.of(sni), patched.with("transport_socket", socket))
-                        .encode("envoy.config.listener.v3.FilterChain");
+                Encoded encoded =
+                        SniListeners.matching(List.of(sni), patched).encode("envoy.config.listener.v3.FilterChain");
                 chains.add(new Chain(sni, encoded, Protocols.isHttp(settings.protocol())));
             }
             return List.copyOf(chains);
         }
 
-        private List<Message> filters(Reader reader, String sni, String protocol, Authorization authorization) {
+        private Message filter(Reader reader, String sni, String protocol) {
             String statPrefix = "upstream." + Names.stats(service.link().name(), service.datacenter());
             if (!Protocols.isHttp(protocol)) {
-                return List.of(authorization.networkFilter(), service.options().tcpProxy(statPrefix, sni));
+                return service.options().tcpProxy(statPrefix, sni);
             }
-            boolean sanitize = MeshEntry.read(reader)
-                    .map(MeshConfigEntry::http)
-                    .map(MeshHTTPConfig::sanitizeXForwardedClientCert)
-                    .orElse(false);
             Message fields = Routes.rds(sni, service.dialing().fetchTimeout())
-                    .withAll(sanitize ? Message.EMPTY : ClientIdentity.FORWARDING);
-            return List.of(service.options().httpManager(statPrefix, protocol, authorization.httpFilters(), fields));
+                    .withAll(ClientIdentity.isSanitized(reader) ? Message.EMPTY : ClientIdentity.FORWARDING);
+            return service.options().httpManager(statPrefix, protocol, List.of(), fields);
         }
     }
 }

@@ -56,7 +56,7 @@ public final class TerminatingGateway {
             gateway.include(subject, service);
             gateway.report(subject, service.chains());
         }
-        gateway.listenOnBindAddresses(name -> new Body(name, services, gateway.options()));
+        gateway.listenOnBindAddresses(_ -> new Body(services, gateway.options()));
     }
 
     /** The linked services in order of their names, with the wildcard expanded. */
@@ -105,8 +105,7 @@ public final class TerminatingGateway {
         }
     }
 
-    private record Body(String name, List<TerminatedService> services, ListenerOptions options)
-            implements Derived<ListenerBody> {
+    private record Body(List<TerminatedService> services, ListenerOptions options) implements Derived<ListenerBody> {
         @Override
         public ListenerBody compute(Reader reader) {
             // Envoy rejects a listener in which two filter chains have the same server name.
@@ -128,7 +127,8 @@ public final class TerminatingGateway {
                 throw waiting; // An Envoy that reconnects keeps serving meanwhile.
             }
             List<Object> all = new ArrayList<>(chains.values());
-            all.add(SniListeners.toNamedCluster(options, "terminating_gateway." + name));
+            // Envoy closes a connection whose chain has no filters, and rejects a listener without any chain.
+            all.add(Message.of("name", "unknown_server_name"));
             Message listener = options.listener("INBOUND", "")
                     .with("listener_filters", SniListeners.INSPECTOR)
                     .with("filter_chains", all);

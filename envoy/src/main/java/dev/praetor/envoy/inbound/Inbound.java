@@ -2,12 +2,14 @@ package dev.praetor.envoy.inbound;
 
 import dev.praetor.envoy.common.BoundListener;
 import dev.praetor.envoy.common.FixedResource;
+import dev.praetor.envoy.common.HttpProtocols;
 import dev.praetor.envoy.common.ListenerOptions;
 import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.common.MeshTls;
 import dev.praetor.envoy.common.ProxySettings;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.Proxy;
+import dev.praetor.envoy.rbac.EnforceableIntentions;
 import dev.praetor.envoy.rbac.JwksClusters;
 import dev.praetor.envoy.rbac.PolicyVersion;
 import dev.praetor.envoy.resource.Manifest;
@@ -38,6 +40,7 @@ public final class Inbound {
                 Set.of(ResourceType.LISTENER),
                 () -> manifest.add(publicListener(proxy, host, settings, options)));
         if (Protocols.isHttp(settings.protocol())) {
+            reader.get(new EnforceableIntentions.Warnings(proxy.service())).forEach(manifest::warn);
             manifest.attempt(
                     "JWT providers",
                     Set.of(ResourceType.CLUSTER),
@@ -80,7 +83,10 @@ public final class Inbound {
     private static ResourceKey publicListener(
             Proxy proxy, String host, ProxySettings settings, ListenerOptions options) {
         InboundSecurity security = new InboundSecurity(
-                new MeshTls(proxy.service(), settings.sds()), settings.protocol(), settings.denyAtHandshake());
+                new MeshTls(proxy.service(), settings.sds()),
+                settings.protocol(),
+                HttpProtocols.alpn(settings.protocol()),
+                settings.denyAtHandshake());
         if (!settings.publicListenerJson().isEmpty()) {
             return new CustomPublicListener(
                     FixedResource.parse(ResourceType.LISTENER, ESCAPE_HATCH, settings.publicListenerJson())

@@ -1,29 +1,113 @@
 package dev.praetor.envoy.inbound;
 
-import dev.praetor.envoy.common.HttpProtocols;
+import dev.praetor.envoy.common.FilterChains;
+import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.common.MeshTls;
+import dev.praetor.envoy.input.PeerBundle;
+import dev.praetor.envoy.input.TrustDomain;
+import dev.praetor.envoy.input.TrustedPeers;
 import dev.praetor.envoy.rbac.Authorization;
+import dev.praetor.envoy.rbac.CertificateGuard;
 import dev.praetor.envoy.resource.Reader;
+import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.model.config.Protocols;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * How a public listener authenticates its clients.
+ * Secures the filter chains that accept a service's mesh traffic. Sidecars, custom public listeners and terminating
+ * gateways all get their mutual TLS, request normalization and intentions here, and only together.
  *
+ * @param alpn the protocols that the TLS handshake offers
  * @param denyAtHandshake whether the TLS handshake fails for clients that no intention allows
  */
-record InboundSecurity(MeshTls tls, String protocol, boolean denyAtHandshake) {
+public record InboundSecurity(MeshTls tls, String protocol, List<String> alpn, boolean denyAtHandshake) {
+    /** The filters that may precede intentions, because they forward nothing and should see denied traffic too. */
+    private static final Set<String> LEADING = Set.of(
+            "envoy.extensions.filters.network.connection_limit.v3.ConnectionLimit",
+            "envoy.extensions.filters.http.grpc_stats.v3.FilterConfig",
+            "envoy.extensions.filters.http.grpc_http1_bridge.v3.Config");
+
     boolean http() {
         return Protocols.isHttp(protocol);
     }
 
-    Authorization authorization(Reader reader) {
-        return Authorization.read(reader, tls.service());
+    /**
+     * Returns a function that secures a filter chain, whatever the chain specifies.
+     *
+     * @throws UnavailableException until the certificates and the intentions have loaded
+     */
+    public UnaryOperator<Message> read(Reader reader) {
+        Authorization authorization = Authorization.read(reader, tls.service());
+        List<PeerBundle> peers = TrustedPeers.of(reader, tls.service());
+        Message socket = tls.downstreamSocket(
+                reader, alpn, denyAtHandshake ? authorization.possibleClients() : List.of(), peers);
+        List<Message> guard =
+                peers.isEmpty() ? List.of() : List.of(CertificateGuard.forService(reader.get(new TrustDomain())));
+        RequestNormalization normalization = RequestNormalization.read(reader);
+        return chain -> {
+            List<Message> filters = chain.messages("filters");
+            Message authorized = http() && !filters.isEmpty() && FilterChains.isHttpManager(filters.getLast())
+                    ? FilterChains.mapHttpManager(
+                            chain, manager -> authorize(normalization.applyTo(manager), authorization))
+                    : prepend(chain, "filters", List.of(authorization.networkFilter()));
+            return prepend(authorized, "filters", guard).with("transport_socket", socket);
+        };
     }
 
-    Message transportSocket(Reader reader, Authorization authorization) {
-        return tls.downstreamSocket(
-                reader, HttpProtocols.alpn(protocol), denyAtHandshake ? authorization.possibleClients() : List.of());
+    private static Message authorize(Message manager, Authorization authorization) {
+        // The manager drops the header before any filter runs. If intentions need it, a filter drops it after them.
+        boolean dropLater = authorization.readsForwardedCertificate()
+                && List.of("", "SANITIZE").contains(manager.string(ClientIdentity.MODE));
+        Set<String> overridden =
+                overriddenFilters(manager.message("route_config")).collect(Collectors.toSet());
+        List<Message> filters = Lists.concat(
+                        authorization.httpFilters(), dropLater ? List.of(ClientIdentity.REMOVAL_FILTER) : List.of())
+                .stream()
+                .map(filter -> renamed(filter, overridden))
+                .toList();
+        // An upgrade with its own filters skips those of the manager.
+        List<Message> upgrades = manager.messages("upgrade_configs").stream()
+                .map(upgrade -> upgrade.messages("filters").isEmpty() ? upgrade : prepend(upgrade, "filters", filters))
+                .toList();
+        return prepend(manager, "http_filters", filters)
+                .with("upgrade_configs", upgrades)
+                .withIf(dropLater, ClientIdentity.MODE, "FORWARD_ONLY");
+    }
+
+    /** Returns the names of the filters whose configuration a route table replaces at any level. */
+    private static Stream<String> overriddenFilters(Message level) {
+        Stream<String> own = level.get("typed_per_filter_config") instanceof Map<?, ?> overrides
+                ? overrides.keySet().stream().map(String::valueOf)
+                : Stream.empty();
+        return Stream.concat(
+                own,
+                Stream.of("virtual_hosts", "routes", "route.weighted_clusters.clusters")
+                        .flatMap(field -> level.messages(field).stream())
+                        .flatMap(InboundSecurity::overriddenFilters));
+    }
+
+    private static Message renamed(Message filter, Set<String> taken) {
+        String name = filter.string("name");
+        while (taken.contains(name)) {
+            name = "praetor." + name;
+        }
+        return filter.with("name", name);
+    }
+
+    private static Message prepend(Message owner, String field, List<Message> added) {
+        List<Message> filters = new ArrayList<>(owner.messages(field));
+        long leading = filters.stream()
+                .takeWhile(filter ->
+                        LEADING.contains(filter.message("typed_config").type()))
+                .count();
+        filters.addAll((int) leading, added);
+        return owner.with(field, filters);
     }
 }

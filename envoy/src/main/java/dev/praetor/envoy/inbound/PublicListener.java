@@ -2,21 +2,14 @@ package dev.praetor.envoy.inbound;
 
 import dev.praetor.envoy.common.ListenerOptions;
 import dev.praetor.envoy.common.LocalCluster;
-import dev.praetor.envoy.common.MeshEntry;
 import dev.praetor.envoy.common.Routes;
-import dev.praetor.envoy.rbac.Authorization;
 import dev.praetor.envoy.resource.Derived;
 import dev.praetor.envoy.resource.ListenerBody;
 import dev.praetor.envoy.resource.Reader;
 import dev.praetor.envoy.type.Message;
-import dev.praetor.model.config.entry.MeshConfigEntry;
-import dev.praetor.model.config.entry.MeshDirectionalHTTPConfig;
-import dev.praetor.model.config.entry.MeshHTTPConfig;
-import dev.praetor.model.config.entry.RequestNormalizationMeshConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,19 +36,12 @@ record PublicListener(
 
     @Override
     public ListenerBody compute(Reader reader) {
-        Authorization authorization = security.authorization(reader);
         List<Message> filters = new ArrayList<>();
         if (maxConnections > 0) {
             filters.add(connectionLimit());
         }
-        if (security.http()) {
-            filters.add(httpManager(reader, authorization));
-        } else {
-            filters.add(authorization.networkFilter());
-            filters.add(options.tcpProxy(NAME, LocalCluster.LOCAL_APP));
-        }
-        Message mutualTls = Message.of("filters", filters)
-                .with("transport_socket", security.transportSocket(reader, authorization));
+        filters.add(security.http() ? httpManager(reader) : options.tcpProxy(NAME, LocalCluster.LOCAL_APP));
+        Message mutualTls = security.read(reader).apply(Message.of("filters", filters));
         Message listener = options.listener(Inbound.DIRECTION, balance);
         return ListenerBody.of(
                 plaintextPort > 0
@@ -77,35 +63,17 @@ record PublicListener(
                 .with("filters", List.of(options.tcpProxy("permissive_" + NAME, LocalCluster.LOCAL_APP)));
     }
 
-    private Message httpManager(Reader reader, Authorization authorization) {
-        Optional<MeshHTTPConfig> mesh = MeshEntry.read(reader).map(MeshConfigEntry::http);
+    private Message httpManager(Reader reader) {
         Message route = Routes.toCluster(LocalCluster.LOCAL_APP)
                 .with("route.timeout", requestTimeout)
                 .with("route.idle_timeout", idleTimeout);
-        Message fields = mesh.map(MeshHTTPConfig::incoming)
-                .map(MeshDirectionalHTTPConfig::requestNormalization)
-                .map(PublicListener::normalization)
-                .orElseGet(() -> Message.of("normalize_path", true))
-                .with("route_config", Routes.configuration(NAME, NAME, List.of(route)));
-        List<Message> filters = new ArrayList<>(authorization.httpFilters());
-        boolean sanitize =
-                mesh.map(MeshHTTPConfig::sanitizeXForwardedClientCert).orElse(false);
-        if (!sanitize && !security.protocol().equals("grpc")) {
-            fields = fields.withAll(ClientIdentity.FORWARDING);
-            filters.add(ClientIdentity.METADATA_FILTER);
-        }
-        return options.httpManager(NAME, security.protocol(), filters, fields);
-    }
-
-    private static Message normalization(RequestNormalizationMeshConfig config) {
-        String slashes = config.pathWithEscapedSlashesAction();
-        String underscores = config.headersWithUnderscoresAction();
-        return Message.of("merge_slashes", config.mergeSlashes())
-                .withIf(!config.insecureDisablePathNormalization(), "normalize_path", true)
-                .withIf(!slashes.isEmpty(), "path_with_escaped_slashes_action", slashes)
-                .withIf(
-                        !underscores.isEmpty(),
-                        "common_http_protocol_options.headers_with_underscores_action",
-                        underscores);
+        Message fields = Message.of("route_config", Routes.configuration(NAME, NAME, List.of(route)));
+        return ClientIdentity.isSanitized(reader) || security.protocol().equals("grpc")
+                ? options.httpManager(NAME, security.protocol(), List.of(), fields)
+                : options.httpManager(
+                        NAME,
+                        security.protocol(),
+                        List.of(ClientIdentity.METADATA_FILTER),
+                        fields.withAll(ClientIdentity.FORWARDING));
     }
 }

@@ -8,7 +8,9 @@ import dev.praetor.envoy.input.TrustedPeers;
 import dev.praetor.envoy.resource.Reader;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.model.config.intention.IntentionPermission;
+import dev.praetor.model.intention.Intentions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +34,12 @@ public final class Authorization {
     private final Principals principals;
     private final JwtProviders providers;
 
+    /** The JWT condition of each destination's config entry, which all of its sources share. */
+    private final Map<String, Optional<Message>> tokens = new HashMap<>();
+
+    /** Whether a peer's service is denied anything, even if that peer's trust bundle has not arrived. */
+    private final boolean restrictsPeers;
+
     /**
      * Prepares the filters of a service.
      *
@@ -42,10 +50,16 @@ public final class Authorization {
         this.defaultAllow = defaultAllow;
         this.principals = principals;
         this.providers = providers;
+        this.restrictsPeers =
+                intentions.stream().anyMatch(rule -> !rule.sourcePeer().isEmpty() && restricts(rule));
+        for (IntentionRule rule : rules) {
+            tokens.computeIfAbsent(rule.destination(), _ -> providers.condition(rule.jwt(), Logic.PRINCIPALS));
+        }
     }
 
     public static Authorization read(Reader reader, String service) {
-        List<IntentionRule> intentions = reader.get(new Input.Intentions(service));
+        List<IntentionRule> intentions =
+                EnforceableIntentions.read(reader, service).rules();
         boolean usesJwt = !JwtProviders.namedBy(intentions).isEmpty();
         return new Authorization(
                 intentions,
@@ -70,20 +84,20 @@ public final class Authorization {
     /** Returns the filter for TCP. It denies the sources whose intentions can only be checked on HTTP requests. */
     public Message networkFilter() {
         List<Message> exceptions = rules.stream()
-                .filter(rule -> defaultAllow != (allowsAllRequests(rule) && !JwtProviders.isRequired(rule.jwt())))
+                .filter(rule -> defaultAllow == restricts(rule))
                 .map(rule -> sources(rule, principals::direct))
                 .toList();
         return ListenerOptions.filter(
                 "envoy.filters.network.rbac",
                 Message.any("envoy.extensions.filters.network.rbac.v3.RBAC")
                         .with("stat_prefix", "connect_authz")
-                        .with("rules", rbac(exceptions, Map.of())));
+                        .with("rules", rbac(exceptions, unidentified(principals.meshGateway()))));
     }
 
     /** Returns the filters for HTTP: JWT verification if an intention needs it, then RBAC. */
     public List<Message> httpFilters() {
         List<Message> layer4 = new ArrayList<>();
-        Map<String, Message> layer7 = new TreeMap<>();
+        Map<String, Message> layer7 = new TreeMap<>(unidentified(principals.unattributedRequest()));
         int position = 0;
         for (IntentionRule rule : rules) {
             Optional<Message> clients = exceptedClients(rule);
@@ -124,6 +138,41 @@ public final class Authorization {
         return matchers.isEmpty() ? List.of(principals.nobodyMatcher()) : matchers;
     }
 
+    /** Returns whether the HTTP filters need the {@code x-forwarded-client-cert} header of a mesh gateway. */
+    public boolean readsForwardedCertificate() {
+        return principals.hasPeers();
+    }
+
+    /**
+     * Returns the policy for clients that no intention can name, and that default allow would let past a deny: agents,
+     * and callers that are hidden behind a mesh gateway.
+     */
+    private Map<String, Message> unidentified(Message hiddenCaller) {
+        if (!defaultAllow) {
+            return Map.of();
+        }
+        List<IntentionRule> local = rules.stream()
+                .filter(rule -> rule.sourcePeer().isEmpty() && restricts(rule))
+                .toList();
+        boolean wildcard = local.stream().anyMatch(rule -> rule.source().equals(Principals.WILDCARD));
+        List<Message> clients = new ArrayList<>();
+        if (wildcard) {
+            clients.add(principals.agent());
+        }
+        if (wildcard || restrictsPeers || (principals.hasPeers() && !local.isEmpty())) {
+            clients.add(hiddenCaller);
+        }
+        return clients.isEmpty() ? Map.of() : Map.of("praetor-unidentified", policy(clients, List.of(Logic.ALWAYS)));
+    }
+
+    private static boolean restricts(IntentionRule rule) {
+        return !Intentions.admitsConnection(rule.action(), rule.permissions(), rule.jwt());
+    }
+
+    private Optional<Message> token(IntentionRule rule) {
+        return tokens.getOrDefault(rule.destination(), Optional.empty());
+    }
+
     private static boolean allowsAllRequests(IntentionRule rule) {
         return rule.permissions().isEmpty() && rule.action().equals(ALLOW);
     }
@@ -137,35 +186,29 @@ public final class Authorization {
             return Optional.of(clients(rule));
         }
         Logic logic = Logic.PRINCIPALS;
-        return providers.condition(rule.jwt(), logic).map(token -> logic.and(clients(rule), logic.not(token)));
+        return token(rule).map(token -> logic.and(clients(rule), logic.not(token)));
     }
 
     /** Returns the requests for which an intention's permissions override the default policy. */
     private List<Message> exceptedRequests(IntentionRule rule) {
-        Logic logic = Logic.PERMISSIONS;
-        List<Message> exceptions = new ArrayList<>();
-        List<Message> earlier = new ArrayList<>();
-        for (IntentionPermission permission : rule.permissions()) {
-            Message matcher = RequestMatchers.of(permission.http());
-            boolean allow = permission.action().equals(ALLOW);
-            Optional<Message> token = allow ? providers.condition(permission.jwt(), logic) : Optional.empty();
-            if (token.isPresent()) {
-                exceptions.add(
-                        logic.and(logic.except(matcher, earlier), defaultAllow ? logic.not(token.get()) : token.get()));
-            } else if (allow != defaultAllow) {
-                exceptions.add(logic.except(matcher, earlier));
-            }
-            earlier.add(matcher);
+        return PermissionOrder.exceptions(rule.permissions().stream()
+                .map(permission ->
+                        new PermissionOrder.Step(RequestMatchers.of(permission.http()), exception(permission)))
+                .toList());
+    }
+
+    private Optional<Message> exception(IntentionPermission permission) {
+        boolean allow = permission.action().equals(ALLOW);
+        Optional<Message> token = allow ? providers.condition(permission.jwt(), Logic.PERMISSIONS) : Optional.empty();
+        if (token.isPresent()) {
+            return defaultAllow ? token.map(Logic.PERMISSIONS::not) : token;
         }
-        return exceptions;
+        return allow == defaultAllow ? Optional.empty() : Optional.of(Logic.ALWAYS);
     }
 
     private Message withToken(IntentionRule rule) {
         Message clients = clients(rule);
-        return providers
-                .condition(rule.jwt(), Logic.PRINCIPALS)
-                .map(token -> Logic.PRINCIPALS.and(clients, token))
-                .orElse(clients);
+        return token(rule).map(token -> Logic.PRINCIPALS.and(clients, token)).orElse(clients);
     }
 
     /**
@@ -192,8 +235,8 @@ public final class Authorization {
         return Logic.PRINCIPALS.except(principal.apply(rule), earlier);
     }
 
-    private Message rbac(List<Message> layer4, Map<String, Message> layer7) {
-        Map<String, Message> policies = new TreeMap<>(layer7);
+    private Message rbac(List<Message> layer4, Map<String, Message> others) {
+        Map<String, Message> policies = new TreeMap<>(others);
         if (!layer4.isEmpty()) {
             policies.put("consul-intentions-layer4", policy(layer4, List.of(Logic.ALWAYS)));
         }

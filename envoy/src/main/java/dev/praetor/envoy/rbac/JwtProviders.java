@@ -9,6 +9,7 @@ import dev.praetor.envoy.input.IntentionRule;
 import dev.praetor.envoy.resource.Reader;
 import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.Message;
+import dev.praetor.envoy.type.UserJson;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.intention.IntentionJWTProvider;
 import dev.praetor.model.config.intention.IntentionJWTRequirement;
@@ -47,7 +48,7 @@ record JwtProviders(Map<String, JWTProviderConfigEntry> byName) {
         return new JwtProviders(byName);
     }
 
-    static boolean isRequired(@Nullable IntentionJWTRequirement requirement) {
+    private static boolean isRequired(@Nullable IntentionJWTRequirement requirement) {
         return !alternatives(requirement).isEmpty();
     }
 
@@ -73,7 +74,10 @@ record JwtProviders(Map<String, JWTProviderConfigEntry> byName) {
         List<Message> accepted = new ArrayList<>();
         for (IntentionJWTProvider expected : alternatives(requirement)) {
             JWTProviderConfigEntry provider = byName.get(expected.name());
-            if (provider != null) {
+            // Envoy rejects an empty key, so such a claim is never met.
+            boolean checkable = Lists.orEmpty(expected.verifyClaims()).stream()
+                    .noneMatch(claim -> Lists.orEmpty(claim.path()).contains(""));
+            if (provider != null && checkable) {
                 List<Message> claims = Lists.orEmpty(expected.verifyClaims()).stream()
                         .map(claim -> claim(provider, Lists.orEmpty(claim.path()), claim.value()))
                         .toList();
@@ -141,6 +145,8 @@ record JwtProviders(Map<String, JWTProviderConfigEntry> byName) {
                 .withAll(locations(Lists.orEmpty(entry.locations())))
                 .with("issuer", entry.issuer())
                 .with("audiences", entry.audiences())
+                // Envoy reads 0 as its default of 60 seconds.
+                .withIf(entry.clockSkewSeconds() != 0, "clock_skew_seconds", Math.max(1, entry.clockSkewSeconds()))
                 .with("payload_in_metadata", payloadKey(entry));
         JWTForwardingConfig forwarding = entry.forwarding();
         return forwarding == null
@@ -186,7 +192,12 @@ record JwtProviders(Map<String, JWTProviderConfigEntry> byName) {
         try {
             byte[] json =
                     Base64.getDecoder().decode(local.jwks().replace("\n", "").replace("\r", ""));
-            return Message.of("local_jwks.inline_string", new String(json, StandardCharsets.UTF_8));
+            String text = new String(json, StandardCharsets.UTF_8);
+            String setting = "JWKS of JWT provider " + GoQuote.quote(entry.name());
+            if (!(UserJson.parseObject(setting, text).get("keys") instanceof List<?> list) || list.isEmpty()) {
+                throw UnavailableException.failed("the " + setting + " has no keys");
+            }
+            return Message.of("local_jwks.inline_string", text);
         } catch (IllegalArgumentException e) {
             throw UnavailableException.failed(
                     "the JWKS of JWT provider " + GoQuote.quote(entry.name()) + " is not valid Base64");

@@ -16,6 +16,9 @@ final class Principals {
 
     private static final Pattern REGEX_SYNTAX = Pattern.compile("[\\\\.+*?()|\\[\\]{}^$]");
 
+    /** The fields before the URI. Envoy escapes a separator in the subject with a backslash. */
+    private static final String FORWARDED_PREFIX = "^(?:(?:By|Hash|Cert|Chain|Subject)=[^,;\\\\]*;)+URI=";
+
     private final String trustDomain;
     private final Map<String, String> peerDomains = new HashMap<>();
 
@@ -39,8 +42,30 @@ final class Principals {
      * it counts only together with {@link #meshGateway}.
      */
     Message forwarded(IntentionRule rule) {
+        return forwarded(idPattern(rule));
+    }
+
+    private static Message forwarded(String idPattern) {
         return Message.of("header.name", "x-forwarded-client-cert")
-                .with("header.string_match", regex("^[^,]+;URI=" + idPattern(rule) + "(?:,.*)?$"));
+                .with("header.string_match", regex(FORWARDED_PREFIX + idPattern + "(?:(?:,|;DNS=).*)?$"));
+    }
+
+    boolean hasPeers() {
+        return !peerDomains.isEmpty();
+    }
+
+    /** Matches a mesh gateway's request unless it was forwarded for a service of a trusted peer. */
+    Message unattributedRequest() {
+        List<Message> peers = peerDomains.values().stream()
+                .sorted()
+                .map(domain -> forwarded("spiffe://" + domain + SpiffeId.Service.CANONICAL_PATH))
+                .toList();
+        return Logic.PRINCIPALS.except(meshGateway(), peers);
+    }
+
+    /** Matches client agents and servers, which get certificates from the same CA as services. */
+    Message agent() {
+        return authenticated(regex("^spiffe://[^/]*/agent/.*$"));
     }
 
     Message meshGateway() {
@@ -69,7 +94,11 @@ final class Principals {
     private String namePattern(String service) {
         int start = new SpiffeId.Service(trustDomain, "dc", "").uri().length();
         String escaped = new SpiffeId.Service(trustDomain, "dc", service).uri().substring(start);
-        return REGEX_SYNTAX.matcher(escaped).replaceAll("\\\\$0");
+        return quote(escaped);
+    }
+
+    static String quote(String literal) {
+        return REGEX_SYNTAX.matcher(literal).replaceAll("\\\\$0");
     }
 
     private static Message authenticated(Message matcher) {

@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.envoy.common.ListenerOptions;
 import dev.praetor.envoy.input.Input;
+import dev.praetor.envoy.input.IntentionRule;
+import dev.praetor.envoy.input.PeerBundle;
 import dev.praetor.envoy.resource.ResourceType;
 import dev.praetor.envoy.testing.ProxyResources;
 import dev.praetor.envoy.testing.Recordings;
 import dev.praetor.envoy.testing.Scenario;
 import dev.praetor.envoy.type.Message;
+import dev.praetor.model.config.intention.IntentionHTTPPermission;
+import dev.praetor.model.config.intention.IntentionPermission;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -84,5 +88,67 @@ class InboundTest {
                         .tree(ResourceType.LISTENER, "public_listener")
                         .toString())
                 .contains("match_typed_subject_alt_names");
+    }
+
+    @Test
+    void upgradesAndRouteOverridesOfAnEscapeHatchCannotSkipIntentions() {
+        String listener = """
+            {"name": "own", "filterChains": [{"filters": [{"name": "m", "typedConfig": {"@type": "type.googleapis.com/%s",
+              "normalizePath": false, "mergeSlashes": true,
+              "upgradeConfigs": [{"upgradeType": "websocket", "filters": [{"name": "router"}]}],
+              "routeConfig": {"virtualHosts": [{"typedPerFilterConfig": {"envoy.filters.http.rbac":
+                {"@type": "type.googleapis.com/envoy.extensions.filters.http.rbac.v3.RBACPerRoute"}}}]}}}]}]}
+            """.formatted(ListenerOptions.HTTP_MANAGER);
+        Message manager = manager(web(
+                "\"Config\": " + Recordings.json(Map.of("protocol", "http", "envoy_public_listener_json", listener))));
+        assertThat(manager.fields()).containsEntry("normalize_path", true).containsEntry("merge_slashes", true);
+        assertThat(manager.messages("upgrade_configs").getFirst().messages("filters"))
+                .extracting(filter -> filter.string("name"))
+                .containsExactly("praetor.envoy.filters.http.rbac", "router");
+    }
+
+    @Test
+    void exportedGrpcServiceDropsTheForwardedCertificateOnlyAfterIntentions() {
+        Message manager = manager(web("\"Config\": {\"protocol\": \"grpc\"}")
+                .override(
+                        new Input.PeerBundles("web", false),
+                        () -> List.of(new PeerBundle("east", "east.consul", "root"))));
+        assertThat(manager.string("forward_client_cert_details")).isEqualTo("FORWARD_ONLY");
+        assertThat(manager.messages("http_filters"))
+                .extracting(filter -> filter.string("name").replace("envoy.filters.http.", ""))
+                .endsWith("rbac", "header_mutation", "router");
+    }
+
+    @Test
+    void storedInvalidExpressionDeniesTheRequestsThatReachIt() {
+        IntentionPermission valid = allowing("/a");
+        Scenario stored = withPermissions(valid, allowing("/(?!admin).*"), allowing("/b"));
+        assertThat(manager(stored))
+                .isEqualTo(manager(withPermissions(valid, new IntentionPermission("deny", null, null))));
+        assertThat(new ProxyResources(stored, PROXY).problems())
+                .singleElement()
+                .asString()
+                .contains("source \"api\": Permissions[1].HTTP.PathRegex \"/(?!admin).*\" is invalid");
+    }
+
+    private static IntentionPermission allowing(String regex) {
+        return new IntentionPermission("allow", new IntentionHTTPPermission("", "", regex, null, null), null);
+    }
+
+    private static Scenario withPermissions(IntentionPermission... permissions) {
+        return web("\"Config\": {\"protocol\": \"http\"}")
+                .override(
+                        new Input.Intentions("web"),
+                        () -> List.of(new IntentionRule("api", "", "web", "", List.of(permissions), null, 9)));
+    }
+
+    private static Message manager(Scenario scenario) {
+        return new ProxyResources(scenario, PROXY)
+                .tree(ResourceType.LISTENER, "")
+                .messages("filter_chains")
+                .getFirst()
+                .messages("filters")
+                .getLast()
+                .message("typed_config");
     }
 }

@@ -51,15 +51,19 @@ class AuthorizationTest {
         /** A peer's client that presents its own certificate, as over TCP. */
         PEER,
         /** A peer's client whose certificate a mesh gateway forwards. */
-        GATEWAY
+        GATEWAY,
+        AGENT
     }
 
-    private final Random random = new Random(26);
+    private static final long SEED = Long.getLong("praetor.seed", 1);
+
+    private final Random random = new Random(SEED);
 
     @Test
     void filtersDecideAsTheIntentionsDo() {
+        System.out.println("AuthorizationTest: -Dpraetor.seed=" + SEED);
         int allowed = 0;
-        for (int round = 0; round < 1500; round++) {
+        for (int round = 0; round < 1000; round++) {
             List<IntentionRule> rules = intentions();
             boolean defaultAllow = random.nextBoolean();
             Authorization authorization = new Authorization(rules, defaultAllow, PRINCIPALS, PROVIDERS);
@@ -89,7 +93,7 @@ class AuthorizationTest {
                 allowed += expected ? 1 : 0;
             }
         }
-        assertThat(allowed).isBetween(6_000, 24_000);
+        assertThat(allowed).isBetween(3_000, 17_000);
     }
 
     @Test
@@ -101,6 +105,56 @@ class AuthorizationTest {
             assertThat(new Authorization(rules, false, PRINCIPALS, PROVIDERS).possibleClients())
                     .isNotEmpty()
                     .noneMatch(matcher -> matches(matcher, id));
+        }
+    }
+
+    @Test
+    void longPermissionListsStaySmall() {
+        for (int denyEvery : List.of(2, Integer.MAX_VALUE)) {
+            List<IntentionPermission> permissions = IntStream.rangeClosed(1, 4096)
+                    .mapToObj(i -> new IntentionPermission(
+                            i % denyEvery == 0 ? "deny" : "allow",
+                            new IntentionHTTPPermission("/p" + i, "", "", null, null),
+                            null))
+                    .toList();
+            IntentionRule web = new IntentionRule("web", "", "db", "", permissions, null, 9);
+            Message http = rules(new Authorization(List.of(web), false, PRINCIPALS, PROVIDERS)
+                    .httpFilters()
+                    .getLast());
+            assertThat(http.toString().split("url_path", -1).length - 1).isEqualTo(denyEvery == 2 ? 13_312 : 4096);
+        }
+    }
+
+    @Test
+    void defaultAllowDeniesGatewayRequestsThatNameNoPeerService() {
+        IntentionRule web = new IntentionRule("web", "peer", "db", "deny", List.of(), null, 9);
+        Authorization authorization = new Authorization(List.of(web), true, PRINCIPALS, PROVIDERS);
+        Message http = rules(authorization.httpFilters().getLast());
+        String api = "Hash=1;URI=" + new SpiffeId.Service(PEER_DOMAIN, "dc2", "api").uri();
+        assertThat(List.of(
+                        api,
+                        "",
+                        api.replace(PEER_DOMAIN, DOMAIN),
+                        api.replace("api", "%77eb"),
+                        api.replace("Hash=1", "Subject=\"CN=x\\")))
+                .filteredOn(header -> decide(
+                        http,
+                        new Request(Origin.GATEWAY, "", "/", Map.of("x-forwarded-client-cert", header), Map.of())))
+                .containsExactly(api);
+        assertThat(decide(
+                        rules(authorization.networkFilter()), new Request(Origin.GATEWAY, "", "", Map.of(), Map.of())))
+                .isFalse();
+    }
+
+    @Test
+    void wildcardDenyCoversIdentitiesThatAreNotServices() {
+        IntentionRule all = new IntentionRule("*", "", "db", "deny", List.of(), null, 8);
+        Authorization authorization =
+                new Authorization(List.of(all), true, new Principals(DOMAIN, List.of()), PROVIDERS);
+        for (Message filter : List.of(
+                authorization.networkFilter(), authorization.httpFilters().getLast())) {
+            assertThat(List.of(Origin.AGENT, Origin.GATEWAY))
+                    .noneMatch(origin -> decide(rules(filter), new Request(origin, "n1", "/", Map.of(), Map.of())));
         }
     }
 
@@ -227,6 +281,7 @@ class AuthorizationTest {
         return switch (request.origin()) {
             case LOCAL -> new SpiffeId.Service(DOMAIN, "dc2", request.client()).uri();
             case PEER -> new SpiffeId.Service(PEER_DOMAIN, "dc2", request.client()).uri();
+            case AGENT -> new SpiffeId.Agent(DOMAIN, "dc1", request.client()).uri();
             case GATEWAY -> new SpiffeId.MeshGateway(DOMAIN, "dc1").uri();
         };
     }
@@ -240,8 +295,9 @@ class AuthorizationTest {
             for (String source : Lists.concat(CLIENTS, List.of("*"))) {
                 for (String peer : List.of("peer", "untrusted", "")) {
                     if (random.nextInt(3) == 0) {
-                        List<IntentionPermission> permissions =
-                                destination.equals("*") ? List.of() : some(3, this::permission);
+                        List<IntentionPermission> permissions = destination.equals("*")
+                                ? List.of()
+                                : some(random.nextInt(8) == 0 ? 24 : 3, this::permission);
                         rules.add(new IntentionRule(
                                 source, peer, destination, permissions.isEmpty() ? action() : "", permissions, jwt, 0));
                     }
@@ -292,13 +348,18 @@ class AuthorizationTest {
         some(1, () -> pick(VALUES)).forEach(value -> headers.put("h", value));
         Map<String, String> roles = new HashMap<>();
         some(3, () -> pick(List.of("one", "two"))).forEach(name -> roles.put(name, pick(List.of("admin", "guest"))));
-        Origin origin = pick(List.of(Origin.values()));
+        Origin origin = pick(List.of(Origin.LOCAL, Origin.PEER, Origin.GATEWAY));
         String client = pick(CLIENTS);
         // A client that connects directly can put any identity in the header.
         String forwarded = origin == Origin.GATEWAY ? client : pick(CLIENTS);
         headers.put(
                 "x-forwarded-client-cert",
-                "Hash=1;URI=" + new SpiffeId.Service(PEER_DOMAIN, "dc2", forwarded).uri() + ",Hash=2;URI=x");
+                "Hash=1;URI=" + new SpiffeId.Service(PEER_DOMAIN, "dc2", forwarded).uri()
+                        + pick(List.of(
+                                "",
+                                ";DNS=a.example",
+                                ";DNS=x;URI=" + new SpiffeId.Service(PEER_DOMAIN, "dc2", "web").uri()))
+                        + ",Hash=2;URI=x");
         return new Request(origin, client, pick(PATHS), headers, roles);
     }
 

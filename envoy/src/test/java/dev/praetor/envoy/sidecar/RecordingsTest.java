@@ -37,6 +37,9 @@ class RecordingsTest {
             "mesh-gateway-servers",
             ".*max_(pending_)?requests = 0");
 
+    /** The lines that Consul never sends. AuthorizationTest and IntentionOracleTest cover their effect. */
+    private static final String ADDITIONS = ".*(policies\\.praetor-unidentified\\..*|clock_skew_seconds = \\d+)";
+
     private static final Message ENVOY_DEFAULTS =
             Message.of("health_status", "HEALTHY").with("load_balancing_weight", 1);
 
@@ -90,6 +93,11 @@ class RecordingsTest {
 
     private static Map<String, List<String>> withoutFixes(String scenario, Map<String, List<String>> resources) {
         resources.values().forEach(lines -> lines.removeIf(line -> line.matches(FIXES.getOrDefault(scenario, ""))));
+        for (List<String> lines : resources.values()) {
+            lines.removeIf(line -> line.matches(ADDITIONS));
+            // Of the pattern for a forwarded certificate, only the SPIFFE ID is the same.
+            lines.replaceAll(line -> line.replaceFirst("regex = \\^.*URI=(spiffe:[^(]+).*", "regex = $1"));
+        }
         return resources;
     }
 

@@ -54,12 +54,14 @@ public final class ProxyResources {
         return resources;
     }
 
-    /** Returns recorded resources in the form of {@link #lines}. */
+    /** Returns recorded resources in the form of {@link #lines}, with {@link Hardening} applied. */
     public static Map<String, List<String>> recordedLines(Object proxy, ResourceType type) {
         Map<String, List<String>> resources = new TreeMap<>();
         for (Map<String, Object> recorded : Recordings.resources(proxy, type)) {
             Message tree = UserJson.parse("recording", Recordings.json(recorded), type.messageType());
-            resources.put(tree.string(type == ResourceType.ENDPOINTS ? "cluster_name" : "name"), flatten(tree));
+            resources.put(
+                    tree.string(type == ResourceType.ENDPOINTS ? "cluster_name" : "name"),
+                    flatten(type == ResourceType.LISTENER ? Hardening.listener(tree) : tree));
         }
         return resources;
     }

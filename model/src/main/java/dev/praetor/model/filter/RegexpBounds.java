@@ -42,7 +42,18 @@ final class RegexpBounds {
     /** The value of an escape that stands for a class or an assertion. */
     private static final int NO_CHARACTER = -1;
 
+    /** Upper bounds on RE2's instructions for a class such as {@code \pL}, and for one range of a class. */
+    private static final int NAMED_CLASS_INSTRUCTIONS = 2000;
+
+    private static final int ASCII_RANGE_INSTRUCTIONS = 4;
+    private static final int UNICODE_RANGE_INSTRUCTIONS = 40;
+
     private final String text;
+
+    /** RE2's instructions for all character classes so far, and for those before the last atom. */
+    private long classInstructions;
+
+    private long classInstructionsBefore;
     /** The enclosing groups. */
     private final Deque<Group> groups = new ArrayDeque<>();
 
@@ -64,7 +75,7 @@ final class RegexpBounds {
     private long folded;
     private int at;
 
-    private record Group(long repeated, long states, boolean ignoresCase) {}
+    private record Group(long repeated, long states, boolean ignoresCase, long classInstructions) {}
 
     private RegexpBounds(String text) {
         this.text = text;
@@ -84,6 +95,16 @@ final class RegexpBounds {
         RegexpBounds bounds = new RegexpBounds(text);
         bounds.check();
         return bounds.added + bounds.folded / FOLDED_PER_STATE;
+    }
+
+    /**
+     * Estimates the instructions that RE2 needs for the character classes of a valid expression. Unlike RE2/J, it
+     * expands each class into byte ranges, again for each repetition.
+     */
+    static long classInstructions(String text) {
+        RegexpBounds bounds = new RegexpBounds(text);
+        bounds.check();
+        return bounds.classInstructions;
     }
 
     /**
@@ -119,6 +140,7 @@ final class RegexpBounds {
     private void atom(int end) {
         lastAtomRepeats = 1;
         lastStates = 1;
+        classInstructionsBefore = classInstructions;
         states++;
         at = end;
     }
@@ -145,6 +167,7 @@ final class RegexpBounds {
             character();
             atom(at);
             add(NAMED_CLASS_STATES);
+            classInstructions += NAMED_CLASS_INSTRUCTIONS;
             // Repetitions share the ranges of a class, so charging them again is only a precaution.
             lastStates = braces ? 1 : lastStates;
         } else {
@@ -209,6 +232,7 @@ final class RegexpBounds {
         // A leading closing bracket is a literal.
         int first = at;
         int named = 0;
+        long ranges = 0;
         while (at < text.length() && (text.charAt(at) != ']' || at == first)) {
             int posixEnd = text.startsWith("[:", at) ? text.indexOf(":]", at) : -1;
             if (posixEnd >= 0) {
@@ -216,13 +240,15 @@ final class RegexpBounds {
                 continue;
             }
             named += isNamedClass() ? 1 : 0;
-            range();
+            ranges += range();
         }
         atom(at + 1);
         add((long) named * NAMED_CLASS_STATES);
+        classInstructions += ranges + (long) named * NAMED_CLASS_INSTRUCTIONS;
     }
 
-    private void range() {
+    /** Consumes one range of a class, and returns its RE2 instructions. */
+    private int range() {
         int low = character();
         int high = low;
         if (low != NO_CHARACTER && text.startsWith("-", at) && at + 1 < text.length() && text.charAt(at + 1) != ']') {
@@ -230,6 +256,10 @@ final class RegexpBounds {
             high = character();
         }
         fold(low, high);
+        if (high < 0x80) {
+            return ASCII_RANGE_INSTRUCTIONS;
+        }
+        return UNICODE_RANGE_INSTRUCTIONS + (ignoresCase ? Math.clamp(high - low, 0, NAMED_CLASS_INSTRUCTIONS) : 0);
     }
 
     private void fold(int low, int high) {
@@ -265,7 +295,7 @@ final class RegexpBounds {
         if (groups.size() == MAX_NESTING) {
             throw new GoParseException("error parsing regexp: expression nests too deeply: `" + text + "`");
         }
-        groups.push(new Group(groupRepeats, states, outerIgnoresCase));
+        groups.push(new Group(groupRepeats, states, outerIgnoresCase, classInstructions));
         groupRepeats = 1;
         states = 0;
         atom(at + 1);
@@ -283,9 +313,10 @@ final class RegexpBounds {
     }
 
     private void close() {
-        Group enclosing = groups.isEmpty() ? new Group(1, 0, ignoresCase) : groups.pop();
+        Group enclosing = groups.isEmpty() ? new Group(1, 0, ignoresCase, 0) : groups.pop();
         lastAtomRepeats = groupRepeats;
         lastStates = states;
+        classInstructionsBefore = enclosing.classInstructions();
         groupRepeats = Math.max(enclosing.repeated(), lastAtomRepeats);
         states += enclosing.states();
         ignoresCase = enclosing.ignoresCase();
@@ -318,6 +349,7 @@ final class RegexpBounds {
         }
         groupRepeats = Math.max(groupRepeats, lastAtomRepeats);
         add(lastStates * Math.max(0, max - 1));
+        classInstructions += (classInstructions - classInstructionsBefore) * Math.max(0, max - 1);
         at = end + 1;
     }
 

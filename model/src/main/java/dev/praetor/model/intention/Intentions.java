@@ -1,5 +1,7 @@
 package dev.praetor.model.intention;
 
+import dev.praetor.model.config.intention.IntentionJWTRequirement;
+import dev.praetor.model.config.intention.IntentionPermission;
 import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
 import dev.praetor.model.config.intention.SourceIntention;
 import dev.praetor.model.wire.GoTime;
@@ -77,6 +79,17 @@ public final class Intentions {
             }
         }
         return byDefault;
+    }
+
+    /**
+     * Returns whether an intention admits a connection whose requests are not inspected. Permissions and JWTs cannot be
+     * checked there, so they deny it. Envoy's TCP listeners, {@code authorize} and the built-in proxy all use this rule.
+     */
+    public static boolean admitsConnection(
+            String action, @Nullable List<IntentionPermission> permissions, @Nullable IntentionJWTRequirement jwt) {
+        return action.equals(Intention.ALLOW)
+                && (permissions == null || permissions.isEmpty())
+                && (jwt == null || jwt.providers() == null || jwt.providers().isEmpty());
     }
 
     /** Returns whether a name or wildcard in an intention matches a service. */

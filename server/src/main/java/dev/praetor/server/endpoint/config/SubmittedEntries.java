@@ -3,6 +3,8 @@ package dev.praetor.server.endpoint.config;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ProxyConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
+import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
+import dev.praetor.model.config.rule.PermissionCheck;
 import java.util.List;
 import java.util.ServiceLoader;
 
@@ -21,8 +23,11 @@ final class SubmittedEntries {
                         .toList();
     }
 
-    /** Returns the errors in an entry's extensions and escape hatches, or an empty string. */
+    /** Returns the errors in an entry's extensions, escape hatches or permissions, or an empty string. */
     static String proxySettingsError(ConfigEntry entry) {
+        if (entry instanceof ServiceIntentionsConfigEntry intentions) {
+            return PermissionCheck.error(intentions);
+        }
         if (!(entry instanceof ProxyConfigEntry || entry instanceof ServiceConfigEntry)) {
             return "";
         }

@@ -5,6 +5,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
 import dev.praetor.model.config.intention.SourceIntention;
 import dev.praetor.model.config.intention.SourceIntentionBuilder;
+import dev.praetor.model.config.rule.PermissionCheck;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionEntryEdits;
 import dev.praetor.protocol.RpcException;
@@ -31,6 +32,12 @@ final class WritesByName {
         }
         String destination = intention.destinationName();
         IntentionPermissions.requireWrite(permissions, destination);
+        // Only this source is checked, so that a stored mistake in another one never blocks a deny.
+        new PermissionCheck()
+                .firstInvalid(intention.sourceName(), intention.permissions())
+                .ifPresent(invalid -> {
+                    throw new RpcException(invalid.message());
+                });
         SourceIntention source = new SourceIntentionBuilder()
                 .name(intention.sourceName())
                 .action(intention.action())

@@ -108,7 +108,7 @@ final class Authorize implements LocalHandler {
         return new AuthorizeDecision(byDefault.allow(), byDefault.reason());
     }
 
-    /** An L7 intention denies, because this endpoint sees no HTTP request. */
+    /** An L7 intention or a JWT requirement denies, because this endpoint sees no HTTP request. */
     private static AuthorizeDecision decide(Intention intention) {
         int rules =
                 intention.permissions() == null ? 0 : intention.permissions().size();
@@ -119,6 +119,8 @@ final class Authorize implements LocalHandler {
                 + "Precedence: " + intention.precedence() + ", "
                 + (rules == 0 ? "Action: " + intention.action().toUpperCase(Locale.ROOT) : "Permissions: " + rules)
                 + ")";
-        return new AuthorizeDecision(rules == 0 && intention.action().equals(Intention.ALLOW), reason);
+        boolean admitted = Intentions.admitsConnection(intention.action(), intention.permissions(), intention.jwt());
+        boolean needsJwt = !admitted && intention.action().equals(Intention.ALLOW);
+        return new AuthorizeDecision(admitted, needsJwt ? reason + ", which requires a JWT" : reason);
     }
 }
