@@ -2,6 +2,7 @@ package dev.praetor.envoy.rbac;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.input.IntentionRule;
 import dev.praetor.envoy.input.PeerBundle;
@@ -55,13 +56,10 @@ class AuthorizationTest {
         AGENT
     }
 
-    private static final long SEED = Long.getLong("praetor.seed", 1);
-
-    private final Random random = new Random(SEED);
+    private final Random random = new Random(Seed.VALUE);
 
     @Test
     void filtersDecideAsTheIntentionsDo() {
-        System.out.println("AuthorizationTest: -Dpraetor.seed=" + SEED);
         int allowed = 0;
         for (int round = 0; round < 1000; round++) {
             List<IntentionRule> rules = intentions();

@@ -106,13 +106,7 @@ final class PeeringTrafficTest {
             {"DestinationName": "db", "DestinationPeer": "east", "LocalBindPort": %d, "MeshGateway": {"Mode": "remote"}}
             """.formatted(apiPort, dbPort));
 
-        TestMesh.eventually(() -> {
-            HttpResponse<String> token = exporter.agent().post("/v1/peering/token", "{\"PeerName\": \"west\"}");
-            assertThat(token.statusCode()).as(token.body()).isEqualTo(200);
-            HttpResponse<String> established = importer.agent()
-                    .post("/v1/peering/establish", token.body().replaceFirst("\\{", "{\"PeerName\": \"east\","));
-            assertThat(established.statusCode()).as(established.body()).isEqualTo(200);
-        });
+        TestMesh.peer(exporter, "east", importer, "west");
 
         mesh.awaitStatus(apiPort, "/", 200);
         mesh.awaitStatus(dbPort, "/", 200);

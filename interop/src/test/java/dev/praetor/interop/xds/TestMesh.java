@@ -126,6 +126,27 @@ final class TestMesh implements AutoCloseable {
         return process;
     }
 
+    void startBuiltInProxy(Node node, String proxyId) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(node.executable(), "connect", "proxy", "-proxy-id=" + proxyId)
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve(proxyId + ".log").toFile());
+        builder.environment().putAll(node.agent().environment());
+        Process process = builder.start();
+        cleanup.push(() -> stop(process));
+    }
+
+    /** Establishes a peering. Each name is the one that the other cluster uses. */
+    static void peer(Node acceptor, String acceptorName, Node dialer, String dialerName) {
+        eventually(() -> {
+            HttpResponse<String> token =
+                    acceptor.agent().post("/v1/peering/token", "{\"PeerName\": \"" + dialerName + "\"}");
+            assertThat(token.statusCode()).as(token.body()).isEqualTo(200);
+            String request = token.body().replaceFirst("\\{", "{\"PeerName\": \"" + acceptorName + "\",");
+            HttpResponse<String> established = dialer.agent().post("/v1/peering/establish", request);
+            assertThat(established.statusCode()).as(established.body()).isEqualTo(200);
+        });
+    }
+
     static void stop(Process envoy) {
         envoy.destroyForcibly().onExit().join();
     }
