@@ -4,7 +4,9 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.recovery.RecoveryDecision;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.command.CommandType;
 import java.io.IOException;
+import java.util.Set;
 
 /** The operations with which a running member recovers from lost quorum. Thread-safe. */
 public interface QuorumRecovery {
@@ -14,8 +16,11 @@ public interface QuorumRecovery {
     /**
      * Returns the state after every entry in the local log, committed or not. A member that restarts without a leader
      * applies nothing beyond its last snapshot, so its published state can be much older. Blocks.
+     *
+     * @param skipped commands whose effects the caller does not need
+     * @throws dev.praetor.base.memory.MemoryLimitException if the result does not fit beside the published state
      */
-    StateSnapshot loggedState() throws IOException;
+    StateSnapshot loggedState(Set<CommandType> skipped) throws IOException;
 
     /**
      * Moves this member to the decision's generation. The decision is on disk when this returns, and a restart resumes

@@ -1,5 +1,6 @@
 package dev.praetor.state;
 
+import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Table;
@@ -7,14 +8,17 @@ import dev.praetor.state.table.TableVersion;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An immutable view of the whole state after one command. Any thread may hold and read it indefinitely. */
+/**
+ * An immutable view of the whole state after one command. Any thread may hold and read it indefinitely, unless a
+ * follower that is short of memory {@linkplain #discard discards} it to install a Raft snapshot.
+ */
 public final class StateSnapshot implements StateReader {
 
     private final @Unsigned long index;
     private final @Unsigned long offset;
     private final @Unsigned long floor;
-    private final List<TableVersion<?>> tables;
-    private final @Nullable Staging staging;
+    private volatile @Nullable List<TableVersion<?>> tables;
+    private volatile @Nullable Staging staging;
 
     private StateSnapshot(
             @Unsigned long index,
@@ -41,7 +45,7 @@ public final class StateSnapshot implements StateReader {
 
     /** Returns a copy with the given restore in progress. */
     public StateSnapshot with(@Nullable Staging inProgress) {
-        return new StateSnapshot(index, offset, floor, tables, inProgress);
+        return new StateSnapshot(index, offset, floor, tables(), inProgress);
     }
 
     /** Returns the restore in progress, usually null. Queries do not see it. */
@@ -79,12 +83,16 @@ public final class StateSnapshot implements StateReader {
 
     /** The tables in the order of their positions. */
     public List<TableVersion<?>> tables() {
-        return tables;
-    }
+        List<TableVersion<?>> current = tables;
+ if (current == null) { throw MemoryLimitException.exhausted("This server is installing a Raft snapshot; try again later"); }
+ return current; }
+
+    /** Frees the rows. Reading a table afterwards throws a temporary {@link MemoryLimitException}. */
+    public void discard() { tables = null; staging = null; }
 
     @Override
     @SuppressWarnings("unchecked") // each version is stored at its table's position
     public <R> TableVersion<R> table(Table<R> table) {
-        return (TableVersion<R>) tables.get(table.position());
+        return (TableVersion<R>) tables().get(table.position());
     }
 }

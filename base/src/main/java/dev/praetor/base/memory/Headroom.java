@@ -19,7 +19,7 @@ public final class Headroom {
     /** The heap of this process. */
     public static final Headroom PROCESS = new Headroom(
             Runtime.getRuntime().maxMemory(),
-            () -> Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory(),
+            HeapShare::used,
             System::gc,
             System::nanoTime);
 

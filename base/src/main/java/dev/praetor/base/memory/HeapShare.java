@@ -12,4 +12,7 @@ public final class HeapShare {
     public static long of(int divisor) {
         return Runtime.getRuntime().maxMemory() / divisor;
     }
+
+    /** The heap in use, including garbage, in bytes. */
+    public static long used() { return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory(); }
 }

@@ -2,6 +2,7 @@ package dev.praetor.consensus.jraft;
 
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.option.RaftOptions;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.consensus.Member;
 import dev.praetor.consensus.jraft.rpc.Peers;
 import dev.praetor.consensus.jraft.rpc.RaftTransport;
@@ -16,11 +17,20 @@ final class EngineOptions {
 
     /**
      * The most unacknowledged requests per follower. JRaft reads and sends that many again after every failure, so its
-     * default of 256 makes an unreachable follower expensive.
+     * default of 256 makes an unreachable follower expensive. A request holds up to {@link #REQUEST_BYTES} and one
+     * more entry of up to 1 MiB, in two copies, so a follower takes about a twelfth of the leader's heap at most.
      */
-    private static final int PIPELINE_DEPTH = 16;
+    private static final int PIPELINE_DEPTH = Math.clamp(HeapShare.of(32) >> 20, 3, 16);
+
+    private static final int REQUEST_BYTES = 256 << 10;
+
+    /** The limit for entries that are on disk and stay in memory because they have not been applied yet. */
+    static final long LOG_CACHE_BYTES = HeapShare.of(32);
 
     private EngineOptions() {}
+
+    /** By default, each JRaft thread keeps up to 256 request buffers of up to 4 MiB. Call before JRaft is first used. */
+    static void disableBufferPool() { System.setProperty("jraft.max_collector_size_per_thread", "0"); }
 
     static RaftOptions raft() {
         return configure(new RaftOptions());
@@ -33,6 +43,7 @@ final class EngineOptions {
         raft.setEnableLogEntryChecksum(true);
         raft.setElectionHeartbeatFactor(HEARTBEATS_PER_ELECTION_TIMEOUT);
         raft.setMaxReplicatorInflightMsgs(PIPELINE_DEPTH);
+ raft.setMaxBodySize(REQUEST_BYTES);
         return raft;
     }
 

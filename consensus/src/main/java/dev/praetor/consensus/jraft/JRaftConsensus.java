@@ -3,6 +3,7 @@ package dev.praetor.consensus.jraft;
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.core.LogCache;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.ReadIndexService;
 import com.alipay.sofa.jraft.entity.LogEntry;
@@ -150,6 +151,7 @@ public final class JRaftConsensus implements Consensus {
                 settings, transport, new Storages(measured, meta), machine, backoff, stalls::allowanceMillis);
         NodeManager.getInstance().addAddress(self.getEndpoint());
         node = new NodeImpl(ReplicatorWakeUps.group(), self);
+ log.onSynced(new LogCache(node, EngineOptions.LOG_CACHE_BYTES)::trim);
         membership = new Membership(node, settings.self(), addresses);
         transfer = new LeadershipTransfer(node, feed, timers, () -> electionTimeout);
         catchUp = new CatchUp(node, timers, settings.electionTimeout());
@@ -209,7 +211,8 @@ public final class JRaftConsensus implements Consensus {
             Timers timers,
             RaftObserver observer,
             FatalErrorHandler fatal) {
-        return new JRaftConsensus(settings, state, listener, stateFile, transport, addresses, timers, observer, fatal);
+        EngineOptions.disableBufferPool();
+return new JRaftConsensus(settings, state, listener, stateFile, transport, addresses, timers, observer, fatal);
     }
 
     private static void createDirectory(Path directory) {

@@ -19,8 +19,10 @@ import dev.praetor.model.recovery.ClusterIds;
 import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.recovery.RecoveryDecision;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.command.CommandType;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -108,8 +110,8 @@ final class JRaftRecovery implements QuorumRecovery {
     }
 
     @Override
-    public StateSnapshot loggedState() throws IOException {
-        return logged.get();
+    public StateSnapshot loggedState(Set<CommandType> skipped) throws IOException {
+        return logged.get(skipped);
     }
 
     @Override

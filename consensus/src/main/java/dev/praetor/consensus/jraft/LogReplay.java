@@ -7,17 +7,20 @@ import dev.praetor.consensus.CommandCodec;
 import dev.praetor.consensus.CommitListener;
 import dev.praetor.consensus.jraft.storage.RocksLog;
 import dev.praetor.state.Applied;
+import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.machine.StateMachine;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Applies log entries, committed or not, to a state machine that Raft does not use. Confined to one thread.
  *
  * @param directory names the log in errors
+ * @param wanted selects the commands to apply
  * @param listener receives the changes of each entry; null if nothing outlives the replay
  */
 record LogReplay(
@@ -25,11 +28,7 @@ record LogReplay(
         Path directory,
         StateMachine machine,
         ChunkAssembler chunks,
-        @Nullable CommitListener listener) {
-
-    LogReplay(RocksLog log, Path directory, StateMachine machine, ChunkAssembler chunks) {
-        this(log, directory, machine, chunks, null);
-    }
+        Predicate<Command> wanted, @Nullable CommitListener listener) {
     /** Applies the entries after {@code applied}, and returns the ID of the last one. */
     LogId replayAfter(LogId applied) throws IOException {
         LogId last = applied;
@@ -58,14 +57,16 @@ record LogReplay(
         ByteBuffer data = entry.getData();
         byte[] encoded = Chunks.isChunk(data) ? chunks.add(term, data) : bytes(data);
         Command command = encoded == null ? null : CommandCodec.decode(machine.schema(), encoded);
-        if (command == null) {
+        if (command == null || !wanted.test(command)) {
             return;
         }
         Applied applied = machine.apply(entry.getId().getIndex(), command);
-        if (listener != null && applied.replaced()) {
-            listener.restored(machine.snapshot(), command);
+        // The state machine keeps each command until the next snapshot.
+ StateSnapshot state = machine.snapshot();
+if (listener != null && applied.replaced()) {
+            listener.restored(state, command);
         } else if (listener != null) {
-            listener.committed(machine.snapshot(), applied.changes());
+            listener.committed(state, applied.changes());
         }
     }
 

@@ -2,24 +2,32 @@ package dev.praetor.consensus.jraft;
 
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
+import dev.praetor.base.memory.Headroom;
 import dev.praetor.consensus.jraft.storage.RocksLog;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.command.CommandType;
 import dev.praetor.state.machine.StateMachine;
 import dev.praetor.state.schema.Schema;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the state after a member's whole log, and caches it until the log changes. Guarded by its lock. */
 final class LoggedState {
-    private final RocksLog log;
+    /** The memory that must be free for each command, because the published state keeps the rows that it replaces. */
+ private static final long COMMAND_BYTES = 4 << 20;
+
+private final RocksLog log;
     private final Path directory;
     private final Schema schema;
     private final RaftStateMachine machine;
     private SoftReference<@Nullable Cached> cached = new SoftReference<>(null);
 
-    private record Cached(LogId last, StateSnapshot state) {}
+    private record Cached(LogId last, Set<CommandType> skipped, StateSnapshot state) {}
 
     LoggedState(RocksLog log, Path directory, Schema schema, RaftStateMachine machine) {
         this.log = log;
@@ -28,26 +36,33 @@ final class LoggedState {
         this.machine = machine;
     }
 
-    synchronized StateSnapshot get() throws IOException {
+    synchronized StateSnapshot get(Set<CommandType> skipped) throws IOException {
         RaftStateMachine.Checkpoint checkpoint = machine.checkpoint();
         LogEntry last = log.getEntry(log.getLastLogIndex());
         if (last == null || last.getId().getIndex() <= checkpoint.index()) {
             return checkpoint.state();
         }
-        Cached previous = cached.get();
-        if (previous != null && previous.last().equals(last.getId())) {
-            return previous.state();
-        }
-        // The apply thread reports failing commands.
+        StateSnapshot previous = cachedState(last.getId(), skipped);
+ if (previous != null) { return previous; }
+        cached.clear();
+// The apply thread reports failing commands.
         StateMachine copy = new StateMachine(schema, 0, _ -> {});
         copy.restore(checkpoint.state());
         ChunkAssembler chunks = new ChunkAssembler();
         chunks.restore(checkpoint.partial());
         // A snapshot may have discarded configuration entries after the last applied command.
         LogId applied = new LogId(Math.max(checkpoint.index(), log.getFirstLogIndex() - 1), 0);
-        LogId replayed = new LogReplay(log, directory, copy, chunks).replayAfter(applied);
+        Predicate<Command> wanted = command -> {
+ if (skipped.contains(command.type())) { return false; }
+ Headroom.PROCESS.require(COMMAND_BYTES, "replaying the uncommitted Raft log");
+ return true; };
+ LogId replayed = new LogReplay(log, directory, copy, chunks, wanted, null).replayAfter(applied);
         StateSnapshot state = copy.snapshot();
-        cached = new SoftReference<>(new Cached(replayed, state));
+        cached = new SoftReference<>(new Cached(replayed, skipped, state));
         return state;
     }
+
+private @Nullable StateSnapshot cachedState(LogId last, Set<CommandType> skipped) {
+Cached previous = cached.get();
+return previous != null && previous.last().equals(last) && previous.skipped().equals(skipped) ? previous.state() : null; }
 }

@@ -9,6 +9,7 @@ import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.consensus.CommandCodec;
 import dev.praetor.consensus.CommitListener;
@@ -20,7 +21,6 @@ import dev.praetor.consensus.RaftObserver;
 import dev.praetor.consensus.Submission;
 import dev.praetor.consensus.jraft.rpc.Peers;
 import dev.praetor.state.Applied;
-import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.machine.StateMachine;
@@ -28,8 +28,6 @@ import dev.praetor.state.modules.MessageType;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +51,8 @@ final class RaftStateMachine extends StateMachineAdapter {
     private final FatalErrorHandler fatal;
     private final Runnable restored;
 
-    private volatile StateSnapshot published;
+    private final ApplyBatch batch = new ApplyBatch();
+ private final PublishedState published;
     private volatile Checkpoint checkpoint;
     private volatile long appliedIndex;
     private volatile long appliedTerm;
@@ -86,8 +85,8 @@ final class RaftStateMachine extends StateMachineAdapter {
         this.observer = observer;
         this.fatal = fatal;
         this.restored = restored;
-        published = machine.snapshot();
-        checkpoint = new Checkpoint(published, chunks.partial(), 0);
+        published = new PublishedState(machine.snapshot());
+ checkpoint = new Checkpoint(published(), chunks.partial(), 0);
     }
 
     /** The state after the entry at {@code index}, from which another thread can replay the rest of the log. */
@@ -98,7 +97,7 @@ final class RaftStateMachine extends StateMachineAdapter {
     }
 
     StateSnapshot published() {
-        return published;
+        return published.get();
     }
 
     long appliedIndex() {
@@ -118,37 +117,35 @@ final class RaftStateMachine extends StateMachineAdapter {
         return restoredIndex > snapshotIndex;
     }
 
-    private record Completion(ProposalClosure closure, Submission.Applied submission) {}
+    
 
     @Override
     public void onApply(Iterator entries) {
-        List<ChangeSet> changes = new ArrayList<>();
-        List<Completion> completions = new ArrayList<>();
         long before = appliedIndex;
         long index = before;
         try {
             while (entries.hasNext()) {
                 index = entries.getIndex();
-                apply(entries, changes, completions);
+                apply(entries);
                 appliedTerm = entries.getTerm();
                 appliedIndex = index;
-                entries.next();
+                // After a restart, JRaft passes the whole log in one call.
+ if (batch.isFull() || restoredIndex == index) { finishBatch(); }
+entries.next();
             }
         } catch (RuntimeException | Error e) {
             fail("cannot apply entry " + index + " of the Raft log: " + e.getMessage(), e);
             entries.setErrorAndRollback(1, new Status(RaftError.ESTATEMACHINE, "entry %d: %s", index, e));
         }
-        publish(changes);
-        checkpoint = new Checkpoint(published, chunks.partial(), appliedIndex);
-        for (Completion completion : completions) {
-            completion.closure().applied(completion.submission());
-        }
-        if (restoredIndex > before) {
+        finishBatch();
+ if (restoredIndex > before) {
             restored.run();
         }
     }
 
-    private void apply(Iterator entries, List<ChangeSet> changes, List<Completion> completions) {
+    private void finishBatch() { publish(); checkpoint = new Checkpoint(published(), chunks.partial(), appliedIndex); }
+
+ private void apply(Iterator entries) {
         ProposalClosure closure = entries.done() instanceof ProposalClosure proposalClosure ? proposalClosure : null;
         ByteBuffer entry = entries.getData();
         chunks.observeTerm(entries.getTerm());
@@ -169,23 +166,21 @@ final class RaftStateMachine extends StateMachineAdapter {
         }
         if (command.type() == MessageType.RESTORE) {
             // A restore may replace the state, so publish the earlier changes first.
-            publish(changes);
-            changes.clear();
+            publish();
         }
         long begin = System.nanoTime();
         Applied applied = machine.apply(entries.getIndex(), command);
-        changes.add(applied.changes());
+        batch.add(entry.remaining(), applied.changes());
         if (applied.replaced()) {
             StateSnapshot snapshot = machine.snapshot();
-            published = snapshot;
+            published.set(snapshot);
             listener.restored(snapshot, command);
             restoredIndex = entries.getIndex();
         }
         long waited = closure == null ? -1 : closure.proposal().waitedNanos(begin);
         listener.applied(command, waited, System.nanoTime() - begin);
         if (closure != null) {
-            completions.add(new Completion(
-                    closure, new Submission.Applied(machine.clientIndex(entries.getIndex()), applied.result())));
+            batch.addResponse(closure, new Submission.Applied(machine.clientIndex(entries.getIndex()), applied.result()));
         }
     }
 
@@ -195,18 +190,18 @@ final class RaftStateMachine extends StateMachineAdapter {
         return CommandCodec.decode(machine.schema(), bytes);
     }
 
-    private void publish(List<ChangeSet> changes) {
-        if (changes.isEmpty()) {
+    private void publish() { if (batch.isEmpty()) {
             return;
         }
         StateSnapshot snapshot = machine.snapshot();
-        published = snapshot;
-        listener.committed(snapshot, ChangeSet.merged(changes));
+        published.set(snapshot);
+        listener.committed(snapshot, batch.changes());
+ batch.complete();
     }
 
     @Override
     public void onSnapshotSave(SnapshotWriter writer, Closure done) {
-        SnapshotFiles.Content content = new SnapshotFiles.Content(published, chunks.partial());
+        SnapshotFiles.Content content = new SnapshotFiles.Content(published(), chunks.partial());
         long index = appliedIndex;
         long term = appliedTerm;
         Thread.ofVirtual().name("raft-snapshot").start(() -> {
@@ -243,11 +238,12 @@ final class RaftStateMachine extends StateMachineAdapter {
         Path directory = Path.of(reader.getPath());
         long begin = System.nanoTime();
         try {
-            SnapshotFiles.Content content = files.load(directory);
+            SnapshotFiles.Content content = files.load(directory, this::makeRoom);
             machine.restore(content.state());
             chunks.restore(content.partial());
         } catch (IOException | RuntimeException cause) {
-            fail("cannot read the Raft snapshot in " + directory + ": " + cause.getMessage(), cause);
+            published.set(machine.snapshot());
+fail("cannot read the Raft snapshot in " + directory + ": " + cause.getMessage(), cause);
             return false;
         }
         appliedIndex = reader.load().getLastIncludedIndex();
@@ -255,7 +251,7 @@ final class RaftStateMachine extends StateMachineAdapter {
         snapshotIndex = appliedIndex;
         snapshotTerm = appliedTerm;
         StateSnapshot snapshot = machine.snapshot();
-        published = snapshot;
+        published.set(snapshot);
         checkpoint = new Checkpoint(snapshot, chunks.partial(), appliedIndex);
         listener.replaced(snapshot);
         if (isStarted()) {
@@ -263,6 +259,17 @@ final class RaftStateMachine extends StateMachineAdapter {
         }
         observer.snapshotRead(System.nanoTime() - begin);
         return true;
+    }
+
+    /**
+     * Drops the old state during a snapshot load, once the heap may be too small for both states. Reads then wait for
+     * the new state. Garbage counts as used memory, because waiting needlessly is cheaper than repeated collections.
+     */
+    private void makeRoom() {
+        if (HeapShare.used() > 2 * HeapShare.of(3) && published.withdraw()) {
+            LOG.info("pausing reads until the Raft snapshot is loaded, to free the memory of the previous state");
+            machine.discard();
+        }
     }
 
     @Override

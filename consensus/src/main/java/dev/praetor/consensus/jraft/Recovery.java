@@ -80,7 +80,7 @@ final class Recovery {
             backup.revert();
             LogId snapshotId = readSnapshot();
             listener.replaced(machine.snapshot());
-            LogId last = new LogReplay(log, settings.directory(), machine, chunks, listener).replayAfter(snapshotId);
+            LogId last = new LogReplay(log, settings.directory(), machine, chunks, _ -> true, listener).replayAfter(snapshotId);
             if (last.getIndex() == 0) {
                 throw new IOException(
                         "refused to recover cluster with no initial state, this is probably an operator error");
@@ -134,7 +134,7 @@ final class Recovery {
             return new LogId(0, 0);
         }
         try (reader) {
-            SnapshotFiles.Content content = files.load(Path.of(reader.getPath()));
+            SnapshotFiles.Content content = files.load(Path.of(reader.getPath()), () -> {});
             machine.restore(content.state());
             chunks.restore(content.partial());
             SnapshotMeta meta = reader.load();

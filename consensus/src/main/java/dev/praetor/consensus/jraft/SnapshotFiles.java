@@ -8,7 +8,9 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -62,16 +64,17 @@ final class SnapshotFiles {
     }
 
     /**
+     * @param makeRoom called before each further MiB of the file is decoded
      * @throws IOException if the file is corrupt
      */
-    Content load(Path directory) throws IOException {
+    Content load(Path directory, Runnable makeRoom) throws IOException {
         Path file = directory.resolve(NAME);
         long size = Files.size(file);
         if (size < TRAILER + 2 * Integer.BYTES) {
             throw new IOException("the snapshot " + file + " is truncated");
         }
         verify(file, size - TRAILER);
-        try (DataInputStream in = open(file, size - TRAILER)) {
+        try (DataInputStream in = open(file, size - TRAILER, makeRoom)) {
             if (in.readInt() != MAGIC) {
                 throw new IOException(file + " is not a Raft snapshot");
             }
@@ -121,8 +124,17 @@ final class SnapshotFiles {
         }
     }
 
-    private static DataInputStream open(Path file, long length) throws IOException {
-        return new DataInputStream(
-                new BufferedInputStream(new LimitedInputStream(new FileInputStream(file.toFile()), length), CHUNK));
+    private static DataInputStream open(Path file, long length, Runnable makeRoom) throws IOException {
+ InputStream paced = new FilterInputStream(new LimitedInputStream(new FileInputStream(file.toFile()), length)) {
+   private long sinceCall;
+
+   @Override
+   public int read(byte[] buffer, int offset, int count) throws IOException {
+      sinceCall += count;
+      if (sinceCall > 1 << 20) { sinceCall = 0; makeRoom.run(); }
+      return in.read(buffer, offset, count);
+   }
+ };
+ return new DataInputStream(new BufferedInputStream(paced, CHUNK));
     }
 }

@@ -9,13 +9,19 @@ import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.auth.StateTokenResolver;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.command.CommandType;
+import dev.praetor.state.modules.MessageType;
+import java.util.Set;
 
 /**
  * Resolves tokens without a leader. A restarted server applies its log only once a leader commits it, so until then
  * tokens come from a private replay of the log. Thread-safe.
  */
 record LeaderlessTokens(ServerContext context) {
-    /** Resolves a token. Fails with {@link RpcException} if it does not exist. */
+    /** These commands write most of the data and cannot affect a token. */
+ private static final Set<CommandType> SKIPPED = Set.of(MessageType.KVS, MessageType.TXN, MessageType.REGISTER);
+
+/** Resolves a token. Fails with {@link RpcException} if it does not exist. */
     Reply<Permissions> of(String token) {
         QuorumRecovery raft = context.consensus().recovery();
         AclSettings acl = context.settings().acl();
@@ -23,7 +29,7 @@ record LeaderlessTokens(ServerContext context) {
             return resolve(token);
         }
         Reply<Permissions> logged = Reply.by(Thread::startVirtualThread, () -> {
-            StateSnapshot state = raft.loggedState();
+            StateSnapshot state = raft.loggedState(SKIPPED);
             return new StateTokenResolver(() -> state, context.clock(), context.datacenter(), acl.allowByDefault())
                     .of(token);
         });

@@ -1,5 +1,6 @@
 package dev.praetor.server.recovery;
 
+import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.QuorumRecovery;
 import dev.praetor.model.recovery.ClusterIds;
@@ -135,8 +136,8 @@ final class RecoveryCoordinator {
         String name = "consul-" + TimeUnit.MILLISECONDS.toNanos(context.clock().wallMillis()) + ".snap";
         try {
             new LocalDestination(directory)
-                    .store(name, StateArchive.of(raft.loggedState(), context.consensus(), context.clock()));
-        } catch (IOException cause) {
+                    .store(name, StateArchive.of(raft.loggedState(Set.of()), context.consensus(), context.clock()));
+        } catch (IOException | MemoryLimitException cause) {
             throw new RpcException("the recovery did not start: failed to save a snapshot in " + directory
                     + " on server " + context.settings().nodeName() + ": " + cause.getMessage());
         }

@@ -229,7 +229,7 @@ public final class StateMachine {
             replace(raftIndex, restored);
             return true;
         }
-        current.applyStep(request);
+        current.applyStep(request, transaction);
         return false;
     }
 
@@ -262,6 +262,13 @@ public final class StateMachine {
         restoration = staging == null ? null : Restoration.resume(schema, staging);
         published = snapshot;
         setCheckpoint(snapshot);
+    }
+
+    /** Frees the current state, even if others still refer to its snapshot. Only {@link #restore} may follow. */
+    public void discard() {
+        snapshot().discard();
+        transaction = new Transaction(schema.emptyState().tables());
+        restoration = null;
     }
 
     private void setCheckpoint(StateSnapshot snapshot) {

@@ -164,7 +164,7 @@ public final class InternalSnapshot {
             }
             boolean isStaged = name.startsWith(STAGED);
             Table<?> table = table(schema, isStaged ? name.substring(STAGED.length()) : name);
-            TableVersion<?> read = readTable(table, number, in);
+            TableVersion<?> read = readTable(tables.get(table.position()), number, in);
             (isStaged ? staged : tables).set(table.position(), read);
             rows += read.rows().size();
         }
@@ -180,14 +180,15 @@ public final class InternalSnapshot {
         return table;
     }
 
-    private static <R> TableVersion<R> readTable(Table<R> table, @Unsigned long lastChange, InputStream in)
-            throws IOException {
+    /** The tables of a restore in progress share rows with the {@code loaded} ones, as they did when they were saved. */
+ private static <R> TableVersion<R> readTable(TableVersion<R> loaded, @Unsigned long lastChange, InputStream in) throws IOException {
+ Table<R> table = loaded.table();
         TableEditor<R> editor = TableVersion.empty(table).edit();
         RowCodec<R> codec = table.codec();
         for (byte[] frame = Frames.read(in); frame.length > 0; frame = Frames.read(in)) {
             MsgpackReader rows = new MsgpackReader(frame);
             while (rows.position() < frame.length) {
-                editor.put(codec.read(rows), lastChange);
+                R row = codec.read(rows); editor.put(row, lastChange); if (loaded.rows().size() > 0) { editor.share(row, loaded); }
             }
         }
         editor.lastChange(lastChange);

@@ -11,6 +11,7 @@ import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.schema.Schema;
 import dev.praetor.state.snapshot.format.StateException;
+import dev.praetor.state.table.Change;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Table;
 import dev.praetor.state.table.Transaction;
@@ -80,9 +81,10 @@ public final class Restoration {
     /**
      * Applies a step that carries records.
      *
+     * @param current the state that is being replaced, whose unchanged rows are reused
      * @throws CommandRejectedException if it is out of sequence or corrupt, after which the restore cannot continue
      */
-    public void applyStep(RestoreRequest request) {
+    public void applyStep(RestoreRequest request, StateReader current) {
         requireNext(request);
         next++;
         Bytes data = concat(partialRecord, bytes(request));
@@ -99,8 +101,9 @@ public final class Restoration {
         } catch (StateException | MsgpackException cause) {
             throw rejection(cause);
         }
-        tables.takeChanges();
-    }
+        tables.takeChanges().forEach(change -> share(change, current)); }
+
+ private <R> void share(Change<R> change, StateReader current) { tables.table(change.table()).share(change.row(), current.table(change.table())); }
 
     /**
      * Completes the restore.

@@ -49,6 +49,13 @@ public final class TableEditor<R> implements TableReader<R> {
         return before;
     }
 
+    /** Replaces the stored version of a row with an equal one from another table, so that both share its memory. */
+    public void share(R row, TableReader<R> other) {
+        byte[] key = table.key(row);
+        R existing = other.rows().get(key);
+        if (existing != null && existing.equals(rows.get(key))) { put(existing, lastChange); }
+    }
+
     /** Removes a row and returns it, or null if there was none. */
     public @Nullable R remove(byte[] key, @Unsigned long index) {
         R before = rows.remove(key);

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -53,6 +54,7 @@ public final class RocksLog implements LogStorage {
     private final RocksSettings settings;
     private final List<LogEntry> configurations = new ArrayList<>();
     private volatile boolean written;
+ private volatile Consumer<LogEntry> onSynced = _ -> {};
 
     /** The last appended entry, or null. JRaft reads it for every append, to find its term. */
     private volatile @Nullable LogEntry newest;
@@ -129,6 +131,9 @@ public final class RocksLog implements LogStorage {
         return new ConsensusStartException(
                 "the Raft log in " + directory + " is damaged at entry " + index + ": " + reason + REMEDY, null);
     }
+
+    /** Sets the listener that receives the last entry of each append, on the appending thread. */
+    public void onSynced(Consumer<LogEntry> listener) { onSynced = listener; }
 
     /** Returns whether anything was ever written to this log. Does no I/O. */
     public boolean hasEntries() {
@@ -235,7 +240,7 @@ public final class RocksLog implements LogStorage {
     @Override
     public int appendEntries(List<LogEntry> added) {
         written = true;
-        return withDatabase("append to", 0, db -> {
+        int count = withDatabase("append to", 0, db -> {
             try (WriteBatch batch = new WriteBatch()) {
                 for (LogEntry entry : added) {
                     batch.put(key(entry.getId().getIndex()), encoder.encode(entry));
@@ -245,6 +250,8 @@ public final class RocksLog implements LogStorage {
             newest = added.isEmpty() ? null : added.getLast();
             return added.size();
         });
+ if (count > 0) { onSynced.accept(added.getLast()); }
+ return count;
     }
 
     @Override
