@@ -2,6 +2,7 @@ package dev.praetor.server;
 
 import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.consensus.Member;
+import dev.praetor.consensus.jraft.ConsulData;
 import dev.praetor.consensus.jraft.InternalStateFile;
 import dev.praetor.consensus.jraft.JRaftConsensus;
 import dev.praetor.consensus.jraft.JRaftSettings;
@@ -46,7 +47,8 @@ final class ConsensusFactories {
                 settings.snapshots().interval(),
                 settings.snapshots().threshold(),
                 transport != null);
-        return (machine, listener) -> JRaftConsensus.start(
+        ConsulData.checkUnused(raft);
+return (machine, listener) -> JRaftConsensus.start(
                 raft,
                 machine,
                 listener,

@@ -233,7 +233,8 @@ return new JRaftConsensus(settings, state, listener, stateFile, transport, addre
             FatalErrorHandler fatal) {
         RocksLog opened = new RocksLog(raftSettings.directory().resolve("log"), fatal);
         try {
-            if (Recovery.run(raftSettings, opened, state, stateFile, listener)
+            ConsulData.check(raftSettings, Identities.isNew(raftSettings, opened));
+if (Recovery.run(raftSettings, opened, state, stateFile, listener)
                     || Identities.isNew(raftSettings, opened)) {
                 generation.forget();
             }
