@@ -38,9 +38,9 @@ final class AutopilotDecisions {
 
     /**
      * Returns the servers to remove because they are dead or unknown to gossip. The remaining voters always form a
-     * majority of the current voters and never drop below the minimum quorum. Non-voters are always removed. A failed
-     * voter gets time to restart; otherwise the cluster would report healthy while an operator waits for that server,
-     * and the next restart would stop all writes.
+     * majority of the current voters and never drop below the minimum quorum. Non-voters are always removed. A voter that
+     * has not left gets time to restart; otherwise the cluster would report healthy while an operator waits for that
+     * server, and the next restart would stop all writes.
      */
     static List<KnownServer> removals(AutopilotOverview overview, AutopilotConfig config, String self, Instant now) {
         if (!config.cleanupDeadServers()) {
@@ -70,7 +70,7 @@ final class AutopilotDecisions {
 
     private static boolean mayBeRestarting(AutopilotOverview.Server server, Instant now) {
         return server.isVoter()
-                && server.known().status() == MemberStatus.FAILED
+                && server.known().status() != MemberStatus.LEFT
                 && Duration.between(server.stableSince(), now).compareTo(RESTART_GRACE_PERIOD) < 0;
     }
 

@@ -5,6 +5,7 @@ import dev.praetor.gossip.Member;
 import dev.praetor.gossip.Pool;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.operator.RaftCluster;
+import dev.praetor.server.members.PraetorTag;
 import dev.praetor.server.members.RaftClusters;
 import dev.praetor.server.members.ServerMember;
 import dev.praetor.server.members.ServerRule;
@@ -31,11 +32,14 @@ public final class ServerDirectory {
     /** Lists the servers, with their zones taken from the node metadata key {@code zoneTag} unless it is empty. */
     List<KnownServer> servers(String zoneTag) {
         List<KnownServer> servers = new ArrayList<>();
-        for (Member member : lan.members()) {
-            ServerMember server = ServerMember.of(member);
+        List<String> peers = consensus.members().stream().map(peer -> peer.id()).toList();
+for (Member member : lan.members()) {
+// A peer stays known while it restarts, and while the rule admits no new servers.
+boolean isPeer = PraetorTag.isSet(member) && peers.contains(member.tag("id"));
+ServerMember server = isPeer ? ServerMember.ofPeer(member) : ServerMember.of(member);
             if (server != null
                     && server.datacenter().equals(datacenter)
-                    && rule.rejectionReason(server).isEmpty()) {
+                    && (isPeer || rule.rejectionReason(server).isEmpty())) {
                 servers.add(toKnownServer(server, zoneTag));
             }
         }

@@ -36,7 +36,7 @@ public final class LanServers implements ServerLinks.Directory, PoolListener {
     @Override
     public void member(MemberEvent event) {
         if (event.member().tag("role").equals(ServerMember.ROLE)
-                || isKnown(event.member().name())) {
+                || Advertisement.isReserved(event.member()) || isKnown(event.member().name())) {
             refresh();
         }
     }
@@ -49,7 +49,7 @@ public final class LanServers implements ServerLinks.Directory, PoolListener {
     public void refresh() {
         Map<String, ServerMember> found = new HashMap<>();
         for (Member member : members.get()) {
-            ServerMember server = ServerMember.of(member);
+            ServerMember server = ServerMember.ofPeer(member);
             if (server != null
                     && server.datacenter().equals(datacenter)
                     && !server.id().isEmpty()) {
@@ -79,10 +79,10 @@ public final class LanServers implements ServerLinks.Directory, PoolListener {
         return !alive.isEmpty() && alive.stream().noneMatch(server -> PraetorTag.isSet(server.member()));
     }
 
-    /** Returns the live servers. */
+    /** Returns the live servers that advertise themselves. */
     public List<ServerMember> alive() {
         List<ServerMember> alive = new ArrayList<>(byId.values());
-        alive.removeIf(server -> server.status() != MemberStatus.ALIVE);
+        alive.removeIf(server -> server.status() != MemberStatus.ALIVE || Advertisement.isReserved(server.member()));
         return alive;
     }
 }
