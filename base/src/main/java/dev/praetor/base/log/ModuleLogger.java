@@ -21,7 +21,8 @@ final class ModuleLogger extends LegacyAbstractLogger implements LoggingEventAwa
     private static final long serialVersionUID = 1;
 
     private final transient LogSystem system;
-    private final boolean isPraetorModule;
+    private final transient RecentMessages recent = new RecentMessages();
+private final boolean isPraetorModule;
 
     ModuleLogger(String name, LogSystem system) {
         this.isPraetorModule = isPraetorName(name);
@@ -126,7 +127,9 @@ final class ModuleLogger extends LegacyAbstractLogger implements LoggingEventAwa
                 all.add(new KeyValuePair("stack", text.toString()));
             }
         }
-        Level effectiveLevel = !isPraetorModule && level == Level.WARN ? Level.DEBUG : level;
+        // Libraries report every retry: JRaft logs several errors per second for a stopped follower.
+boolean demoted = !isPraetorModule && (level == Level.WARN || (cause == null && recent.isRepeat(message, System.nanoTime())));
+Level effectiveLevel = demoted ? Level.DEBUG : level;
         system.outputs().write(new LogLine(Instant.now(), effectiveLevel, getName(), message, all));
     }
 }

@@ -77,7 +77,11 @@ public final class TlsFailure {
         if (boring.find()) {
             return "tls: " + boring.group(1).replace('_', ' ').toLowerCase(Locale.ROOT);
         }
-        return message.startsWith("tls: ") ? message : "tls: " + message;
+        Throwable cause = failure.getCause();
+if (cause != null && (cause.getMessage() == null || !message.contains(cause.getMessage()))) {
+// The JDK reports some failures only as "Unexpected exception".
+message += ": " + cause; }
+return message.startsWith("tls: ") ? message : "tls: " + message;
     }
 
     /** Describes a failure of an HTTPS connection, where the server may have responded in plain HTTP. */

@@ -18,7 +18,7 @@ final class Generation {
     /** The term of a fenced member. No election can follow it. */
     static final long FENCED_TERM = Long.MAX_VALUE;
 
-    /** Shorter than any recovery that counted this member as lost, and longer than any election timeout. */
+    /** Shorter than any recovery that counted this member as lost, and much longer than the interval of ticks. */
     private static final Duration MAX_SILENCE = Duration.ofSeconds(5);
 
     private final JRaftSettings settings;
@@ -32,7 +32,7 @@ final class Generation {
     private volatile boolean resuming;
     private volatile boolean isolated;
     private volatile boolean hasExchangedMessages;
-    private volatile long lastMessageNanos;
+    private volatile long lastActiveNanos;
     private volatile Runnable onSuspicion = () -> {};
 
     /**
@@ -62,14 +62,14 @@ final class Generation {
      * part in no election; the new leader's snapshot replaces that configuration.
      */
     boolean allows(RaftMessage kind, long nowNanos) {
-        boolean wasSilent = hasExchangedMessages && nowNanos - lastMessageNanos > MAX_SILENCE.toNanos();
+        boolean wasSilent = hasExchangedMessages && nowNanos - lastActiveNanos > MAX_SILENCE.toNanos();
         if (wasSilent && settings.guardedStart()) {
             // The process was frozen, perhaps together with a majority that can still commit.
             resuming = true;
             writes.hold();
             suspect();
         }
-        lastMessageNanos = nowNanos;
+        lastActiveNanos = nowNanos;
         hasExchangedMessages = true;
         if (retired || resuming || isolated || isTakingOver()) {
             return false;
@@ -80,6 +80,12 @@ final class Generation {
         RecoveryDecision decision = decision();
         return !electionsSuspended && (decision == null || snapshotIndex.getAsLong() > decision.lastIndex());
     }
+
+    /**
+     * Records that the process is running, because a candidate that backs off sends no message for a long time. A pause
+     * that has already occurred stays visible to the next message.
+     */
+    void tick(long nowNanos) { if (nowNanos - lastActiveNanos <= MAX_SILENCE.toNanos()) { lastActiveNanos = nowNanos; } }
 
     @Nullable
     RecoveryDecision decision() {

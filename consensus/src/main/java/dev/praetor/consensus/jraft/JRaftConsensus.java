@@ -144,7 +144,7 @@ public final class JRaftConsensus implements Consensus {
         }
         MeasuredLog measured = new MeasuredLog(log, () -> feed.latest().leading(), observer);
         electionTimeout = settings.electionTimeout();
-        stalls = new StallMonitor(timers, System::nanoTime, () -> electionTimeout);
+        stalls = new StallMonitor(timers, System::nanoTime, () -> electionTimeout, generation::tick);
         BackoffOptions backoff =
                 new BackoffOptions(meta::getTerm, () -> electionTimeout, System::nanoTime, stalls::allowanceMillis);
         TransportOptions options = EngineOptions.of(

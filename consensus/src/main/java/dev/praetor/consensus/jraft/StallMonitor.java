@@ -2,6 +2,7 @@ package dev.praetor.consensus.jraft;
 
 import dev.praetor.base.time.Timers;
 import java.time.Duration;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -12,10 +13,11 @@ final class StallMonitor {
     private final Timers timers;
     private final LongSupplier nanoClock;
     private final Supplier<Duration> electionTimeout;
-    private volatile boolean running;
+    private final LongConsumer onTick;
+private volatile boolean running;
     private volatile boolean extending;
 
-    StallMonitor(Timers timers, LongSupplier nanoClock, Supplier<Duration> electionTimeout) {
+    StallMonitor(Timers timers, LongSupplier nanoClock, Supplier<Duration> electionTimeout, LongConsumer onTick) { this.onTick = onTick;
         this.timers = timers;
         this.nanoClock = nanoClock;
         this.electionTimeout = electionTimeout;
@@ -48,7 +50,7 @@ final class StallMonitor {
     }
 
     private void tick() {
-        if (running) {
+        if (running) { onTick.accept(nanoClock.getAsLong());
             allowanceMillis();
             timers.schedule(electionTimeout.get().dividedBy(Stalls.OBSERVATIONS_PER_TIMEOUT), this::tick);
         }

@@ -27,7 +27,10 @@ public final class Dialer {
     /** The timeout for connecting, including the TLS handshake. */
     public static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private final Loops loops;
+    /** Raft redials sooner than TCP would retransmit, and finds a peer that has moved. Excludes the TLS handshake. */
+ private static final Duration RAFT_CONNECT_TIMEOUT = Duration.ofSeconds(2);
+
+private final Loops loops;
     private final TransportSecurity security;
     private final @Nullable InetAddress source;
     private final Duration timeout;
@@ -84,8 +87,7 @@ public final class Dialer {
     public void dial(ServerAddress server, PortProtocol protocol, EventLoop loop, DialListener listener) {
         if (gateways == null || !gateways.isBehindGateway(server)) {
             connect(
-                    server.address(),
-                    loop,
+                    server.address(), protocol == PortProtocol.RAFT ? RAFT_CONNECT_TIMEOUT : timeout, loop,
                     listener,
                     channel -> new ConnectionSetup(channel, server, protocol, security, source, timeout, listener)
                             .begin());
@@ -99,9 +101,7 @@ public final class Dialer {
                             ServerAddress behind =
                                     new ServerAddress(server.datacenter(), server.nodeName(), gateway, true);
                             connect(
-                                    gateway,
-                                    loop,
-                                    attempt,
+                                    gateway, timeout, loop, attempt,
                                     channel -> new ConnectionSetup(
                                                     channel, behind, protocol, security, source, timeout, attempt)
                                             .beginThroughGateway());
@@ -110,14 +110,14 @@ public final class Dialer {
                 .begin();
     }
 
-    private void connect(InetSocketAddress address, EventLoop loop, DialListener listener, Consumer<Channel> setUp) {
+    private void connect(InetSocketAddress address, Duration limit, EventLoop loop, DialListener listener, Consumer<Channel> setUp) {
         Bootstrap bootstrap = new Bootstrap()
                 .group(loop)
                 .channel(loops.channel())
                 .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.SO_KEEPALIVE, true)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) timeout.toMillis())
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) limit.toMillis())
                 .handler(new ChannelInboundHandlerAdapter());
         ChannelFuture connecting = source == null
                 ? bootstrap.connect(address)

@@ -23,7 +23,7 @@ import java.util.function.Function;
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel, which channelInactive sees
 final class InboundConnection extends ChannelInboundHandlerAdapter {
 
-    private static final int HANDSHAKE_TIMEOUT_SECONDS = 5;
+    private static final int HANDSHAKE_TIMEOUT_SECONDS = 10;
     /** The connection is closed when a peer leaves this many response bytes unread. */
     private static final long MAX_UNREAD_BYTES = 64L << 20;
 

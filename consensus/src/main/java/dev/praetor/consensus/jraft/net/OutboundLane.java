@@ -27,8 +27,8 @@ final class OutboundLane {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.raft");
 
-    /** The timeout for connecting, including the handshake. */
-    private static final long CONNECT_NANOS = 2_000_000_000L;
+    /** The timeout for connecting, including the handshakes. TLS takes seconds in a cold JVM with little CPU. */
+ private static final long CONNECT_NANOS = 15_000_000_000L;
     /** The backoff after a failed connection attempt. */
     private static final long BACKOFF_NANOS = 100_000_000L;
     /** A connection is considered dead if it is silent for this long while a response is due. */
@@ -61,6 +61,11 @@ final class OutboundLane {
     private boolean sweeping;
     private boolean closed;
     private long lastContactAt;
+ private long dialedAt;
+
+ /** How long the connection took to set up. A slow peer gets that much more time before it is dialed again. */
+ private long setupNanos;
+
     private String lastLoggedReason = "";
 
     OutboundLane(
@@ -160,7 +165,7 @@ final class OutboundLane {
             failAll("address unknown");
             return;
         }
-        connecting = true;
+        connecting = true; dialedAt = System.nanoTime();
         int attempt = ++attempts;
         Future<Channel> dialed = dial(address);
         dialed.addListener(done -> loop.execute(() -> onDialed(attempt, address, dialed)));
@@ -207,7 +212,7 @@ final class OutboundLane {
             return;
         }
         connecting = false;
-        up = true;
+        up = true; setupNanos = System.nanoTime() - dialedAt;
         if (!lastLoggedReason.isEmpty()) {
             lastLoggedReason = "";
             LOG.atInfo().addKeyValue("lane", lane).log("reconnected to {}", memberId);
@@ -285,7 +290,7 @@ final class OutboundLane {
         long now = System.nanoTime();
         boolean timedOutAny = expire(inFlight.values().iterator(), now);
         expire(waiting.iterator(), now);
-        if (timedOutAny && up && now - lastContactAt > IDLE_TIMEOUT_NANOS) {
+        if (timedOutAny && up && now - lastContactAt > IDLE_TIMEOUT_NANOS + setupNanos) {
             dropConnection("no response for " + TimeUnit.NANOSECONDS.toMillis(now - lastContactAt) + " ms");
         }
         if (!inFlight.isEmpty() || !waiting.isEmpty()) {

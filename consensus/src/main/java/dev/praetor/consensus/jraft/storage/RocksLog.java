@@ -40,7 +40,7 @@ import org.rocksdb.WriteBatch;
  */
 public final class RocksLog implements LogStorage {
 
-    private static final String LOCK_FILE = "/LOCK";
+    
     private static final String IN_USE = "; is another server running on this directory?";
 
     private static final String REMEDY =
@@ -81,9 +81,10 @@ public final class RocksLog implements LogStorage {
         } catch (RocksDBException | IOException cause) {
             release();
             String message = String.valueOf(cause.getMessage());
-            boolean inUse = message.contains(LOCK_FILE);
+            // RocksDB has no status code for a held lock. Failing to create the lock file is a different error.
+ boolean inUse = message.startsWith("While lock file") || message.startsWith("lock hold by current process");
             throw new ConsensusStartException(
-                    "cannot open the Raft log in " + directory + ": " + message + (inUse ? IN_USE : REMEDY), cause);
+                    "cannot open the Raft log in " + directory + ": " + message + (inUse ? IN_USE : Remedies.of(cause, REMEDY)), cause);
         } catch (ConsensusStartException damaged) {
             release();
             throw damaged;
