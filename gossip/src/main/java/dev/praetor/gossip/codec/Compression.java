@@ -39,7 +39,7 @@ final class Compression {
         }
         try {
             compressed =
-                    new MsgpackReader(bytes, from, to).value(CompressedCodec.INSTANCE, CompressedCodec.INSTANCE.zero());
+                    MsgpackReader.bounded(bytes, from, to).value(CompressedCodec.INSTANCE, CompressedCodec.INSTANCE.zero());
         } catch (MsgpackException cause) {
             throw new CodecException(String.valueOf(cause.getMessage()));
         }

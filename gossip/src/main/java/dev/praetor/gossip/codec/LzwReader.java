@@ -1,5 +1,6 @@
 package dev.praetor.gossip.codec;
 
+import dev.praetor.base.memory.Headroom;
 import java.util.Arrays;
 
 /**
@@ -36,7 +37,7 @@ final class LzwReader {
         this.prefixes = new short[codes];
         this.suffixes = new byte[codes];
         this.sequence = new byte[codes];
-        this.out = new byte[Math.clamp(input.length * 3L, 64, Math.max(64, limit))];
+        this.out = new byte[Math.clamp(input.length * 3L, 64, Math.clamp(limit, 64, Headroom.LARGE))];
     }
 
     /**
@@ -107,7 +108,8 @@ final class LzwReader {
             throw new CodecException("lzw: output longer than " + limit + " bytes");
         }
         if (out.length - length < count) {
-            out = Arrays.copyOf(out, (int) Math.min(limit, Math.max(out.length * 2L, (long) length + count)));
+            int capacity = (int) Math.min(limit, Math.max(out.length * 2L, (long) length + count));
+ Headroom.PROCESS.require(capacity, "the gossip message"); out = Arrays.copyOf(out, capacity);
         }
         System.arraycopy(sequence, from, out, length, count);
         length += count;

@@ -82,7 +82,7 @@ public final class Messages {
         String reason = "EOF";
         try {
             if (from < to) {
-                return check.check(new MsgpackReader(bytes, from, to).value(codec, codec.zero()));
+                return check.check(MsgpackReader.bounded(bytes, from, to).value(codec, codec.zero()));
             }
         } catch (MsgpackException | CodecException cause) {
             reason = String.valueOf(cause.getMessage());

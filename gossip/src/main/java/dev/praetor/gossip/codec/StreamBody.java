@@ -16,7 +16,7 @@ final class StreamBody {
     /** Creates a decoder for {@code content}, which starts with the type byte. */
     StreamBody(byte[] content) {
         this.content = content;
-        this.in = new MsgpackReader(content, 1, content.length);
+        this.in = MsgpackReader.bounded(content, 1, content.length);
     }
 
     Message read() throws CodecException {

@@ -118,7 +118,7 @@ public final class StreamExtent {
             return false;
         }
         try {
-            MsgpackReader in = new MsgpackReader(bytes, 1, (int) offset);
+            MsgpackReader in = MsgpackReader.bounded(bytes, 1, (int) offset);
             if (type == MessageType.USER) {
                 size = in.value(UserHeaderCodec.INSTANCE, new UserHeader(0)).userMsgLen();
                 values = 0;

@@ -1,13 +1,16 @@
 package dev.praetor.gossip.codec;
 
+import dev.praetor.base.memory.Headroom;
+import dev.praetor.base.memory.HeapShare;
+import dev.praetor.base.memory.MemoryLimitException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes a stream message once {@link StreamExtent} has found its end (wire-gossip.md section 5). Thread-safe. */
 public final class StreamReader {
 
-    /** The maximum message size, before and after decryption and decompression. */
-    public static final int MAX_BYTES = 20 * 1024 * 1024;
+    /** The maximum message size, before and after decryption and decompression. Each of those copies it. */
+    public static final int MAX_BYTES = Math.clamp(HeapShare.of(16), 4 << 20, 20 << 20);
 
     private static final String EOF = "EOF";
 
@@ -35,11 +38,12 @@ public final class StreamReader {
         if (stream.length > 0 && (stream[0] & 0xff) == MessageType.LABEL) {
             throw StreamExtent.labelError("cannot decode label; stream has been truncated");
         }
-        byte[] content = decompress(decrypt(stream));
+        try { Headroom.PROCESS.require(stream.length, "the gossip message");
+byte[] content = decompress(decrypt(stream));
         if (content.length == 0) {
             throw new CodecException(EOF);
         }
-        return new StreamBody(content).read();
+        return new StreamBody(content).read(); } catch (MemoryLimitException full) { throw new CodecException(String.valueOf(full.getMessage())); }
     }
 
     private byte[] decrypt(byte[] stream) throws CodecException {

@@ -32,6 +32,6 @@ public final class CoordinateEncoding {
         if (encoded[0] != VERSION) {
             throw new MsgpackException("Unsupported ping version: " + encoded[0]);
         }
-        return new MsgpackReader(encoded, 1, encoded.length).value(CoordCodec.INSTANCE, CoordCodec.ZERO);
+        return MsgpackReader.bounded(encoded, 1, encoded.length).value(CoordCodec.INSTANCE, CoordCodec.ZERO);
     }
 }

@@ -59,7 +59,7 @@ final class QueryFilters {
         if (filter.isEmpty()) {
             return false;
         }
-        MsgpackReader in = new MsgpackReader(filter.array(), 1, filter.length());
+        MsgpackReader in = MsgpackReader.bounded(filter.array(), 1, filter.length());
         if (filter.at(0) == BY_NAME) {
             List<String> names = in.list(Codecs.STRING);
             return names != null && names.contains(name);

@@ -1,5 +1,6 @@
 package dev.praetor.gossip.transport;
 
+import dev.praetor.base.memory.HeapShare;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +12,7 @@ final class StreamBudget {
     /** Higher than memberlist's limit on concurrent push/pulls, so that memberlist reports that limit itself. */
     private static final int MAX_STREAMS = 512;
 
-    private static final long MAX_BYTES = 64L * 1024 * 1024;
+    static final long MAX_BYTES = Math.clamp(HeapShare.of(8), 8 << 20, 64 << 20);
 
     private int streams;
     private long bytes;

@@ -1,5 +1,7 @@
 package dev.praetor.gossip.transport;
 
+import dev.praetor.base.memory.Headroom;
+import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.gossip.codec.CodecException;
 import dev.praetor.gossip.codec.StreamExtent;
 import io.netty.buffer.ByteBuf;
@@ -47,7 +49,8 @@ final class StreamCollector {
                 throw new CodecException(
                         "inbound stream buffer limit exceeded", "inbound stream buffer limit exceeded");
             }
-            bytes = Arrays.copyOf(bytes, newCapacity);
+            try { Headroom.PROCESS.require(newCapacity, "the gossip message"); } catch (MemoryLimitException full) { throw new CodecException(String.valueOf(full.getMessage())); }
+bytes = Arrays.copyOf(bytes, newCapacity);
         }
         input.readBytes(bytes, length, size);
         length += size;

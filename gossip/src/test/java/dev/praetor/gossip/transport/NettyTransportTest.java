@@ -169,11 +169,11 @@ final class NettyTransportTest {
     void streamsBeyondTheBudgetAreClosed() throws Exception {
         StreamBudget budget = new StreamBudget();
         StreamBudget.Share share = budget.open();
-        assertThat(share.reserve(60_000_000)).isTrue();
+        assertThat(share.reserve(StreamBudget.MAX_BYTES - 1)).isTrue();
         StreamBudget.Share other = budget.open();
-        assertThat(other.reserve(10_000_000)).isFalse();
+        assertThat(other.reserve(2)).isFalse();
         share.release();
-        assertThat(other.reserve(10_000_000)).isTrue();
+        assertThat(other.reserve(2)).isTrue();
         int opened = 1;
         while (budget.open() != null) {
             opened++;

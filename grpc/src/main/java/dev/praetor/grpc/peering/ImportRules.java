@@ -2,6 +2,8 @@ package dev.praetor.grpc.peering;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.memory.Budget;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.pki.PkiException;
 import dev.praetor.grpc.catalog.CatalogProto;
@@ -47,7 +49,7 @@ final class ImportRules {
     static final int MAX_NAME_LENGTH = 1024;
 
     private static final int MAX_INSTANCE_BYTES = 128 * 1024;
-    private static final long MAX_SERVICE_BYTES = 48 << 20;
+    private static final long MAX_SERVICE_BYTES = Math.min(48 << 20, HeapShare.of(4));
     private static final int MAX_CHECKS = 16;
     private static final int MAX_ROOTS = 256;
     private static final int MAX_SETTINGS_BYTES = 256 * 1024;
@@ -78,8 +80,8 @@ final class ImportRules {
                 "the suffix " + ImportedService.PROXY_SUFFIX + " must be lowercase");
         Map<Bytes, Instance> known = earlier == null ? Map.of() : earlier.byEncoding();
         List<Instance> instances = new ArrayList<>();
-        long size = 0;
-        MessageReader in = new MessageReader(resource);
+        Budget size = new Budget(MAX_SERVICE_BYTES, () -> new BadMessageException("the instances exceed the limit of " + MAX_SERVICE_BYTES + " bytes per service"));
+ MessageReader in = new MessageReader(resource);
         for (int field = in.next(); field != 0; field = in.next()) {
             if (field == 1) {
                 Bytes encoded = Bytes.wrap(in.bytes());
@@ -88,14 +90,11 @@ final class ImportRules {
                     instance = decode(name, encoded);
                 }
                 // A duplicate is dropped, but counts toward the limits.
-                size += instance.bytes();
-                require(
-                        size <= MAX_SERVICE_BYTES,
-                        "the instances exceed the limit of " + MAX_SERVICE_BYTES + " bytes per service");
+                size.charge(instance.bytes());
                 instances.add(instance);
             }
         }
-        return new ReceivedService(name, sortedAndDistinct(instances), size);
+        return new ReceivedService(name, sortedAndDistinct(instances), size.spent());
     }
 
     /** Keeps the first of several instances with the same node and ID. */

@@ -7,6 +7,8 @@ import static dev.praetor.grpc.proto.WireType.LENGTH;
 import static dev.praetor.grpc.proto.WireType.START_GROUP;
 import static dev.praetor.grpc.proto.WireType.VARINT;
 
+import dev.praetor.base.memory.HeapShare;
+import dev.praetor.model.wire.DecodeBudget;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -22,7 +24,14 @@ public final class MessageReader {
 
     private static final int MAX_GROUP_DEPTH = 100;
 
-    private final byte[] bytes;
+    /** The memory for one decoded message, in bytes. Two bytes of input can stand for a large record. */
+private static final long MAX_MEMORY = Math.max(16L << 20, HeapShare.of(4));
+
+/** A decoded value without its contents. */
+private static final int VALUE_BYTES = 40;
+
+private final DecodeBudget budget;
+private final byte[] bytes;
     private final int end;
     private final int messageDepth;
     private int position;
@@ -31,10 +40,11 @@ public final class MessageReader {
     private boolean pending;
 
     public MessageReader(byte[] message) {
-        this(message, 0, message.length, 0);
-    }
+        this(message, MAX_MEMORY); }
 
-    private MessageReader(byte[] bytes, int start, int end, int messageDepth) {
+ MessageReader(byte[] message, long maxMemory) { this(message, 0, message.length, 0, DecodeBudget.forMessage(maxMemory, BadMessageException::new)); }
+
+    private MessageReader(byte[] bytes, int start, int end, int messageDepth, DecodeBudget budget) { this.budget = budget;
         this.bytes = bytes;
         this.position = start;
         this.end = end;
@@ -106,14 +116,16 @@ public final class MessageReader {
         consume(LENGTH);
         int length = length();
         position += length;
-        return new String(bytes, position - length, length, StandardCharsets.UTF_8);
+        budget.charge(length);
+return new String(bytes, position - length, length, StandardCharsets.UTF_8);
     }
 
     public byte[] bytes() {
         consume(LENGTH);
         int length = length();
         position += length;
-        return Arrays.copyOfRange(bytes, position - length, position);
+        budget.charge(length);
+return Arrays.copyOfRange(bytes, position - length, position);
     }
 
     /** Returns a reader for a nested message. */
@@ -124,10 +136,13 @@ public final class MessageReader {
         consume(LENGTH);
         int length = length();
         position += length;
-        return new MessageReader(bytes, position - length, position, messageDepth + 1);
+        return new MessageReader(bytes, position - length, position, messageDepth + 1, budget);
     }
 
-    private void consume(int expected) {
+    /** Charges for a record that is created from this message. */
+ void chargeRecord(int components) { budget.charge((long) Long.BYTES * components); }
+
+private void consume(int expected) { budget.charge(VALUE_BYTES);
         if (type != expected) {
             throw new BadMessageException("unexpected wire type " + type + ", expected " + expected);
         }

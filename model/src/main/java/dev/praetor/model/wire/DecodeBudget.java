@@ -1,8 +1,10 @@
 package dev.praetor.model.wire;
 
+import dev.praetor.base.memory.Budget;
 import dev.praetor.base.memory.Headroom;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.memory.MemoryLimitException;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 
 /**
@@ -32,29 +34,28 @@ public final class DecodeBudget {
     private static final int STRUCT = 64;
     private static final int FIELD = 48;
 
-    private final long limit;
+    private final Budget budget;
     private final int maxDepth;
     private final long step;
     private final LongConsumer reserve;
 
-    private long spent;
     private long reserved;
 
-    private DecodeBudget(long limit, int maxDepth, long step, LongConsumer reserve) {
+    private DecodeBudget(Budget budget, int maxDepth, long step, LongConsumer reserve) {
         this.maxDepth = maxDepth;
-        this.limit = limit;
+        this.budget = budget;
         this.step = step;
         this.reserve = reserve;
     }
 
     /** A budget with a fixed limit in bytes. */
     public static DecodeBudget of(long limit) {
-        return new DecodeBudget(limit, MsgpackReader.MAX_DEPTH, Long.MAX_VALUE, _ -> {});
+        return new DecodeBudget(requestBudget(limit), MsgpackReader.MAX_DEPTH, Long.MAX_VALUE, _ -> {});
     }
 
     /** No limit, for data that the cluster has already accepted and for local files. */
     public static DecodeBudget unlimited() {
-        return of(Long.MAX_VALUE);
+        return new DecodeBudget(Budget.unlimited(), MsgpackReader.MAX_DEPTH, Long.MAX_VALUE, _ -> {});
     }
 
     /** The budget for a request. It also fails when the heap is nearly full. */
@@ -69,7 +70,7 @@ public final class DecodeBudget {
      *     small requests
      */
     public static DecodeBudget forRequest(LongConsumer reserve) {
-        return new DecodeBudget(REQUEST_LIMIT, MsgpackReader.MAX_REQUEST_DEPTH, 64 * 1024, bytes -> {
+        return new DecodeBudget(requestBudget(REQUEST_LIMIT), MsgpackReader.MAX_REQUEST_DEPTH, 64 * 1024, bytes -> {
             reserve.accept(bytes);
             Headroom.PROCESS.require(bytes, "the request");
         });
@@ -82,15 +83,34 @@ public final class DecodeBudget {
         // Responses are not copied as requests are, and most of their fields are shared zero values.
         int overestimate = STRING_BYTE;
         return new DecodeBudget(
-                Long.MAX_VALUE,
-                MsgpackReader.MAX_DEPTH,
+                Budget.unlimited(), MsgpackReader.MAX_DEPTH,
                 (long) overestimate * Headroom.LARGE,
                 bytes -> Headroom.PROCESS.require(bytes / overestimate, "the response"));
     }
 
+    /**
+     * The budget for a protocol that treats an oversized message like a malformed one. It also fails when the heap is
+     * nearly full.
+     *
+     * @param limit in bytes; a share of the heap
+     * @param malformed creates the protocol's exception from a message
+     */
+    public static DecodeBudget forMessage(long limit, Function<String, RuntimeException> malformed) {
+        Budget budget = new Budget(limit, () -> malformed.apply("decoding the message needs more than the limit of " + limit + " bytes of memory; " + HeapShare.REMEDY));
+        return new DecodeBudget(budget, MsgpackReader.MAX_DEPTH, 4L * Headroom.LARGE, bytes -> {
+            try { Headroom.PROCESS.require(bytes, "the message"); }
+            catch (MemoryLimitException full) { throw malformed.apply(String.valueOf(full.getMessage())); }
+        });
+    }
+
+    private static Budget requestBudget(long limit) {
+        return new Budget(limit, () -> MemoryLimitException.tooLarge("Request too large: decoding it needs more than the limit of " + limit
+                    + " bytes of memory. Send fewer or shorter values; " + HeapShare.REMEDY));
+    }
+
     /** The estimate so far, in bytes. */
     public long spent() {
-        return spent;
+        return budget.spent();
     }
 
     /** How deep msgpack values may nest. */
@@ -110,13 +130,8 @@ public final class DecodeBudget {
         charge(STRING + (long) length);
     }
 
-    void charge(long bytes) {
-        spent += bytes;
-        if (spent > limit) {
-            throw MemoryLimitException.tooLarge("Request too large: decoding it needs more than the limit of " + limit
-                    + " bytes of memory. Send fewer or shorter values; " + HeapShare.REMEDY);
-        }
-        if (spent - reserved >= step) {
+    /** Charges an allocation before it is made. */
+public void charge(long bytes) { budget.charge(bytes); long spent = budget.spent(); if (spent - reserved >= step) {
             reserve.accept(spent - reserved);
             reserved = spent;
         }

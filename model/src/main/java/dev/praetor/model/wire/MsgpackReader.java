@@ -68,7 +68,11 @@ public final class MsgpackReader {
         this(input, 0, input.length, budget);
     }
 
-    private MsgpackReader(byte[] input, int from, int to, DecodeBudget budget) {
+    /** A reader for a message from the network. One that needs too much memory fails like a malformed one. */
+ public static MsgpackReader bounded(byte[] input, int from, int to) {
+ return new MsgpackReader(input, from, to, DecodeBudget.forMessage(DecodeBudget.REQUEST_LIMIT, MsgpackException::new)); }
+
+ private MsgpackReader(byte[] input, int from, int to, DecodeBudget budget) {
         this.budget = budget;
         this.input = input;
         this.at = from;

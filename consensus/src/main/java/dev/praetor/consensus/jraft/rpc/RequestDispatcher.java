@@ -43,7 +43,7 @@ public final class RequestDispatcher implements RaftTransport.Handler {
     public void handle(String from, RaftMessage kind, byte[] request, Consumer<byte[]> response) {
         Context context = new Context(from, response);
         try {
-            Message message = kind.requestParser().parseFrom(request);
+            Message message = BoundedParser.parse(kind.requestParser(), request);
             if (kind == RaftMessage.GET_FILE || kind == RaftMessage.INSTALL_SNAPSHOT) {
                 Thread.ofVirtual().name("raft-" + kind).start(() -> process(processors.get(kind), context, message));
                 return;
@@ -52,7 +52,7 @@ public final class RequestDispatcher implements RaftTransport.Handler {
         } catch (InvalidProtocolBufferException damaged) {
             context.sendResponse(ErrorResponse.newBuilder()
                     .setErrorCode(-1)
-                    .setErrorMsg("malformed request " + kind)
+                    .setErrorMsg("malformed request " + kind + ": " + damaged.getMessage())
                     .build());
         }
     }

@@ -28,8 +28,6 @@ final class ResponseEncoding {
             throw new InvalidProtocolBufferException("an empty response");
         }
         byte[] body = Arrays.copyOfRange(response, 1, response.length);
-        return response[0] == ERROR
-                ? ErrorResponse.parseFrom(body)
-                : kind.responseParser().parseFrom(body);
+        return BoundedParser.parse(response[0] == ERROR ? ErrorResponse.parser() : kind.responseParser(), body);
     }
 }

@@ -8,6 +8,9 @@ import dev.praetor.consensus.jraft.rpc.RaftMessage;
 import dev.praetor.consensus.jraft.rpc.RaftTransport;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.util.concurrent.Promise;
+import io.netty.util.concurrent.PromiseNotifier;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -361,4 +364,17 @@ class NetworkTransportTest {
         await().atMost(LONG).until(() -> closed.size() == 2);
         assertThat(closed).containsOnly("a");
     }
+
+@Test
+@SuppressWarnings("FutureReturnValueIgnored") // the response shows that the task ran
+void waitsForASlowHandshake() throws InterruptedException {
+ member("b", NetworkTransportTest::echo);
+ NetworkTransport a = new NetworkTransport("dc1", network::address, (to, address, loop) -> {
+   Promise<Channel> slow = loop.newPromise();
+   loop.schedule(() -> PromiseNotifier.cascade(network.dialer("a").dial(to, address, loop), slow), 2_500, TimeUnit.MILLISECONDS);
+   return slow; });
+ transports.add(a);
+ a.serve("a", new ClusterIdentity(CLUSTER, _ -> {}), NetworkTransportTest::ignore);
+ assertThat(call(a, "a", "b", RaftMessage.APPEND, "1").get()).isEqualTo("a APPEND 1");
+}
 }

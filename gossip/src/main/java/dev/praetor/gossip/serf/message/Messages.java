@@ -24,7 +24,7 @@ public final class Messages {
      * @throws MsgpackException if the value is malformed
      */
     public static <T> T decode(byte[] message, Codec<T> codec) {
-        return new MsgpackReader(message, 1, message.length).value(codec, codec.zero());
+        return MsgpackReader.bounded(message, 1, message.length).value(codec, codec.zero());
     }
 
     /** Wraps a message for another member to relay. */
@@ -42,7 +42,7 @@ public final class Messages {
      * @throws MsgpackException if the header is malformed
      */
     public static Relayed decodeRelay(byte[] relay) {
-        MsgpackReader in = new MsgpackReader(relay, 1, relay.length);
+        MsgpackReader in = MsgpackReader.bounded(relay, 1, relay.length);
         RelayHeader header = in.value(RelayHeaderCodec.INSTANCE, RelayHeaderCodec.INSTANCE.zero());
         return new Relayed(header, Arrays.copyOfRange(relay, in.position(), relay.length));
     }

@@ -66,7 +66,7 @@ public record SharedState(
      * @throws MsgpackException if it is malformed
      */
     public static SharedState decode(byte[] message) {
-        MsgpackReader in = new MsgpackReader(message, 1, message.length);
+        MsgpackReader in = MsgpackReader.bounded(message, 1, message.length);
         long lTime = 0;
         Map<String, Long> statusLTimes = null;
         List<String> leftMembers = null;
