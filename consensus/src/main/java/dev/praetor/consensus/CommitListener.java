@@ -30,6 +30,12 @@ public interface CommitListener {
      */
     void replaced(StateSnapshot snapshot);
 
+    /**
+     * Called when a follower drops its state to make room for the leader's snapshot; {@link #replaced} follows. Release
+     * any cached rows. Readers of the state are blocked, so neither read it nor wait for a reader.
+     */
+    default void discarded() {}
+
     /** Called instead of {@link #replaced} when a command, the last step of a user restore, replaced the state. */
     default void restored(StateSnapshot snapshot, Command command) {
         replaced(snapshot);

@@ -40,4 +40,9 @@ public final class GuardedListener implements CommitListener {
     public void beforeSnapshot() {
         Tasks.run(TASK, listener::beforeSnapshot);
     }
+
+    @Override
+    public void discarded() {
+        Tasks.run(TASK, listener::discarded);
+    }
 }

@@ -318,13 +318,14 @@ abstract class DurableContract extends ConsensusContract {
         assertThat(has(restarted.consensus().snapshot(), "large3")).isTrue();
     }
 
-@Test
-void transferToAStoppedMemberFails() {
- List<TestNode> nodes = startAll(open("a", "b", "c"));
- TestNode leader = awaitLeader(nodes);
- TestNode target = without(nodes, leader).getFirst();
- awaitApplied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
- target.consensus().close();
- assertThatThrownBy(() -> await(leader.consensus().transferLeadership(target.id()))).hasMessageContaining("leadership");
-}
+    @Test
+    void transferToAStoppedMemberFails() {
+        List<TestNode> nodes = startAll(open("a", "b", "c"));
+        TestNode leader = awaitLeader(nodes);
+        TestNode target = without(nodes, leader).getFirst();
+        awaitApplied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
+        target.consensus().close();
+        assertThatThrownBy(() -> await(leader.consensus().transferLeadership(target.id())))
+                .hasMessageContaining("leadership");
+    }
 }

@@ -48,7 +48,7 @@ final class ConsensusFactories {
                 settings.snapshots().threshold(),
                 transport != null);
         ConsulData.checkUnused(raft);
-return (machine, listener) -> JRaftConsensus.start(
+        return (machine, listener) -> JRaftConsensus.start(
                 raft,
                 machine,
                 listener,

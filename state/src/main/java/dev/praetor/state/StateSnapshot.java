@@ -84,11 +84,17 @@ public final class StateSnapshot implements StateReader {
     /** The tables in the order of their positions. */
     public List<TableVersion<?>> tables() {
         List<TableVersion<?>> current = tables;
- if (current == null) { throw MemoryLimitException.exhausted("This server is installing a Raft snapshot; try again later"); }
- return current; }
+        if (current == null) {
+            throw MemoryLimitException.exhausted("This server is installing a Raft snapshot; try again later");
+        }
+        return current;
+    }
 
     /** Frees the rows. Reading a table afterwards throws a temporary {@link MemoryLimitException}. */
-    public void discard() { tables = null; staging = null; }
+    public void discard() {
+        tables = null;
+        staging = null;
+    }
 
     @Override
     @SuppressWarnings("unchecked") // each version is stored at its table's position

@@ -22,7 +22,7 @@ final class ModuleLogger extends LegacyAbstractLogger implements LoggingEventAwa
 
     private final transient LogSystem system;
     private final transient RecentMessages recent = new RecentMessages();
-private final boolean isPraetorModule;
+    private final boolean isPraetorModule;
 
     ModuleLogger(String name, LogSystem system) {
         this.isPraetorModule = isPraetorName(name);
@@ -128,8 +128,9 @@ private final boolean isPraetorModule;
             }
         }
         // Libraries report every retry: JRaft logs several errors per second for a stopped follower.
-boolean demoted = !isPraetorModule && (level == Level.WARN || (cause == null && recent.isRepeat(message, System.nanoTime())));
-Level effectiveLevel = demoted ? Level.DEBUG : level;
+        boolean demoted = !isPraetorModule
+                && (level == Level.WARN || (cause == null && recent.isRepeat(message, System.nanoTime())));
+        Level effectiveLevel = demoted ? Level.DEBUG : level;
         system.outputs().write(new LogLine(Instant.now(), effectiveLevel, getName(), message, all));
     }
 }

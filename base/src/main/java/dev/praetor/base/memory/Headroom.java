@@ -17,11 +17,8 @@ public final class Headroom {
     public static final int LARGE = 256 * 1024;
 
     /** The heap of this process. */
-    public static final Headroom PROCESS = new Headroom(
-            Runtime.getRuntime().maxMemory(),
-            HeapShare::used,
-            System::gc,
-            System::nanoTime);
+    public static final Headroom PROCESS =
+            new Headroom(Runtime.getRuntime().maxMemory(), HeapShare::used, System::gc, System::nanoTime);
 
     private static final long MIN_REUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 

@@ -14,5 +14,7 @@ public final class HeapShare {
     }
 
     /** The heap in use, including garbage, in bytes. */
-    public static long used() { return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory(); }
+    public static long used() {
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    }
 }

@@ -78,10 +78,11 @@ public final class TlsFailure {
             return "tls: " + boring.group(1).replace('_', ' ').toLowerCase(Locale.ROOT);
         }
         Throwable cause = failure.getCause();
-if (cause != null && (cause.getMessage() == null || !message.contains(cause.getMessage()))) {
-// The JDK reports some failures only as "Unexpected exception".
-message += ": " + cause; }
-return message.startsWith("tls: ") ? message : "tls: " + message;
+        if (cause != null && (cause.getMessage() == null || !message.contains(cause.getMessage()))) {
+            // The JDK reports some failures only as "Unexpected exception".
+            message += ": " + cause;
+        }
+        return message.startsWith("tls: ") ? message : "tls: " + message;
     }
 
     /** Describes a failure of an HTTPS connection, where the server may have responded in plain HTTP. */

@@ -111,19 +111,19 @@ class LogSystemTest {
         }
     }
 
-@Test
-void logsARepeatedLibraryErrorOnce() {
- system.attach(Level.INFO, LogFormat.TEXT, this::capture);
- Logger library = system.getLogger("com.alipay.sofa.jraft.core.Replicator");
- List.of("a", "b", "a", "b").forEach(peer -> library.error("lost {}", peer));
- assertThat(lines).containsExactly("[ERROR] agent.server.raft: lost a\n", "[ERROR] agent.server.raft: lost b\n");
-}
+    @Test
+    void logsARepeatedLibraryErrorOnce() {
+        system.attach(Level.INFO, LogFormat.TEXT, this::capture);
+        Logger library = system.getLogger("com.alipay.sofa.jraft.core.Replicator");
+        List.of("a", "b", "a", "b").forEach(peer -> library.error("lost {}", peer));
+        assertThat(lines).containsExactly("[ERROR] agent.server.raft: lost a\n", "[ERROR] agent.server.raft: lost b\n");
+    }
 
-@Test
-void forgetsRepeatedMessagesAfterAMinute() {
- RecentMessages recent = new RecentMessages();
- assertThat(recent.isRepeat("a", 0)).isFalse();
- assertThat(recent.isRepeat("a", 59_000_000_000L)).isTrue();
- assertThat(recent.isRepeat("a", 60_000_000_000L)).isFalse();
-}
+    @Test
+    void forgetsRepeatedMessagesAfterAMinute() {
+        RecentMessages recent = new RecentMessages();
+        assertThat(recent.isRepeat("a", 0)).isFalse();
+        assertThat(recent.isRepeat("a", 59_000_000_000L)).isTrue();
+        assertThat(recent.isRepeat("a", 60_000_000_000L)).isFalse();
+    }
 }

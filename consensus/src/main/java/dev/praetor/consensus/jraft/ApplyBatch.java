@@ -30,11 +30,17 @@ final class ApplyBatch {
         completions.add(new Completion(closure, submission));
     }
 
-    boolean isFull() { return bytes >= MAX_BYTES; }
+    boolean isFull() {
+        return bytes >= MAX_BYTES;
+    }
 
-    boolean isEmpty() { return changes.isEmpty(); }
+    boolean isEmpty() {
+        return changes.isEmpty();
+    }
 
-    ChangeSet changes() { return ChangeSet.merged(changes); }
+    ChangeSet changes() {
+        return ChangeSet.merged(changes);
+    }
 
     /** Responds to the proposers and empties the batch. Call after publishing it. */
     void complete() {

@@ -20,7 +20,9 @@ public final class ConsulData {
      * @throws ConsensusStartException if it holds Consul's Raft state and Praetor has never used it
      */
     public static void checkUnused(JRaftSettings settings) {
-        if (!Files.exists(settings.directory())) { check(settings, true); }
+        if (!Files.exists(settings.directory())) {
+            check(settings, true);
+        }
     }
 
     /**
@@ -30,14 +32,22 @@ public final class ConsulData {
      */
     static void check(JRaftSettings settings, boolean isNew) {
         Path raft = settings.peersDirectory();
-        if (!Files.exists(raft.resolve("raft.db")) && !hasFiles(raft.resolve("wal")) && !hasFiles(raft.resolve("snapshots"))) { return; }
-        if (isNew) {
-            throw new ConsensusStartException(raft + " holds Consul's Raft data, which Praetor cannot read; refusing to start without that data."
-                + " Save a snapshot with Consul, move that directory aside, and restore the snapshot in"
-                + " Praetor (see docs/moving.md)", null);
+        if (!Files.exists(raft.resolve("raft.db"))
+                && !hasFiles(raft.resolve("wal"))
+                && !hasFiles(raft.resolve("snapshots"))) {
+            return;
         }
-        LOG.atWarn().addKeyValue("path", raft).log("ignoring Consul's Raft data, because this server has its own; if data is missing, migrate"
-            + " it with a snapshot (see docs/moving.md), and otherwise move that directory aside");
+        if (isNew) {
+            throw new ConsensusStartException(
+                    raft + " holds Consul's Raft data, which Praetor cannot read; refusing to start without that data."
+                            + " Save a snapshot with Consul, move that directory aside, and restore the snapshot in"
+                            + " Praetor (see docs/moving.md)",
+                    null);
+        }
+        LOG.atWarn()
+                .addKeyValue("path", raft)
+                .log("ignoring Consul's Raft data, because this server has its own; if data is missing, migrate"
+                        + " it with a snapshot (see docs/moving.md), and otherwise move that directory aside");
     }
 
     private static boolean hasFiles(Path directory) {

@@ -30,7 +30,9 @@ final class EngineOptions {
     private EngineOptions() {}
 
     /** By default, each JRaft thread keeps up to 256 request buffers of up to 4 MiB. Call before JRaft is first used. */
-    static void disableBufferPool() { System.setProperty("jraft.max_collector_size_per_thread", "0"); }
+    static void disableBufferPool() {
+        System.setProperty("jraft.max_collector_size_per_thread", "0");
+    }
 
     static RaftOptions raft() {
         return configure(new RaftOptions());
@@ -43,7 +45,7 @@ final class EngineOptions {
         raft.setEnableLogEntryChecksum(true);
         raft.setElectionHeartbeatFactor(HEARTBEATS_PER_ELECTION_TIMEOUT);
         raft.setMaxReplicatorInflightMsgs(PIPELINE_DEPTH);
- raft.setMaxBodySize(REQUEST_BYTES);
+        raft.setMaxBodySize(REQUEST_BYTES);
         return raft;
     }
 

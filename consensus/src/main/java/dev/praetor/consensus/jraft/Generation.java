@@ -85,7 +85,11 @@ final class Generation {
      * Records that the process is running, because a candidate that backs off sends no message for a long time. A pause
      * that has already occurred stays visible to the next message.
      */
-    void tick(long nowNanos) { if (nowNanos - lastActiveNanos <= MAX_SILENCE.toNanos()) { lastActiveNanos = nowNanos; } }
+    void tick(long nowNanos) {
+        if (nowNanos - lastActiveNanos <= MAX_SILENCE.toNanos()) {
+            lastActiveNanos = nowNanos;
+        }
+    }
 
     @Nullable
     RecoveryDecision decision() {

@@ -151,7 +151,7 @@ public final class JRaftConsensus implements Consensus {
                 settings, transport, new Storages(measured, meta), machine, backoff, stalls::allowanceMillis);
         NodeManager.getInstance().addAddress(self.getEndpoint());
         node = new NodeImpl(ReplicatorWakeUps.group(), self);
- log.onSynced(new LogCache(node, EngineOptions.LOG_CACHE_BYTES)::trim);
+        log.onSynced(new LogCache(node, EngineOptions.LOG_CACHE_BYTES)::trim);
         membership = new Membership(node, settings.self(), addresses);
         transfer = new LeadershipTransfer(node, feed, timers, () -> electionTimeout);
         catchUp = new CatchUp(node, timers, settings.electionTimeout());
@@ -212,7 +212,7 @@ public final class JRaftConsensus implements Consensus {
             RaftObserver observer,
             FatalErrorHandler fatal) {
         EngineOptions.disableBufferPool();
-return new JRaftConsensus(settings, state, listener, stateFile, transport, addresses, timers, observer, fatal);
+        return new JRaftConsensus(settings, state, listener, stateFile, transport, addresses, timers, observer, fatal);
     }
 
     private static void createDirectory(Path directory) {
@@ -234,7 +234,7 @@ return new JRaftConsensus(settings, state, listener, stateFile, transport, addre
         RocksLog opened = new RocksLog(raftSettings.directory().resolve("log"), fatal);
         try {
             ConsulData.check(raftSettings, Identities.isNew(raftSettings, opened));
-if (Recovery.run(raftSettings, opened, state, stateFile, listener)
+            if (Recovery.run(raftSettings, opened, state, stateFile, listener)
                     || Identities.isNew(raftSettings, opened)) {
                 generation.forget();
             }

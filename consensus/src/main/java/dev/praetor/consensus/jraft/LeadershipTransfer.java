@@ -26,9 +26,9 @@ final class LeadershipTransfer {
     private static final Duration GRACE_PERIOD = Duration.ofMillis(200);
 
     /** The extra time for the successor to win its election and contact this member. */
- private static final Duration ELECTION_WAIT = Duration.ofSeconds(5);
+    private static final Duration ELECTION_WAIT = Duration.ofSeconds(5);
 
-private final NodeImpl node;
+    private final NodeImpl node;
     private final LeadershipFeed feed;
     private final Timers timers;
     private final Supplier<Duration> electionTimeout;
@@ -64,13 +64,18 @@ private final NodeImpl node;
     }
 
     private void awaitSuccessor(PeerId target, PendingReply<Void> reply, long deadline) {
-Leadership current = feed.latest();
-if (!current.leading() && !current.leaderId().isEmpty()) {
- if (target.equals(PeerId.ANY_PEER) || Peers.memberId(target).equals(current.leaderId())) { reply.complete(Outcome.done()); }
- else { reply.fail(new IllegalStateException("leadership transfer failed: server " + current.leaderId() + " was elected instead")); }
- return; }
-boolean resumed = current.leading() && node.getNodeState() == State.STATE_LEADER;
-if (resumed || System.nanoTime() - deadline >= 0) {
+        Leadership current = feed.latest();
+        if (!current.leading() && !current.leaderId().isEmpty()) {
+            if (target.equals(PeerId.ANY_PEER) || Peers.memberId(target).equals(current.leaderId())) {
+                reply.complete(Outcome.done());
+            } else {
+                reply.fail(new IllegalStateException(
+                        "leadership transfer failed: server " + current.leaderId() + " was elected instead"));
+            }
+            return;
+        }
+        boolean resumed = current.leading() && node.getNodeState() == State.STATE_LEADER;
+        if (resumed || System.nanoTime() - deadline >= 0) {
             reply.fail(new IllegalStateException("leadership transfer timeout"));
             return;
         }

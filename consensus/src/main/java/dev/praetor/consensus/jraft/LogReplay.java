@@ -28,7 +28,8 @@ record LogReplay(
         Path directory,
         StateMachine machine,
         ChunkAssembler chunks,
-        Predicate<Command> wanted, @Nullable CommitListener listener) {
+        Predicate<Command> wanted,
+        @Nullable CommitListener listener) {
     /** Applies the entries after {@code applied}, and returns the ID of the last one. */
     LogId replayAfter(LogId applied) throws IOException {
         LogId last = applied;
@@ -62,8 +63,8 @@ record LogReplay(
         }
         Applied applied = machine.apply(entry.getId().getIndex(), command);
         // The state machine keeps each command until the next snapshot.
- StateSnapshot state = machine.snapshot();
-if (listener != null && applied.replaced()) {
+        StateSnapshot state = machine.snapshot();
+        if (listener != null && applied.replaced()) {
             listener.restored(state, command);
         } else if (listener != null) {
             listener.committed(state, applied.changes());

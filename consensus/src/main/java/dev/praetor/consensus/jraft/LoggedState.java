@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 /** Computes the state after a member's whole log, and caches it until the log changes. Guarded by its lock. */
 final class LoggedState {
     /** The memory that must be free for each command, because the published state keeps the rows that it replaces. */
- private static final long COMMAND_BYTES = 4 << 20;
+    private static final long COMMAND_BYTES = 4 << 20;
 
-private final RocksLog log;
+    private final RocksLog log;
     private final Path directory;
     private final Schema schema;
     private final RaftStateMachine machine;
@@ -43,9 +43,11 @@ private final RocksLog log;
             return checkpoint.state();
         }
         StateSnapshot previous = cachedState(last.getId(), skipped);
- if (previous != null) { return previous; }
+        if (previous != null) {
+            return previous;
+        }
         cached.clear();
-// The apply thread reports failing commands.
+        // The apply thread reports failing commands.
         StateMachine copy = new StateMachine(schema, 0, _ -> {});
         copy.restore(checkpoint.state());
         ChunkAssembler chunks = new ChunkAssembler();
@@ -53,16 +55,24 @@ private final RocksLog log;
         // A snapshot may have discarded configuration entries after the last applied command.
         LogId applied = new LogId(Math.max(checkpoint.index(), log.getFirstLogIndex() - 1), 0);
         Predicate<Command> wanted = command -> {
- if (skipped.contains(command.type())) { return false; }
- Headroom.PROCESS.require(COMMAND_BYTES, "replaying the uncommitted Raft log");
- return true; };
- LogId replayed = new LogReplay(log, directory, copy, chunks, wanted, null).replayAfter(applied);
+            if (skipped.contains(command.type())) {
+                return false;
+            }
+            Headroom.PROCESS.require(COMMAND_BYTES, "replaying the uncommitted Raft log");
+            return true;
+        };
+        LogId replayed = new LogReplay(log, directory, copy, chunks, wanted, null).replayAfter(applied);
         StateSnapshot state = copy.snapshot();
         cached = new SoftReference<>(new Cached(replayed, skipped, state));
         return state;
     }
 
-private @Nullable StateSnapshot cachedState(LogId last, Set<CommandType> skipped) {
-Cached previous = cached.get();
-return previous != null && previous.last().equals(last) && previous.skipped().equals(skipped) ? previous.state() : null; }
+    private @Nullable StateSnapshot cachedState(LogId last, Set<CommandType> skipped) {
+        Cached previous = cached.get();
+        return previous != null
+                        && previous.last().equals(last)
+                        && previous.skipped().equals(skipped)
+                ? previous.state()
+                : null;
+    }
 }

@@ -7,10 +7,14 @@ import java.util.concurrent.CompletableFuture;
 final class PublishedState {
     private volatile CompletableFuture<StateSnapshot> latest;
 
-    PublishedState(StateSnapshot initial) { latest = CompletableFuture.completedFuture(initial); }
+    PublishedState(StateSnapshot initial) {
+        latest = CompletableFuture.completedFuture(initial);
+    }
 
     /** Returns at once, except between {@link #withdraw} and {@link #set}. */
-    StateSnapshot get() { return latest.join(); }
+    StateSnapshot get() {
+        return latest.join();
+    }
 
     void set(StateSnapshot state) {
         if (!latest.complete(state)) {
@@ -20,7 +24,9 @@ final class PublishedState {
 
     /** Makes readers wait for the next state. Returns false if they already do. */
     boolean withdraw() {
-        if (!latest.isDone()) { return false; }
+        if (!latest.isDone()) {
+            return false;
+        }
         latest = new CompletableFuture<>();
         return true;
     }

@@ -52,7 +52,7 @@ final class RaftStateMachine extends StateMachineAdapter {
     private final Runnable restored;
 
     private final ApplyBatch batch = new ApplyBatch();
- private final PublishedState published;
+    private final PublishedState published;
     private volatile Checkpoint checkpoint;
     private volatile long appliedIndex;
     private volatile long appliedTerm;
@@ -86,7 +86,7 @@ final class RaftStateMachine extends StateMachineAdapter {
         this.fatal = fatal;
         this.restored = restored;
         published = new PublishedState(machine.snapshot());
- checkpoint = new Checkpoint(published(), chunks.partial(), 0);
+        checkpoint = new Checkpoint(published(), chunks.partial(), 0);
     }
 
     /** The state after the entry at {@code index}, from which another thread can replay the rest of the log. */
@@ -117,8 +117,6 @@ final class RaftStateMachine extends StateMachineAdapter {
         return restoredIndex > snapshotIndex;
     }
 
-    
-
     @Override
     public void onApply(Iterator entries) {
         long before = appliedIndex;
@@ -130,22 +128,27 @@ final class RaftStateMachine extends StateMachineAdapter {
                 appliedTerm = entries.getTerm();
                 appliedIndex = index;
                 // After a restart, JRaft passes the whole log in one call.
- if (batch.isFull() || restoredIndex == index) { finishBatch(); }
-entries.next();
+                if (batch.isFull() || restoredIndex == index) {
+                    finishBatch();
+                }
+                entries.next();
             }
         } catch (RuntimeException | Error e) {
             fail("cannot apply entry " + index + " of the Raft log: " + e.getMessage(), e);
             entries.setErrorAndRollback(1, new Status(RaftError.ESTATEMACHINE, "entry %d: %s", index, e));
         }
         finishBatch();
- if (restoredIndex > before) {
+        if (restoredIndex > before) {
             restored.run();
         }
     }
 
-    private void finishBatch() { publish(); checkpoint = new Checkpoint(published(), chunks.partial(), appliedIndex); }
+    private void finishBatch() {
+        publish();
+        checkpoint = new Checkpoint(published(), chunks.partial(), appliedIndex);
+    }
 
- private void apply(Iterator entries) {
+    private void apply(Iterator entries) {
         ProposalClosure closure = entries.done() instanceof ProposalClosure proposalClosure ? proposalClosure : null;
         ByteBuffer entry = entries.getData();
         chunks.observeTerm(entries.getTerm());
@@ -180,7 +183,8 @@ entries.next();
         long waited = closure == null ? -1 : closure.proposal().waitedNanos(begin);
         listener.applied(command, waited, System.nanoTime() - begin);
         if (closure != null) {
-            batch.addResponse(closure, new Submission.Applied(machine.clientIndex(entries.getIndex()), applied.result()));
+            batch.addResponse(
+                    closure, new Submission.Applied(machine.clientIndex(entries.getIndex()), applied.result()));
         }
     }
 
@@ -190,13 +194,14 @@ entries.next();
         return CommandCodec.decode(machine.schema(), bytes);
     }
 
-    private void publish() { if (batch.isEmpty()) {
+    private void publish() {
+        if (batch.isEmpty()) {
             return;
         }
         StateSnapshot snapshot = machine.snapshot();
         published.set(snapshot);
         listener.committed(snapshot, batch.changes());
- batch.complete();
+        batch.complete();
     }
 
     @Override
@@ -243,7 +248,7 @@ entries.next();
             chunks.restore(content.partial());
         } catch (IOException | RuntimeException cause) {
             published.set(machine.snapshot());
-fail("cannot read the Raft snapshot in " + directory + ": " + cause.getMessage(), cause);
+            fail("cannot read the Raft snapshot in " + directory + ": " + cause.getMessage(), cause);
             return false;
         }
         appliedIndex = reader.load().getLastIncludedIndex();
@@ -269,6 +274,7 @@ fail("cannot read the Raft snapshot in " + directory + ": " + cause.getMessage()
         if (HeapShare.used() > 2 * HeapShare.of(3) && published.withdraw()) {
             LOG.info("pausing reads until the Raft snapshot is loaded, to free the memory of the previous state");
             machine.discard();
+            listener.discarded();
         }
     }
 

@@ -80,7 +80,8 @@ final class Recovery {
             backup.revert();
             LogId snapshotId = readSnapshot();
             listener.replaced(machine.snapshot());
-            LogId last = new LogReplay(log, settings.directory(), machine, chunks, _ -> true, listener).replayAfter(snapshotId);
+            LogId last = new LogReplay(log, settings.directory(), machine, chunks, _ -> true, listener)
+                    .replayAfter(snapshotId);
             if (last.getIndex() == 0) {
                 throw new IOException(
                         "refused to recover cluster with no initial state, this is probably an operator error");

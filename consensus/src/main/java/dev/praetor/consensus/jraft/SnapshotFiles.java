@@ -125,16 +125,19 @@ final class SnapshotFiles {
     }
 
     private static DataInputStream open(Path file, long length, Runnable makeRoom) throws IOException {
- InputStream paced = new FilterInputStream(new LimitedInputStream(new FileInputStream(file.toFile()), length)) {
-   private long sinceCall;
+        InputStream paced = new FilterInputStream(new LimitedInputStream(new FileInputStream(file.toFile()), length)) {
+            private long sinceCall;
 
-   @Override
-   public int read(byte[] buffer, int offset, int count) throws IOException {
-      sinceCall += count;
-      if (sinceCall > 1 << 20) { sinceCall = 0; makeRoom.run(); }
-      return in.read(buffer, offset, count);
-   }
- };
- return new DataInputStream(new BufferedInputStream(paced, CHUNK));
+            @Override
+            public int read(byte[] buffer, int offset, int count) throws IOException {
+                sinceCall += count;
+                if (sinceCall > 1 << 20) {
+                    sinceCall = 0;
+                    makeRoom.run();
+                }
+                return in.read(buffer, offset, count);
+            }
+        };
+        return new DataInputStream(new BufferedInputStream(paced, CHUNK));
     }
 }

@@ -14,10 +14,11 @@ final class StallMonitor {
     private final LongSupplier nanoClock;
     private final Supplier<Duration> electionTimeout;
     private final LongConsumer onTick;
-private volatile boolean running;
+    private volatile boolean running;
     private volatile boolean extending;
 
-    StallMonitor(Timers timers, LongSupplier nanoClock, Supplier<Duration> electionTimeout, LongConsumer onTick) { this.onTick = onTick;
+    StallMonitor(Timers timers, LongSupplier nanoClock, Supplier<Duration> electionTimeout, LongConsumer onTick) {
+        this.onTick = onTick;
         this.timers = timers;
         this.nanoClock = nanoClock;
         this.electionTimeout = electionTimeout;
@@ -50,7 +51,8 @@ private volatile boolean running;
     }
 
     private void tick() {
-        if (running) { onTick.accept(nanoClock.getAsLong());
+        if (running) {
+            onTick.accept(nanoClock.getAsLong());
             allowanceMillis();
             timers.schedule(electionTimeout.get().dividedBy(Stalls.OBSERVATIONS_PER_TIMEOUT), this::tick);
         }

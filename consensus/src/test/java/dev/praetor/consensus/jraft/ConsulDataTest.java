@@ -16,7 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ConsulDataTest {
-    @TempDir Path data;
+    @TempDir
+    Path data;
 
     private void createConsulFile(String name) throws IOException {
         Path file = data.resolve("raft").resolve(name);
@@ -29,8 +30,10 @@ final class ConsulDataTest {
     void refusesToStartEmptyEvenAfterAnEarlierAttempt(String name) throws IOException {
         createConsulFile(name);
         for (int attempt = 0; attempt < 2; attempt++) {
-            assertThatThrownBy(() -> new DurableNode(data.resolve("consensus"))).isInstanceOf(ConsensusStartException.class)
-                .hasMessageStartingWith(data.resolve("raft") + " holds Consul's Raft data").hasMessageContaining("docs/moving.md");
+            assertThatThrownBy(() -> new DurableNode(data.resolve("consensus")))
+                    .isInstanceOf(ConsensusStartException.class)
+                    .hasMessageStartingWith(data.resolve("raft") + " holds Consul's Raft data")
+                    .hasMessageContaining("docs/moving.md");
         }
     }
 

@@ -16,12 +16,17 @@ import org.junit.jupiter.api.io.TempDir;
 final class GenerationTest {
     @Test
     void suspectsAPauseOnlyIfTheProcessDidNotRun(@TempDir Path directory) {
-        FatalErrorHandler fatal = (message, cause) -> { throw new AssertionError(message, cause); };
-        JRaftSettings settings = new JRaftSettings(new Member("a", "", true), List.of(), directory, Duration.ofSeconds(3), Duration.ofHours(1), 1, true);
+        FatalErrorHandler fatal = (message, cause) -> {
+            throw new AssertionError(message, cause);
+        };
+        JRaftSettings settings = new JRaftSettings(
+                new Member("a", "", true), List.of(), directory, Duration.ofSeconds(3), Duration.ofHours(1), 1, true);
         Generation generation = new Generation(settings, new MetaFile(directory, fatal), () -> 0, fatal);
         generation.allowElections();
         assertThat(generation.allows(RaftMessage.VOTE, 0)).isTrue();
-        for (int second = 1; second <= 15; second++) { generation.tick(SECONDS.toNanos(second)); }
+        for (int second = 1; second <= 15; second++) {
+            generation.tick(SECONDS.toNanos(second));
+        }
         assertThat(generation.allows(RaftMessage.VOTE, SECONDS.toNanos(15))).isTrue();
 
         generation.tick(SECONDS.toNanos(21));

@@ -175,7 +175,8 @@ class OnlineRecoveryTest {
         JRaftConsensus restarted = start("c", true);
         assertThat(has(restarted.snapshot(), "before")).isFalse();
         assertThat(has(restarted.recovery().loggedState(Set.of()), "before")).isTrue();
- assertThat(has(restarted.recovery().loggedState(Set.of(MessageType.KVS)), "before")).isFalse();
+        assertThat(has(restarted.recovery().loggedState(Set.of(MessageType.KVS)), "before"))
+                .isFalse();
         restarted.close();
         RecoveryFiles files = new RecoveryFiles(raftDirectory("c"), (message, _) -> fatalErrors.add(message));
         files.save(new RecoveryFiles.Stored(decision, false));

@@ -11,7 +11,8 @@ class StallMonitorTest {
 
     private final ManualClock clock = new ManualClock();
     private final ManualTimers timers = new ManualTimers(clock);
-    private final StallMonitor monitor = new StallMonitor(timers, clock::nanoTime, () -> Duration.ofMillis(300), _ -> {});
+    private final StallMonitor monitor =
+            new StallMonitor(timers, clock::nanoTime, () -> Duration.ofMillis(300), _ -> {});
 
     /** Advances the clock without running timers, and checks a timeout before they catch up. */
     private int allowanceAfterStall() {

@@ -38,8 +38,8 @@ final class Compression {
             throw new CodecException("EOF");
         }
         try {
-            compressed =
-                    MsgpackReader.bounded(bytes, from, to).value(CompressedCodec.INSTANCE, CompressedCodec.INSTANCE.zero());
+            compressed = MsgpackReader.bounded(bytes, from, to)
+                    .value(CompressedCodec.INSTANCE, CompressedCodec.INSTANCE.zero());
         } catch (MsgpackException cause) {
             throw new CodecException(String.valueOf(cause.getMessage()));
         }

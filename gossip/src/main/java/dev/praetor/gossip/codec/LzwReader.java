@@ -109,7 +109,8 @@ final class LzwReader {
         }
         if (out.length - length < count) {
             int capacity = (int) Math.min(limit, Math.max(out.length * 2L, (long) length + count));
- Headroom.PROCESS.require(capacity, "the gossip message"); out = Arrays.copyOf(out, capacity);
+            Headroom.PROCESS.require(capacity, "the gossip message");
+            out = Arrays.copyOf(out, capacity);
         }
         System.arraycopy(sequence, from, out, length, count);
         length += count;

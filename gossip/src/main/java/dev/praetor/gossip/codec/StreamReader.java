@@ -38,12 +38,16 @@ public final class StreamReader {
         if (stream.length > 0 && (stream[0] & 0xff) == MessageType.LABEL) {
             throw StreamExtent.labelError("cannot decode label; stream has been truncated");
         }
-        try { Headroom.PROCESS.require(stream.length, "the gossip message");
-byte[] content = decompress(decrypt(stream));
-        if (content.length == 0) {
-            throw new CodecException(EOF);
+        try {
+            Headroom.PROCESS.require(stream.length, "the gossip message");
+            byte[] content = decompress(decrypt(stream));
+            if (content.length == 0) {
+                throw new CodecException(EOF);
+            }
+            return new StreamBody(content).read();
+        } catch (MemoryLimitException full) {
+            throw new CodecException(String.valueOf(full.getMessage()));
         }
-        return new StreamBody(content).read(); } catch (MemoryLimitException full) { throw new CodecException(String.valueOf(full.getMessage())); }
     }
 
     private byte[] decrypt(byte[] stream) throws CodecException {

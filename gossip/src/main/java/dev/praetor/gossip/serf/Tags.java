@@ -30,12 +30,16 @@ final class Tags {
 
     /** Decodes tags. Logs an error and returns no tags if they are malformed. */
     static Map<String, String> decode(byte[] meta, Logger log) {
-        if (meta.length > LIMIT) { log.error("serf: Failed to decode tags: {}", TOO_LONG); return Map.of(); }
-if (meta.length == 0 || (meta[0] & 0xff) != MAGIC) {
+        if (meta.length > LIMIT) {
+            log.error("serf: Failed to decode tags: {}", TOO_LONG);
+            return Map.of();
+        }
+        if (meta.length == 0 || (meta[0] & 0xff) != MAGIC) {
             return Map.of("role", new String(meta, StandardCharsets.UTF_8));
         }
         try {
-            Map<String, String> tags = MsgpackReader.bounded(meta, 1, meta.length).map(Codecs.STRING);
+            Map<String, String> tags =
+                    MsgpackReader.bounded(meta, 1, meta.length).map(Codecs.STRING);
             return tags == null ? Map.of() : tags;
         } catch (MsgpackException damaged) {
             log.error("serf: Failed to decode tags: {}", damaged.getMessage());

@@ -49,8 +49,12 @@ final class StreamCollector {
                 throw new CodecException(
                         "inbound stream buffer limit exceeded", "inbound stream buffer limit exceeded");
             }
-            try { Headroom.PROCESS.require(newCapacity, "the gossip message"); } catch (MemoryLimitException full) { throw new CodecException(String.valueOf(full.getMessage())); }
-bytes = Arrays.copyOf(bytes, newCapacity);
+            try {
+                Headroom.PROCESS.require(newCapacity, "the gossip message");
+            } catch (MemoryLimitException full) {
+                throw new CodecException(String.valueOf(full.getMessage()));
+            }
+            bytes = Arrays.copyOf(bytes, newCapacity);
         }
         input.readBytes(bytes, length, size);
         length += size;

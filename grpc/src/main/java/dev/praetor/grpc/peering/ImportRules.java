@@ -80,8 +80,11 @@ final class ImportRules {
                 "the suffix " + ImportedService.PROXY_SUFFIX + " must be lowercase");
         Map<Bytes, Instance> known = earlier == null ? Map.of() : earlier.byEncoding();
         List<Instance> instances = new ArrayList<>();
-        Budget size = new Budget(MAX_SERVICE_BYTES, () -> new BadMessageException("the instances exceed the limit of " + MAX_SERVICE_BYTES + " bytes per service"));
- MessageReader in = new MessageReader(resource);
+        Budget size = new Budget(
+                MAX_SERVICE_BYTES,
+                () -> new BadMessageException(
+                        "the instances exceed the limit of " + MAX_SERVICE_BYTES + " bytes per service"));
+        MessageReader in = new MessageReader(resource);
         for (int field = in.next(); field != 0; field = in.next()) {
             if (field == 1) {
                 Bytes encoded = Bytes.wrap(in.bytes());

@@ -25,13 +25,13 @@ public final class MessageReader {
     private static final int MAX_GROUP_DEPTH = 100;
 
     /** The memory for one decoded message, in bytes. Two bytes of input can stand for a large record. */
-private static final long MAX_MEMORY = Math.max(16L << 20, HeapShare.of(4));
+    private static final long MAX_MEMORY = Math.max(16L << 20, HeapShare.of(4));
 
-/** A decoded value without its contents. */
-private static final int VALUE_BYTES = 40;
+    /** A decoded value without its contents. */
+    private static final int VALUE_BYTES = 40;
 
-private final DecodeBudget budget;
-private final byte[] bytes;
+    private final DecodeBudget budget;
+    private final byte[] bytes;
     private final int end;
     private final int messageDepth;
     private int position;
@@ -40,11 +40,15 @@ private final byte[] bytes;
     private boolean pending;
 
     public MessageReader(byte[] message) {
-        this(message, MAX_MEMORY); }
+        this(message, MAX_MEMORY);
+    }
 
- MessageReader(byte[] message, long maxMemory) { this(message, 0, message.length, 0, DecodeBudget.forMessage(maxMemory, BadMessageException::new)); }
+    MessageReader(byte[] message, long maxMemory) {
+        this(message, 0, message.length, 0, DecodeBudget.forMessage(maxMemory, BadMessageException::new));
+    }
 
-    private MessageReader(byte[] bytes, int start, int end, int messageDepth, DecodeBudget budget) { this.budget = budget;
+    private MessageReader(byte[] bytes, int start, int end, int messageDepth, DecodeBudget budget) {
+        this.budget = budget;
         this.bytes = bytes;
         this.position = start;
         this.end = end;
@@ -117,7 +121,7 @@ private final byte[] bytes;
         int length = length();
         position += length;
         budget.charge(length);
-return new String(bytes, position - length, length, StandardCharsets.UTF_8);
+        return new String(bytes, position - length, length, StandardCharsets.UTF_8);
     }
 
     public byte[] bytes() {
@@ -125,7 +129,7 @@ return new String(bytes, position - length, length, StandardCharsets.UTF_8);
         int length = length();
         position += length;
         budget.charge(length);
-return Arrays.copyOfRange(bytes, position - length, position);
+        return Arrays.copyOfRange(bytes, position - length, position);
     }
 
     /** Returns a reader for a nested message. */
@@ -140,9 +144,12 @@ return Arrays.copyOfRange(bytes, position - length, position);
     }
 
     /** Charges for a record that is created from this message. */
- void chargeRecord(int components) { budget.charge((long) Long.BYTES * components); }
+    void chargeRecord(int components) {
+        budget.charge((long) Long.BYTES * components);
+    }
 
-private void consume(int expected) { budget.charge(VALUE_BYTES);
+    private void consume(int expected) {
+        budget.charge(VALUE_BYTES);
         if (type != expected) {
             throw new BadMessageException("unexpected wire type " + type + ", expected " + expected);
         }

@@ -157,7 +157,7 @@ final class RecordCodec {
     /** Reads a message. As protobuf specifies, unknown fields and fields of another wire type are skipped. */
     void read(MessageReader in, Partial partial) {
         in.chargeRecord(defaults.length);
-partial.size += in.remaining();
+        partial.size += in.remaining();
         for (int number = in.next(); number != 0; number = in.next()) {
             int index = Arrays.binarySearch(numbers, number);
             if (index < 0 || bindings[index].component() < 0) {

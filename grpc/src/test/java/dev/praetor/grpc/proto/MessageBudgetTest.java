@@ -18,6 +18,8 @@ final class MessageBudgetTest {
     @Test
     void nestedMessagesShareOneBudget() {
         assertThat(readStruct(6)).isNotNull();
-        assertThatThrownBy(() -> readStruct(60)).isInstanceOf(BadMessageException.class).hasMessageStartingWith("decoding the message needs more than the limit of 1000 bytes");
+        assertThatThrownBy(() -> readStruct(60))
+                .isInstanceOf(BadMessageException.class)
+                .hasMessageStartingWith("decoding the message needs more than the limit of 1000 bytes");
     }
 }

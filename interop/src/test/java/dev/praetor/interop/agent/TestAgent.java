@@ -99,12 +99,13 @@ public final class TestAgent implements AutoCloseable {
         return launch(executable, directory, flags, true, Map.of());
     }
 
-/** Like {@link #start(Path, List)}, with a maximum heap size such as {@code 128m}. */
-public static TestAgent withHeap(String size, Path directory, List<String> flags) {
- String options = System.getenv().getOrDefault("PRAETOR_JAVA_OPTIONS", "") + " -Xmx" + size;
- TestAgent agent = launch(Executable.path(), directory, flags, true, Map.of("PRAETOR_JAVA_OPTIONS", options));
- agent.awaitLeader();
- return agent; }
+    /** Like {@link #start(Path, List)}, with a maximum heap size such as {@code 128m}. */
+    public static TestAgent withHeap(String size, Path directory, List<String> flags) {
+        String options = System.getenv().getOrDefault("PRAETOR_JAVA_OPTIONS", "") + " -Xmx" + size;
+        TestAgent agent = launch(Executable.path(), directory, flags, true, Map.of("PRAETOR_JAVA_OPTIONS", options));
+        agent.awaitLeader();
+        return agent;
+    }
 
     private static TestAgent launch(
             String executable,

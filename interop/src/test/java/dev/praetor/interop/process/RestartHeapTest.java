@@ -23,76 +23,110 @@ import org.junit.jupiter.api.io.TempDir;
 /** Servers with a heap of 128 MiB recover a state that fits only once, from a log that is larger than the heap. */
 @Tag("slow")
 final class RestartHeapTest {
- private static final int KEYS = 130;
- private static final Pattern SNAPSHOT_INDEX = Pattern.compile("\"last_snapshot_index\": ?\"(\\d+)");
+    private static final int KEYS = 130;
+    private static final Pattern SNAPSHOT_INDEX = Pattern.compile("\"last_snapshot_index\": ?\"(\\d+)");
 
- @TempDir Path directory;
+    @TempDir
+    Path directory;
 
- private final List<Integer> ports = Ports.free(4);
- private final List<TestAgent> started = new ArrayList<>();
+    private final List<Integer> ports = Ports.free(4);
+    private final List<TestAgent> started = new ArrayList<>();
 
- @AfterEach
- void stop() { started.forEach(TestAgent::close); }
+    @AfterEach
+    void stop() {
+        started.forEach(TestAgent::close);
+    }
 
- @Test
- void replaysCatchesUpRestoresAndInstallsASnapshot() throws IOException, InterruptedException {
-  TestAgent leader = start(0, "bootstrap = true");
-  for (String version : List.of("a", "b", "c")) { writeAll(leader, version); }
-  leader.kill();
-  leader = start(0, "bootstrap = true");
-  awaitAll(leader, "c");
+    @Test
+    void replaysCatchesUpRestoresAndInstallsASnapshot() throws IOException, InterruptedException {
+        TestAgent leader = start(0, "bootstrap = true");
+        for (String version : List.of("a", "b", "c")) {
+            writeAll(leader, version);
+        }
+        leader.kill();
+        leader = start(0, "bootstrap = true");
+        awaitAll(leader, "c");
 
-  String replicaConfig = "read_replica = true, retry_join = [\"127.0.0.1:" + ports.get(1) + "\"]";
-  TestAgent replica = start(1, replicaConfig);
-  awaitAll(replica, "c");
-  restoreOwnSnapshot(leader);
-  awaitSnapshotAfter(replica, 0);
-  replica.kill();
+        String replicaConfig = "read_replica = true, retry_join = [\"127.0.0.1:" + ports.get(1) + "\"]";
+        TestAgent replica = start(1, replicaConfig);
+        awaitAll(replica, "c");
+        restoreOwnSnapshot(leader);
+        awaitSnapshotAfter(replica, 0);
+        replica.kill();
 
-  // Each restore takes a Raft snapshot, which truncates the log up to the previous one.
-  writeAll(leader, "d");
-  restoreOwnSnapshot(leader);
-  restoreOwnSnapshot(leader);
-  replica = start(1, replicaConfig);
-  awaitAll(replica, "d");
-  assertThat(replica.log()).contains("pausing reads until the Raft snapshot is loaded");
- }
+        // Each restore takes a Raft snapshot, which truncates the log up to the previous one.
+        writeAll(leader, "d");
+        restoreOwnSnapshot(leader);
+        restoreOwnSnapshot(leader);
+        replica = start(1, replicaConfig);
+        awaitAll(replica, "d");
+        assertThat(replica.log()).contains("pausing reads until the Raft snapshot is loaded");
+    }
 
- private TestAgent start(int number, String config) {
-  TestAgent agent = TestAgent.withHeap("128m", directory, List.of("-server", "-node=s" + number, "-data-dir=" + directory.resolve("s" + number),
-    "-server-port=" + ports.get(2 * number), "-serf-lan-port=" + ports.get(2 * number + 1), "-hcl=" + config));
-  started.add(agent);
-  return agent;
- }
+    private TestAgent start(int number, String config) {
+        TestAgent agent = TestAgent.withHeap(
+                "128m",
+                directory,
+                List.of(
+                        "-server",
+                        "-node=s" + number,
+                        "-data-dir=" + directory.resolve("s" + number),
+                        "-server-port=" + ports.get(2 * number),
+                        "-serf-lan-port=" + ports.get(2 * number + 1),
+                        "-hcl=" + config));
+        started.add(agent);
+        return agent;
+    }
 
- private static String value(String version) { return version.repeat(400_000); }
+    private static String value(String version) {
+        return version.repeat(400_000);
+    }
 
- private static void writeAll(TestAgent leader, String version) {
-  for (int key = 0; key < KEYS; key++) { assertThat(leader.put("/v1/kv/" + key, value(version)).body().strip()).isEqualTo("true"); }
- }
+    private static void writeAll(TestAgent leader, String version) {
+        for (int key = 0; key < KEYS; key++) {
+            assertThat(leader.put("/v1/kv/" + key, value(version)).body().strip())
+                    .isEqualTo("true");
+        }
+    }
 
- /** Writes are applied in order, so the last key changes last. */
- private static void awaitAll(TestAgent server, String version) {
-  await().atMost(Duration.ofMinutes(2)).ignoreExceptions().until(() -> !server.process().isAlive() || has(server, KEYS - 1, version));
-  assertThat(server.process().isAlive() && has(server, 0, version)).as(server::log).isTrue();
- }
+    /** Writes are applied in order, so the last key changes last. */
+    private static void awaitAll(TestAgent server, String version) {
+        await().atMost(Duration.ofMinutes(2))
+                .ignoreExceptions()
+                .until(() -> !server.process().isAlive() || has(server, KEYS - 1, version));
+        assertThat(server.process().isAlive() && has(server, 0, version))
+                .as(server::log)
+                .isTrue();
+    }
 
- private static boolean has(TestAgent server, int key, String version) { return server.get("/v1/kv/" + key + "?stale&raw").body().equals(value(version)); }
+    private static boolean has(TestAgent server, int key, String version) {
+        return server.get("/v1/kv/" + key + "?stale&raw").body().equals(value(version));
+    }
 
- private static void restoreOwnSnapshot(TestAgent leader) throws IOException, InterruptedException {
-  long before = snapshotIndex(leader);
-  try (HttpClient http = HttpClient.newHttpClient()) {
-   HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(leader.url() + "/v1/snapshot"));
-   byte[] saved = http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray()).body();
-   HttpResponse<String> restored = http.send(request.PUT(HttpRequest.BodyPublishers.ofByteArray(saved)).build(), HttpResponse.BodyHandlers.ofString());
-   assertThat(restored.statusCode()).as(restored.body()).isEqualTo(200);
-  }
-  awaitSnapshotAfter(leader, before);
- }
+    private static void restoreOwnSnapshot(TestAgent leader) throws IOException, InterruptedException {
+        long before = snapshotIndex(leader);
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(leader.url() + "/v1/snapshot"));
+            byte[] saved = http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray())
+                    .body();
+            HttpResponse<String> restored = http.send(
+                    request.PUT(HttpRequest.BodyPublishers.ofByteArray(saved)).build(),
+                    HttpResponse.BodyHandlers.ofString());
+            assertThat(restored.statusCode()).as(restored.body()).isEqualTo(200);
+        }
+        awaitSnapshotAfter(leader, before);
+    }
 
- private static void awaitSnapshotAfter(TestAgent server, long index) { await().until(() -> snapshotIndex(server) > index); }
+    private static void awaitSnapshotAfter(TestAgent server, long index) {
+        await().until(() -> snapshotIndex(server) > index);
+    }
 
- private static long snapshotIndex(TestAgent server) {
-  return Long.parseLong(SNAPSHOT_INDEX.matcher(server.get("/v1/agent/self").body()).results().findFirst().orElseThrow().group(1));
- }
+    private static long snapshotIndex(TestAgent server) {
+        return Long.parseLong(SNAPSHOT_INDEX
+                .matcher(server.get("/v1/agent/self").body())
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1));
+    }
 }

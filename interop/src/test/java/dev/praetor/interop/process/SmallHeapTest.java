@@ -206,14 +206,16 @@ final class SmallHeapTest {
         assertThat(agent.log()).doesNotContain("PROXYPASSWORD", "PROXYTOKEN", "CHECKPASSWORD", "ESCAPEDTOKEN", ROOT);
     }
 
-@Test
-void rejectsAGossipStreamThatExpandsWhenDecoded() throws IOException {
- // A push/pull of 4,000,000 nodes without fields.
- byte[] stream = HexFormat.of().parseHex("0681a54e6f646573ce003d0900" + "80".repeat(4_000_000));
- URI gossip = URI.create("tcp://" + agent.lanAddress());
- try (Socket socket = new Socket(gossip.getHost(), gossip.getPort())) {
-  socket.getOutputStream().write(stream);
-  await().atMost(LIMIT).untilAsserted(() -> assertThat(agent.log()).contains("Failed to read remote state: decoding the message needs more than the limit"));
- }
-}
+    @Test
+    void rejectsAGossipStreamThatExpandsWhenDecoded() throws IOException {
+        // A push/pull of 4,000,000 nodes without fields.
+        byte[] stream = HexFormat.of().parseHex("0681a54e6f646573ce003d0900" + "80".repeat(4_000_000));
+        URI gossip = URI.create("tcp://" + agent.lanAddress());
+        try (Socket socket = new Socket(gossip.getHost(), gossip.getPort())) {
+            socket.getOutputStream().write(stream);
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(agent.log())
+                            .contains("Failed to read remote state: decoding the message needs more than the limit"));
+        }
+    }
 }

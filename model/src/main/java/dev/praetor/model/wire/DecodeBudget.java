@@ -83,7 +83,8 @@ public final class DecodeBudget {
         // Responses are not copied as requests are, and most of their fields are shared zero values.
         int overestimate = STRING_BYTE;
         return new DecodeBudget(
-                Budget.unlimited(), MsgpackReader.MAX_DEPTH,
+                Budget.unlimited(),
+                MsgpackReader.MAX_DEPTH,
                 (long) overestimate * Headroom.LARGE,
                 bytes -> Headroom.PROCESS.require(bytes / overestimate, "the response"));
     }
@@ -96,16 +97,24 @@ public final class DecodeBudget {
      * @param malformed creates the protocol's exception from a message
      */
     public static DecodeBudget forMessage(long limit, Function<String, RuntimeException> malformed) {
-        Budget budget = new Budget(limit, () -> malformed.apply("decoding the message needs more than the limit of " + limit + " bytes of memory; " + HeapShare.REMEDY));
+        Budget budget = new Budget(
+                limit,
+                () -> malformed.apply("decoding the message needs more than the limit of " + limit
+                        + " bytes of memory; " + HeapShare.REMEDY));
         return new DecodeBudget(budget, MsgpackReader.MAX_DEPTH, 4L * Headroom.LARGE, bytes -> {
-            try { Headroom.PROCESS.require(bytes, "the message"); }
-            catch (MemoryLimitException full) { throw malformed.apply(String.valueOf(full.getMessage())); }
+            try {
+                Headroom.PROCESS.require(bytes, "the message");
+            } catch (MemoryLimitException full) {
+                throw malformed.apply(String.valueOf(full.getMessage()));
+            }
         });
     }
 
     private static Budget requestBudget(long limit) {
-        return new Budget(limit, () -> MemoryLimitException.tooLarge("Request too large: decoding it needs more than the limit of " + limit
-                    + " bytes of memory. Send fewer or shorter values; " + HeapShare.REMEDY));
+        return new Budget(
+                limit,
+                () -> MemoryLimitException.tooLarge("Request too large: decoding it needs more than the limit of "
+                        + limit + " bytes of memory. Send fewer or shorter values; " + HeapShare.REMEDY));
     }
 
     /** The estimate so far, in bytes. */
@@ -131,7 +140,10 @@ public final class DecodeBudget {
     }
 
     /** Charges an allocation before it is made. */
-public void charge(long bytes) { budget.charge(bytes); long spent = budget.spent(); if (spent - reserved >= step) {
+    public void charge(long bytes) {
+        budget.charge(bytes);
+        long spent = budget.spent();
+        if (spent - reserved >= step) {
             reserve.accept(spent - reserved);
             reserved = spent;
         }

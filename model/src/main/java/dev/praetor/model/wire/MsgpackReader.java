@@ -69,10 +69,12 @@ public final class MsgpackReader {
     }
 
     /** A reader for a message from the network. One that needs too much memory fails like a malformed one. */
- public static MsgpackReader bounded(byte[] input, int from, int to) {
- return new MsgpackReader(input, from, to, DecodeBudget.forMessage(DecodeBudget.REQUEST_LIMIT, MsgpackException::new)); }
+    public static MsgpackReader bounded(byte[] input, int from, int to) {
+        return new MsgpackReader(
+                input, from, to, DecodeBudget.forMessage(DecodeBudget.REQUEST_LIMIT, MsgpackException::new));
+    }
 
- private MsgpackReader(byte[] input, int from, int to, DecodeBudget budget) {
+    private MsgpackReader(byte[] input, int from, int to, DecodeBudget budget) {
         this.budget = budget;
         this.input = input;
         this.at = from;

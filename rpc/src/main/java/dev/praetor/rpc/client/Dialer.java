@@ -28,9 +28,9 @@ public final class Dialer {
     public static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** Raft redials sooner than TCP would retransmit, and finds a peer that has moved. Excludes the TLS handshake. */
- private static final Duration RAFT_CONNECT_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration RAFT_CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
-private final Loops loops;
+    private final Loops loops;
     private final TransportSecurity security;
     private final @Nullable InetAddress source;
     private final Duration timeout;
@@ -87,7 +87,9 @@ private final Loops loops;
     public void dial(ServerAddress server, PortProtocol protocol, EventLoop loop, DialListener listener) {
         if (gateways == null || !gateways.isBehindGateway(server)) {
             connect(
-                    server.address(), protocol == PortProtocol.RAFT ? RAFT_CONNECT_TIMEOUT : timeout, loop,
+                    server.address(),
+                    protocol == PortProtocol.RAFT ? RAFT_CONNECT_TIMEOUT : timeout,
+                    loop,
                     listener,
                     channel -> new ConnectionSetup(channel, server, protocol, security, source, timeout, listener)
                             .begin());
@@ -101,7 +103,10 @@ private final Loops loops;
                             ServerAddress behind =
                                     new ServerAddress(server.datacenter(), server.nodeName(), gateway, true);
                             connect(
-                                    gateway, timeout, loop, attempt,
+                                    gateway,
+                                    timeout,
+                                    loop,
+                                    attempt,
                                     channel -> new ConnectionSetup(
                                                     channel, behind, protocol, security, source, timeout, attempt)
                                             .beginThroughGateway());
@@ -110,7 +115,8 @@ private final Loops loops;
                 .begin();
     }
 
-    private void connect(InetSocketAddress address, Duration limit, EventLoop loop, DialListener listener, Consumer<Channel> setUp) {
+    private void connect(
+            InetSocketAddress address, Duration limit, EventLoop loop, DialListener listener, Consumer<Channel> setUp) {
         Bootstrap bootstrap = new Bootstrap()
                 .group(loop)
                 .channel(loops.channel())

@@ -33,10 +33,10 @@ public final class ServerDirectory {
     List<KnownServer> servers(String zoneTag) {
         List<KnownServer> servers = new ArrayList<>();
         List<String> peers = consensus.members().stream().map(peer -> peer.id()).toList();
-for (Member member : lan.members()) {
-// A peer stays known while it restarts, and while the rule admits no new servers.
-boolean isPeer = PraetorTag.isSet(member) && peers.contains(member.tag("id"));
-ServerMember server = isPeer ? ServerMember.ofPeer(member) : ServerMember.of(member);
+        for (Member member : lan.members()) {
+            // A peer stays known while it restarts, and while the rule admits no new servers.
+            boolean isPeer = PraetorTag.isSet(member) && peers.contains(member.tag("id"));
+            ServerMember server = isPeer ? ServerMember.ofPeer(member) : ServerMember.of(member);
             if (server != null
                     && server.datacenter().equals(datacenter)
                     && (isPeer || rule.rejectionReason(server).isEmpty())) {

@@ -36,7 +36,8 @@ public final class LanServers implements ServerLinks.Directory, PoolListener {
     @Override
     public void member(MemberEvent event) {
         if (event.member().tag("role").equals(ServerMember.ROLE)
-                || Advertisement.isReserved(event.member()) || isKnown(event.member().name())) {
+                || Advertisement.isReserved(event.member())
+                || isKnown(event.member().name())) {
             refresh();
         }
     }

@@ -47,11 +47,14 @@ public record ServerMember(
 
     /** Parses a member as a server. Returns null if it is not a server or its tags are invalid. */
     public static @Nullable ServerMember of(Member member) {
-        return member.tag("role").equals(ROLE) ? ofPeer(member) : null; }
+        return member.tag("role").equals(ROLE) ? ofPeer(member) : null;
+    }
 
     /** Like {@link #of}, but includes a server that is not advertised at the moment and may still be a Raft peer. */
     public static @Nullable ServerMember ofPeer(Member member) {
-        if (!member.tag("role").equals(ROLE) && !Advertisement.isReserved(member)) { return null; }
+        if (!member.tag("role").equals(ROLE) && !Advertisement.isReserved(member)) {
+            return null;
+        }
         try {
             return parse(member);
         } catch (NumberFormatException malformed) {

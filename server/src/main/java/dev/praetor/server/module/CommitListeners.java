@@ -78,4 +78,11 @@ public final class CommitListeners implements CommitListener {
             Tasks.run(each.name(), each.listener()::beforeSnapshot);
         }
     }
+
+    @Override
+    public void discarded() {
+        for (Named each : listeners) {
+            Tasks.run(each.name(), each.listener()::discarded);
+        }
+    }
 }

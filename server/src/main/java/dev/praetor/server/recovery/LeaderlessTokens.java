@@ -19,9 +19,9 @@ import java.util.Set;
  */
 record LeaderlessTokens(ServerContext context) {
     /** These commands write most of the data and cannot affect a token. */
- private static final Set<CommandType> SKIPPED = Set.of(MessageType.KVS, MessageType.TXN, MessageType.REGISTER);
+    private static final Set<CommandType> SKIPPED = Set.of(MessageType.KVS, MessageType.TXN, MessageType.REGISTER);
 
-/** Resolves a token. Fails with {@link RpcException} if it does not exist. */
+    /** Resolves a token. Fails with {@link RpcException} if it does not exist. */
     Reply<Permissions> of(String token) {
         QuorumRecovery raft = context.consensus().recovery();
         AclSettings acl = context.settings().acl();

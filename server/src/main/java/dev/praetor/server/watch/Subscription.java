@@ -104,6 +104,12 @@ final class Subscription<T> {
         markedAt = index;
     }
 
+    /** Frees the cached rows. Their encodings stay until the cache evicts them, because releasing them takes a lock. */
+    void forgetResult() {
+        evaluation = null;
+        views.forEach(View::forgetResult);
+    }
+
     private void schedule() {
         if (scheduled.compareAndSet(false, true)) {
             engine.execute(this::deliver);

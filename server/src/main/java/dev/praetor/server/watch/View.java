@@ -124,6 +124,10 @@ final class View<T, V> {
         }
     }
 
+    void forgetResult() {
+        filtered = null;
+    }
+
     void releaseWhenUnused() {
         if (!subscription.releaseWhenUnused(this)) {
             return;

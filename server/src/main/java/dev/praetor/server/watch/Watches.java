@@ -308,6 +308,11 @@ public final class Watches implements CommitListener {
     }
 
     @Override
+    public void discarded() {
+        subscriptions.values().forEach(Subscription::forgetResult);
+    }
+
+    @Override
     public void replaced(StateSnapshot snapshot) {
         @Unsigned long index = snapshot.index();
         replacedAt = index;

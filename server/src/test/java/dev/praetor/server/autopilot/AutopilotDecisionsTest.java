@@ -153,7 +153,8 @@ class AutopilotDecisionsTest {
         AutopilotOverview.Server unknown = assess().servers().get("3");
         assertThat(unknown.known().address()).isEqualTo("10.0.0.3:8300");
         assertThat(unknown.healthy()).isFalse();
-assertThat(AutopilotDecisions.removals(assess(), config, "1", START.plusSeconds(29))).isEmpty();
+        assertThat(AutopilotDecisions.removals(assess(), config, "1", START.plusSeconds(29)))
+                .isEmpty();
         assertThat(removals()).containsExactly("3");
     }
 

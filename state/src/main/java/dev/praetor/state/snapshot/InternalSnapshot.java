@@ -181,14 +181,19 @@ public final class InternalSnapshot {
     }
 
     /** The tables of a restore in progress share rows with the {@code loaded} ones, as they did when they were saved. */
- private static <R> TableVersion<R> readTable(TableVersion<R> loaded, @Unsigned long lastChange, InputStream in) throws IOException {
- Table<R> table = loaded.table();
+    private static <R> TableVersion<R> readTable(TableVersion<R> loaded, @Unsigned long lastChange, InputStream in)
+            throws IOException {
+        Table<R> table = loaded.table();
         TableEditor<R> editor = TableVersion.empty(table).edit();
         RowCodec<R> codec = table.codec();
         for (byte[] frame = Frames.read(in); frame.length > 0; frame = Frames.read(in)) {
             MsgpackReader rows = new MsgpackReader(frame);
             while (rows.position() < frame.length) {
-                R row = codec.read(rows); editor.put(row, lastChange); if (loaded.rows().size() > 0) { editor.share(row, loaded); }
+                R row = codec.read(rows);
+                editor.put(row, lastChange);
+                if (loaded.rows().size() > 0) {
+                    editor.share(row, loaded);
+                }
             }
         }
         editor.lastChange(lastChange);

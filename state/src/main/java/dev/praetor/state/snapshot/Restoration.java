@@ -101,9 +101,12 @@ public final class Restoration {
         } catch (StateException | MsgpackException cause) {
             throw rejection(cause);
         }
-        tables.takeChanges().forEach(change -> share(change, current)); }
+        tables.takeChanges().forEach(change -> share(change, current));
+    }
 
- private <R> void share(Change<R> change, StateReader current) { tables.table(change.table()).share(change.row(), current.table(change.table())); }
+    private <R> void share(Change<R> change, StateReader current) {
+        tables.table(change.table()).share(change.row(), current.table(change.table()));
+    }
 
     /**
      * Completes the restore.

@@ -53,7 +53,9 @@ public final class TableEditor<R> implements TableReader<R> {
     public void share(R row, TableReader<R> other) {
         byte[] key = table.key(row);
         R existing = other.rows().get(key);
-        if (existing != null && existing.equals(rows.get(key))) { put(existing, lastChange); }
+        if (existing != null && existing.equals(rows.get(key))) {
+            put(existing, lastChange);
+        }
     }
 
     /** Removes a row and returns it, or null if there was none. */

@@ -44,7 +44,8 @@ public record LogCache(NodeImpl node, long limit) {
         Lock lock = (Lock) LOCK.get(manager);
         lock.lock();
         try {
-            long position = entries.isEmpty() ? -1 : index - entries.peekFirst().getId().getIndex();
+            long position =
+                    entries.isEmpty() ? -1 : index - entries.peekFirst().getId().getIndex();
             // A new leader may have replaced the entry while it was being written.
             if (position >= 0 && position < entries.size() && entries.get((int) position) == synced) {
                 entries.removeFromFirstWhen(entry -> entry.getId().getIndex() <= index);

@@ -28,7 +28,7 @@ final class OutboundLane {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.raft");
 
     /** The timeout for connecting, including the handshakes. TLS takes seconds in a cold JVM with little CPU. */
- private static final long CONNECT_NANOS = 15_000_000_000L;
+    private static final long CONNECT_NANOS = 15_000_000_000L;
     /** The backoff after a failed connection attempt. */
     private static final long BACKOFF_NANOS = 100_000_000L;
     /** A connection is considered dead if it is silent for this long while a response is due. */
@@ -61,10 +61,10 @@ final class OutboundLane {
     private boolean sweeping;
     private boolean closed;
     private long lastContactAt;
- private long dialedAt;
+    private long dialedAt;
 
- /** How long the connection took to set up. A slow peer gets that much more time before it is dialed again. */
- private long setupNanos;
+    /** How long the connection took to set up. A slow peer gets that much more time before it is dialed again. */
+    private long setupNanos;
 
     private String lastLoggedReason = "";
 
@@ -165,7 +165,8 @@ final class OutboundLane {
             failAll("address unknown");
             return;
         }
-        connecting = true; dialedAt = System.nanoTime();
+        connecting = true;
+        dialedAt = System.nanoTime();
         int attempt = ++attempts;
         Future<Channel> dialed = dial(address);
         dialed.addListener(done -> loop.execute(() -> onDialed(attempt, address, dialed)));
@@ -212,7 +213,8 @@ final class OutboundLane {
             return;
         }
         connecting = false;
-        up = true; setupNanos = System.nanoTime() - dialedAt;
+        up = true;
+        setupNanos = System.nanoTime() - dialedAt;
         if (!lastLoggedReason.isEmpty()) {
             lastLoggedReason = "";
             LOG.atInfo().addKeyValue("lane", lane).log("reconnected to {}", memberId);

@@ -21,7 +21,7 @@ final class BoundedParser {
     private static final long MAX_BYTES = 8 << 20;
 
     private static final int MAX_FILE_BYTES = 1 << 20;
-private static final int FIELD_BYTES = 64;
+    private static final int FIELD_BYTES = 64;
     private static final int UNKNOWN_FIELD_BYTES = 512;
 
     /** JRaft splits peer names into their parts. */
@@ -36,23 +36,34 @@ private static final int FIELD_BYTES = 64;
         if (encoded.length > ALWAYS_FITS) {
             try {
                 Descriptor type = parser.parsePartialFrom(ByteString.EMPTY).getDescriptorForType();
-                charge(type, CodedInputStream.newInstance(encoded), Budget.of(MAX_BYTES, "the decoded message", "check its sender"));
+                charge(
+                        type,
+                        CodedInputStream.newInstance(encoded),
+                        Budget.of(MAX_BYTES, "the decoded message", "check its sender"));
             } catch (IOException | MemoryLimitException rejected) {
                 throw new InvalidProtocolBufferException(rejected.getMessage());
             }
         }
         Message message = parser.parseFrom(encoded);
-        if (message instanceof AppendEntriesRequest append) { checkLengths(append); }
-// JRaft asks for all of a small file with the largest count, and continues after a partial response.
-return message instanceof GetFileRequest file && file.getCount() > MAX_FILE_BYTES ? file.toBuilder().setCount(MAX_FILE_BYTES).build() : message; }
+        if (message instanceof AppendEntriesRequest append) {
+            checkLengths(append);
+        }
+        // JRaft asks for all of a small file with the largest count, and continues after a partial response.
+        return message instanceof GetFileRequest file && file.getCount() > MAX_FILE_BYTES
+                ? file.toBuilder().setCount(MAX_FILE_BYTES).build()
+                : message;
+    }
 
     /** No Raft message type contains itself, which bounds the recursion. */
     private static void charge(Descriptor type, CodedInputStream in, Budget budget) throws IOException {
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             int wireType = WireFormat.getTagWireType(tag);
-            if (wireType == WireFormat.WIRETYPE_START_GROUP) { throw new IOException("unexpected group in " + type.getName()); }
+            if (wireType == WireFormat.WIRETYPE_START_GROUP) {
+                throw new IOException("unexpected group in " + type.getName());
+            }
             FieldDescriptor field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
-            FieldDescriptor.Type kind = field != null && field.getLiteType().getWireType() == wireType ? field.getType() : null;
+            FieldDescriptor.Type kind =
+                    field != null && field.getLiteType().getWireType() == wireType ? field.getType() : null;
             budget.charge(kind == null ? UNKNOWN_FIELD_BYTES : FIELD_BYTES);
             if (field != null && kind == FieldDescriptor.Type.MESSAGE) {
                 int outer = in.pushLimit(in.readRawVarint32());
@@ -62,16 +73,22 @@ return message instanceof GetFileRequest file && file.getCount() > MAX_FILE_BYTE
                 int length = in.readRawVarint32();
                 in.skipRawBytes(length);
                 budget.charge((long) CHARACTER_BYTES * length);
-            } else { in.skipField(tag); }
+            } else {
+                in.skipField(tag);
+            }
         }
     }
 
-
-/** JRaft allocates the declared length of each entry without checking it. */
-private static void checkLengths(AppendEntriesRequest append) throws InvalidProtocolBufferException {
-long left = append.getData().size();
-for (EntryMeta entry : append.getEntriesList()) {
- long length = entry.getDataLen();
- if (length < 0 || length > left) { throw new InvalidProtocolBufferException("the entry length " + length + " is not between 0 and " + left); }
- left -= length; } }
+    /** JRaft allocates the declared length of each entry without checking it. */
+    private static void checkLengths(AppendEntriesRequest append) throws InvalidProtocolBufferException {
+        long left = append.getData().size();
+        for (EntryMeta entry : append.getEntriesList()) {
+            long length = entry.getDataLen();
+            if (length < 0 || length > left) {
+                throw new InvalidProtocolBufferException(
+                        "the entry length " + length + " is not between 0 and " + left);
+            }
+            left -= length;
+        }
+    }
 }

@@ -14,7 +14,8 @@ public final class IdentityFile {
 
     private static final String NAME = "cluster";
     private static final int ID_LENGTH = 36;
-private static final String RESTORE = "; restore the file from a backup or copy it from another server of the cluster";
+    private static final String RESTORE =
+            "; restore the file from a backup or copy it from another server of the cluster";
 
     private final Path file;
     private final FatalErrorHandler fatal;
@@ -43,21 +44,23 @@ private static final String RESTORE = "; restore the file from a backup or copy 
             }
             return lines.getFirst();
         } catch (IOException cause) {
-            throw unusable(String.valueOf(cause.getMessage()), Remedies.of(cause, RESTORE + "; if this is the only server, delete the file"), cause);
+            throw unusable(
+                    String.valueOf(cause.getMessage()),
+                    Remedies.of(cause, RESTORE + "; if this is the only server, delete the file"),
+                    cause);
         }
     }
 
     /** Returns the error for a server that has peers but no file. */
     public ConsensusStartException missing() {
         return unusable(
-                "the file is missing", RESTORE + "; if no server has it, write the same new UUID into it on all servers", null);
+                "the file is missing",
+                RESTORE + "; if no server has it, write the same new UUID into it on all servers",
+                null);
     }
 
     private ConsensusStartException unusable(String reason, String remedy, @Nullable Throwable cause) {
-        return new ConsensusStartException(
-                "cannot read the cluster ID from " + file + ": " + reason
-                        + remedy,
-                cause);
+        return new ConsensusStartException("cannot read the cluster ID from " + file + ": " + reason + remedy, cause);
     }
 
     /** Writes the cluster ID and syncs it to disk. */

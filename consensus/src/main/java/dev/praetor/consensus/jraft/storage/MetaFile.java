@@ -42,8 +42,10 @@ public final class MetaFile implements RaftMetaStorage {
         } catch (IOException | RuntimeException cause) {
             throw new ConsensusStartException(
                     "cannot read the Raft term and vote from " + file + ": " + cause.getMessage()
-                            + Remedies.of(cause, "; restore the file or remove this server from the cluster and let it rejoin;"
-                            + " if this is the only server, delete the file"),
+                            + Remedies.of(
+                                    cause,
+                                    "; restore the file or remove this server from the cluster and let it rejoin;"
+                                            + " if this is the only server, delete the file"),
                     cause);
         }
     }

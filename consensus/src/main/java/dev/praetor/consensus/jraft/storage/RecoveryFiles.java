@@ -61,7 +61,8 @@ public final class RecoveryFiles {
         } catch (IOException cause) {
             throw new ConsensusStartException(
                     "cannot read " + recovery + ": " + cause.getMessage()
-                            + Remedies.of(cause, "; delete the file if the cluster has had a leader since its last recovery"),
+                            + Remedies.of(
+                                    cause, "; delete the file if the cluster has had a leader since its last recovery"),
                     cause);
         }
     }

@@ -40,7 +40,6 @@ import org.rocksdb.WriteBatch;
  */
 public final class RocksLog implements LogStorage {
 
-    
     private static final String IN_USE = "; is another server running on this directory?";
 
     private static final String REMEDY =
@@ -54,7 +53,7 @@ public final class RocksLog implements LogStorage {
     private final RocksSettings settings;
     private final List<LogEntry> configurations = new ArrayList<>();
     private volatile boolean written;
- private volatile Consumer<LogEntry> onSynced = _ -> {};
+    private volatile Consumer<LogEntry> onSynced = _ -> {};
 
     /** The last appended entry, or null. JRaft reads it for every append, to find its term. */
     private volatile @Nullable LogEntry newest;
@@ -82,9 +81,11 @@ public final class RocksLog implements LogStorage {
             release();
             String message = String.valueOf(cause.getMessage());
             // RocksDB has no status code for a held lock. Failing to create the lock file is a different error.
- boolean inUse = message.startsWith("While lock file") || message.startsWith("lock hold by current process");
+            boolean inUse = message.startsWith("While lock file") || message.startsWith("lock hold by current process");
             throw new ConsensusStartException(
-                    "cannot open the Raft log in " + directory + ": " + message + (inUse ? IN_USE : Remedies.of(cause, REMEDY)), cause);
+                    "cannot open the Raft log in " + directory + ": " + message
+                            + (inUse ? IN_USE : Remedies.of(cause, REMEDY)),
+                    cause);
         } catch (ConsensusStartException damaged) {
             release();
             throw damaged;
@@ -134,7 +135,9 @@ public final class RocksLog implements LogStorage {
     }
 
     /** Sets the listener that receives the last entry of each append, on the appending thread. */
-    public void onSynced(Consumer<LogEntry> listener) { onSynced = listener; }
+    public void onSynced(Consumer<LogEntry> listener) {
+        onSynced = listener;
+    }
 
     /** Returns whether anything was ever written to this log. Does no I/O. */
     public boolean hasEntries() {
@@ -251,8 +254,10 @@ public final class RocksLog implements LogStorage {
             newest = added.isEmpty() ? null : added.getLast();
             return added.size();
         });
- if (count > 0) { onSynced.accept(added.getLast()); }
- return count;
+        if (count > 0) {
+            onSynced.accept(added.getLast());
+        }
+        return count;
     }
 
     @Override

@@ -365,16 +365,20 @@ class NetworkTransportTest {
         assertThat(closed).containsOnly("a");
     }
 
-@Test
-@SuppressWarnings("FutureReturnValueIgnored") // the response shows that the task ran
-void waitsForASlowHandshake() throws InterruptedException {
- member("b", NetworkTransportTest::echo);
- NetworkTransport a = new NetworkTransport("dc1", network::address, (to, address, loop) -> {
-   Promise<Channel> slow = loop.newPromise();
-   loop.schedule(() -> PromiseNotifier.cascade(network.dialer("a").dial(to, address, loop), slow), 2_500, TimeUnit.MILLISECONDS);
-   return slow; });
- transports.add(a);
- a.serve("a", new ClusterIdentity(CLUSTER, _ -> {}), NetworkTransportTest::ignore);
- assertThat(call(a, "a", "b", RaftMessage.APPEND, "1").get()).isEqualTo("a APPEND 1");
-}
+    @Test
+    @SuppressWarnings("FutureReturnValueIgnored") // the response shows that the task ran
+    void waitsForASlowHandshake() throws InterruptedException {
+        member("b", NetworkTransportTest::echo);
+        NetworkTransport a = new NetworkTransport("dc1", network::address, (to, address, loop) -> {
+            Promise<Channel> slow = loop.newPromise();
+            loop.schedule(
+                    () -> PromiseNotifier.cascade(network.dialer("a").dial(to, address, loop), slow),
+                    2_500,
+                    TimeUnit.MILLISECONDS);
+            return slow;
+        });
+        transports.add(a);
+        a.serve("a", new ClusterIdentity(CLUSTER, _ -> {}), NetworkTransportTest::ignore);
+        assertThat(call(a, "a", "b", RaftMessage.APPEND, "1").get()).isEqualTo("a APPEND 1");
+    }
 }

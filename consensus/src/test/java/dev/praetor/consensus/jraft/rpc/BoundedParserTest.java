@@ -16,12 +16,27 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class BoundedParserTest {
-    private static Message parse(byte[] encoded) throws IOException { return BoundedParser.parse(AppendEntriesRequest.parser(), encoded); }
+    private static Message parse(byte[] encoded) throws IOException {
+        return BoundedParser.parse(AppendEntriesRequest.parser(), encoded);
+    }
 
     private static AppendEntriesRequest append(int entries, long entryLength, int dataLength) {
-        EntryMeta entry = EntryMeta.newBuilder().setTerm(1).setType(EntryType.ENTRY_TYPE_DATA).setDataLen(entryLength).build();
-        return AppendEntriesRequest.newBuilder().setGroupId("praetor").setServerId("a:1").setPeerId("b:1").setTerm(1).setPrevLogTerm(1).setPrevLogIndex(1).setCommittedIndex(1)
-            .addAllEntries(Collections.nCopies(entries, entry)).setData(ByteString.copyFrom(new byte[dataLength])).build();
+        EntryMeta entry = EntryMeta.newBuilder()
+                .setTerm(1)
+                .setType(EntryType.ENTRY_TYPE_DATA)
+                .setDataLen(entryLength)
+                .build();
+        return AppendEntriesRequest.newBuilder()
+                .setGroupId("praetor")
+                .setServerId("a:1")
+                .setPeerId("b:1")
+                .setTerm(1)
+                .setPrevLogTerm(1)
+                .setPrevLogIndex(1)
+                .setCommittedIndex(1)
+                .addAllEntries(Collections.nCopies(entries, entry))
+                .setData(ByteString.copyFrom(new byte[dataLength]))
+                .build();
     }
 
     @Test
@@ -40,6 +55,7 @@ final class BoundedParserTest {
 
     @Test
     void rejectsAnEntryThatIsLongerThanItsData() {
-        assertThatThrownBy(() -> parse(append(1, 2_000_000_000, 10).toByteArray())).hasMessage("the entry length 2000000000 is not between 0 and 10");
+        assertThatThrownBy(() -> parse(append(1, 2_000_000_000, 10).toByteArray()))
+                .hasMessage("the entry length 2000000000 is not between 0 and 10");
     }
 }

@@ -16,7 +16,8 @@ final class RemediesTest {
     void advisesReplacingOnlyDamagedData() {
         assertThat(remedy(Status.Code.IOError, Status.SubCode.NoSpace)).startsWith("; free some space");
         assertThat(remedy(Status.Code.IOError, Status.SubCode.None)).startsWith("; check the disk");
-        assertThat(Remedies.of(new AccessDeniedException("raft_meta"), "replace")).contains("permissions");
+        assertThat(Remedies.of(new AccessDeniedException("raft_meta"), "replace"))
+                .contains("permissions");
         assertThat(remedy(Status.Code.Corruption, Status.SubCode.None)).isEqualTo("replace");
     }
 }
