@@ -53,7 +53,10 @@ record HealthAssessment(
             }
         }
         for (Member member : configured.values()) {
-            KnownServer unknown = KnownServer.unknownToGossip(member.id(), member.address());
+            // Only a peer that gossip has never reported may still be starting.
+            AutopilotOverview.Server before = previous.servers().get(member.id());
+            boolean reaped = before != null && before.known().status() != MemberStatus.NONE;
+            KnownServer unknown = KnownServer.unknownToGossip(member.id(), member.address(), reaped);
             servers.put(member.id(), assess(unknown, member, previous, now));
         }
         long voters = servers.values().stream()

@@ -26,9 +26,10 @@ public record KnownServer(
         String zone,
         boolean inOtherCluster) {
 
-    /** Returns a Raft peer that is unknown to gossip. */
-    static KnownServer unknownToGossip(String id, String address) {
-        return new KnownServer(id, "", address, MemberStatus.NONE, "", 0, false, "", false);
+    /** Returns a Raft peer that is unknown to gossip. One that was reaped or pruned counts as left. */
+    static KnownServer unknownToGossip(String id, String address, boolean reaped) {
+        return new KnownServer(
+                id, "", address, reaped ? MemberStatus.LEFT : MemberStatus.NONE, "", 0, false, "", false);
     }
 
     /** Returns whether gossip reports the server as failed or left. */

@@ -24,7 +24,7 @@ class StatsPollerTest {
                         if (rounds.incrementAndGet() == 1) {
                             throw new IllegalStateException("begin");
                         }
-                        return List.of(KnownServer.unknownToGossip("a", "127.0.0.1:8300"));
+                        return List.of(KnownServer.unknownToGossip("a", "127.0.0.1:8300", false));
                     }
 
                     @Override

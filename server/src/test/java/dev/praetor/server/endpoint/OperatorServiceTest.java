@@ -112,13 +112,13 @@ class OperatorServiceTest {
     }
 
     @Test
-void serverThatIsNotAdvertisedStaysAPeer() {
- cluster.gossip.alive(FakeGossip.server("server-2", "2", 8302, Map.of("role", "praetor-reserved")));
- cluster.timers.advance(Duration.ofMinutes(2));
- assertThat(memberIds()).containsExactlyInAnyOrder(TestServer.ID, "1", "2");
-}
+    void serverThatIsNotAdvertisedStaysAPeer() {
+        cluster.gossip.alive(FakeGossip.server("server-2", "2", 8302, Map.of("role", "praetor-reserved")));
+        cluster.timers.advance(Duration.ofMinutes(2));
+        assertThat(memberIds()).containsExactlyInAnyOrder(TestServer.ID, "1", "2");
+    }
 
-@Test
+    @Test
     void reapedServerIsRemovedFromRaft() {
         third.close();
         cluster.gossip.removeSilently("server-2");
