@@ -19,7 +19,6 @@ import dev.praetor.envoy.rbac.CertificateGuard;
 import dev.praetor.envoy.resource.Derived;
 import dev.praetor.envoy.resource.Manifest;
 import dev.praetor.envoy.resource.Reader;
-import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.model.chain.CompiledDiscoveryChain;
 import dev.praetor.model.config.Protocols;
@@ -76,15 +75,12 @@ record PeerServices(String gateway, String datacenter, GatewaySettings.Dialing d
             List<String> serverNames = peers.stream()
                     .map(peer -> service + ".default.default." + peer + ".external." + trustDomain)
                     .toList();
-            if (serverNames.stream().anyMatch(name -> name.contains("*"))) {
-                throw UnavailableException.failed("Envoy cannot match a server name that contains \"*\"");
-            }
             if (Protocols.isHttp(chain.protocol())) {
-                return List.of(SniListeners.matching(serverNames, http(reader, stats, chain.protocol())));
+                return List.of(SniListeners.matchingExactly(serverNames, http(reader, stats, chain.protocol())));
             }
             String cluster = Names.cluster(
                     chain, Chains.resolver(chain, chain.node(chain.startNode())).target());
-            return List.of(SniListeners.matching(
+            return List.of(SniListeners.matchingExactly(
                     serverNames, Message.of("filters", List.of(owner.options().tcpProxy(stats, cluster)))));
         }
 

@@ -4,7 +4,7 @@ import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.Message;
-import dev.praetor.model.filter.GoRegexp;
+import dev.praetor.model.filter.EnvoyRegexp;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -65,7 +65,7 @@ final class RouteCheck {
 
     private static void regex(String regex) {
         try {
-            GoRegexp.compile(regex);
+            EnvoyRegexp.check(regex);
         } catch (GoParseException e) {
             throw UnavailableException.failed(
                     "invalid regular expression " + GoQuote.quote(regex) + ": " + e.getMessage());

@@ -1,6 +1,7 @@
 package dev.praetor.envoy.gateway;
 
 import dev.praetor.envoy.common.ListenerOptions;
+import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.Message;
 import java.util.List;
 
@@ -19,6 +20,14 @@ final class SniListeners {
     /** Restricts a filter chain to some server names; none to match any. */
     static Message matching(List<String> serverNames, Message chain) {
         return chain.withIf(!serverNames.isEmpty(), "filter_chain_match.server_names", serverNames);
+    }
+
+    /** Like {@link #matching}, for names that derive from a service's name and must not close the whole listener. */
+    static Message matchingExactly(List<String> serverNames, Message chain) {
+        if (serverNames.stream().anyMatch(name -> name.contains("*"))) {
+            throw UnavailableException.failed("Envoy cannot match a server name that contains \"*\"");
+        }
+        return matching(serverNames, chain);
     }
 
     /** Returns a filter chain that forwards a connection, still encrypted, to the cluster with its server name. */

@@ -1,5 +1,6 @@
 package dev.praetor.envoy.gateway;
 
+import dev.praetor.base.memory.Budget;
 import dev.praetor.envoy.common.Addresses;
 import dev.praetor.envoy.common.FixedResource;
 import dev.praetor.envoy.common.HttpProtocols;
@@ -47,6 +48,9 @@ record TerminatedService(
         implements Derived<Manifest> {
     /** A filter chain. Its server name is also the name of its cluster and of its routes. */
     record Chain(String serverName, Encoded encoded, boolean usesRds) {}
+
+    /** Half of the limit for the listener, so that one service cannot close it for the others. */
+    private static final int MAX_CHAIN_BYTES = 16 << 20;
 
     private static final List<String> SAN_TYPES = List.of("URI", "DNS", "EMAIL", "IP_ADDRESS");
 
@@ -165,6 +169,10 @@ record TerminatedService(
             ServiceSettings settings = reader.get(new Input.ServiceDefaults(name));
             UnaryOperator<Message> secure =
                     new InboundSecurity(new MeshTls(name, false), settings.protocol(), List.of(), false).read(reader);
+            Budget budget = Budget.of(
+                    MAX_CHAIN_BYTES,
+                    "the service's share of the listener",
+                    "use fewer intentions, subsets or addresses");
             List<Chain> chains = new ArrayList<>();
             for (String sni : Stream.concat(
                             service.subsets(reader).keySet().stream(), service.destinations(reader).keySet().stream())
@@ -173,8 +181,9 @@ record TerminatedService(
                 Message patched = Lambda.find(settings.extensions())
                         .map(lambda -> Lambda.filterChain(lambda, chain))
                         .orElse(chain);
-                Encoded encoded =
-                        SniListeners.matching(List.of(sni), patched).encode("envoy.config.listener.v3.FilterChain");
+                Encoded encoded = SniListeners.matchingExactly(List.of(sni), patched)
+                        .encode("envoy.config.listener.v3.FilterChain");
+                budget.charge(encoded.size());
                 chains.add(new Chain(sni, encoded, Protocols.isHttp(settings.protocol())));
             }
             return List.copyOf(chains);

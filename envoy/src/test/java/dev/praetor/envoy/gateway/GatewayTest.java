@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.Instance;
+import dev.praetor.envoy.input.IntentionRule;
 import dev.praetor.envoy.input.LeafCertificate;
 import dev.praetor.envoy.proxy.ProxyKey;
 import dev.praetor.envoy.resource.Resource;
@@ -20,6 +21,8 @@ import dev.praetor.envoy.type.Message;
 import dev.praetor.model.catalog.ServiceAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -172,6 +175,27 @@ class GatewayTest {
         scenario.override(new Input.Leaf("db"), () -> null);
         assertThatThrownBy(() -> new ProxyResources(scenario, "tgw").tree(LISTENER, "default"))
                 .hasMessageContaining("waiting");
+    }
+
+    @Test
+    void aTerminatingGatewayClosesOnlyTheServicesThatWouldBreakItsListener() {
+        List<IntentionRule> large = IntStream.range(0, 10)
+                .mapToObj(i -> new IntentionRule("x".repeat(60_000) + i, "", "large", "deny", List.of(), null, 9))
+                .toList();
+        Scenario scenario = scenario("""
+            {'config': {'Kind': 'service-resolver', 'Name': 'large', 'Subsets': {%s}}},
+            {'config': {'Kind': 'terminating-gateway', 'Name': 'gw', 'Services': [{'Name': 'a*b'}, {'Name': 'db'}, {'Name': 'large'}]}},
+            {'service': {'Kind': 'terminating-gateway', 'Name': 'gw', 'Port': 1}}\
+            """.formatted(
+                        IntStream.range(0, 30).mapToObj(i -> "'v" + i + "': {}").collect(Collectors.joining(","))))
+                .override(new Input.Intentions("large"), () -> large);
+        ProxyResources gateway = new ProxyResources(scenario, "gw");
+        Message listener = gateway.tree(LISTENER, "default");
+
+        assertThat(serverNames(listener)).containsExactly("[db.default.dc1.internal.TD]", "null");
+        assertThat(listener.messages("filter_chains").getLast().messages("filters"))
+                .isEmpty();
+        assertThat(gateway.problems()).asString().contains("\"a*b\": Envoy cannot match", "limit of 16 MiB");
     }
 
     @Test
