@@ -15,6 +15,9 @@ public interface Derived<T> extends Key<T> {
 
     /** Estimates the memory that a computed value holds. Except in a manifest, encoded bytes replace their tree. */
     static long retainedBytes(Object value, Meter meter) {
+        if (value instanceof Resource resource) {
+            return Math.min(resource.size(), meter.encoded());
+        }
         return value instanceof Manifest || meter.encoded() == 0 ? meter.spent() : meter.encoded();
     }
 }

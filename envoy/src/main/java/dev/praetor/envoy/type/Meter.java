@@ -59,6 +59,11 @@ public final class Meter {
         return encoded;
     }
 
+    /** Returns whether the computation was stopped. */
+    public boolean stopped() {
+        return exceeded != null;
+    }
+
     /** Returns whether the computation stopped because the heap was full, so that a retry may succeed. */
     public boolean starved() {
         return exceeded != null && exceeded.isTemporary();

@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Graph {
 
+    /** The limit of a computation after too many like it were too large, in bytes. */
+    private static final long REDUCED_LIMIT = 128 << 10;
+
     private final Executor executor;
     private final Inputs inputs;
     private final Map<Key<?>, Node<?>> nodes = new HashMap<>();
@@ -45,6 +48,12 @@ public final class Graph {
 
     /** The values that did not fit in memory, with their sizes. */
     private final Map<Node<?>, Long> starved = new LinkedHashMap<>();
+
+    /**
+     * The work lost to limits while refreshing one observed value, by type of key. A proxy with a thousand oversized
+     * listeners would otherwise hold up all other proxies while it builds each one up to the limit.
+     */
+    private final Map<Class<?>, Long> wasted = new HashMap<>();
 
     private long heldBytes;
     private long computations;
@@ -214,6 +223,7 @@ public final class Graph {
         if (node.observers.isEmpty()) {
             return;
         }
+        wasted.clear();
         refresh(node);
         for (Observer<T> observer : node.observers) {
             if (observer.delivered != node.result) {
@@ -259,7 +269,8 @@ public final class Graph {
 
     private <T> Result<T> computeWithinLimits(Node<T> node, Reader reader) {
         starved.remove(node);
-        Meter meter = new Meter(Meter.LIMIT);
+        boolean reduced = wasted.getOrDefault(node.key.getClass(), 0L) > 3 * Meter.LIMIT;
+        Meter meter = new Meter(reduced ? REDUCED_LIMIT : Meter.LIMIT);
         Result<T> result = compute((Derived<T>) node.key, reader, meter);
         if (result instanceof Result.Available<T>(T value)) {
             long bytes = Derived.retainedBytes(value, meter);
@@ -268,8 +279,14 @@ public final class Graph {
             }
             starved.put(node, bytes);
             result = Result.failed(memory.error());
+        } else if (reduced && meter.stopped()) {
+            starved.put(node, REDUCED_LIMIT);
+            result = Result.failed("skipped, because too many of the proxy's resources exceed the memory limit");
         } else if (meter.starved()) {
             starved.put(node, 0L);
+        }
+        if (meter.stopped() || starved.containsKey(node)) {
+            wasted.merge(node.key.getClass(), meter.spent(), Long::sum);
         }
         resize(node, 0);
         return result;

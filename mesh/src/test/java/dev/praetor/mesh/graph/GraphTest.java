@@ -8,6 +8,7 @@ import dev.praetor.envoy.resource.Key;
 import dev.praetor.envoy.resource.Reader;
 import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.Message;
+import dev.praetor.envoy.type.Meter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -212,5 +213,35 @@ final class GraphTest {
 
     private Derived<Integer> message(int size) {
         return derived(_ -> Message.of("name", "x".repeat(size)).string("name").length());
+    }
+
+    private record Costly(long bytes) implements Derived<Integer> {
+
+        @Override
+        public Integer compute(Reader reader) {
+            Meter.charge(bytes);
+            return 1;
+        }
+    }
+
+    @Test
+    void skipsLargeValuesAfterSeveralWereTooLarge() {
+        List<String> outcomes = new ArrayList<>();
+        graph.observe(
+                derived(reader -> {
+                    for (long bytes :
+                            List.of(Meter.LIMIT + 1, Meter.LIMIT + 2, 1L << 20, Meter.LIMIT + 3, 2L << 20, 1L)) {
+                        try {
+                            outcomes.add(reader.get(new Costly(bytes)).toString());
+                        } catch (UnavailableException e) {
+                            outcomes.add(e.getMessage().startsWith("skipped") ? "skipped" : "failed");
+                        }
+                    }
+                    return 0;
+                }),
+                _ -> {});
+        run();
+
+        assertThat(outcomes).containsExactly("failed", "failed", "1", "failed", "skipped", "1");
     }
 }
