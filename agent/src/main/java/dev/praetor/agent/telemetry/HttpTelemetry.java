@@ -7,7 +7,6 @@ import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.metrics.Label;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.metrics.Sample;
-import dev.praetor.base.text.Excerpt;
 import java.net.InetAddress;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,7 +51,7 @@ public final class HttpTelemetry implements RequestObserver {
                 .addKeyValue("method", request.method())
                 .addKeyValue("url", LoggedUrl.of(request, pattern, escapedPath, query))
                 .addKeyValue("from", from(request))
-                .addKeyValue("error", Excerpt.of(error, LoggedUrl.MAX_LENGTH))
+                .addKeyValue("error", LoggedUrl.error(request, error))
                 .log("Request error");
     }
 

@@ -9,7 +9,7 @@ import dev.praetor.base.text.Excerpt;
 final class LoggedUrl {
 
     /** The maximum length of a URL or error in a log line, in characters. */
-    static final int MAX_LENGTH = 8192;
+    private static final int MAX_LENGTH = 8192;
 
     private static final String HIDDEN = "<hidden>";
     private static final PathSecrets PATH_SECRETS = new PathSecrets(HIDDEN);
@@ -17,8 +17,17 @@ final class LoggedUrl {
     private LoggedUrl() {}
 
     static String of(Request request, String route, String escapedPath, String query) {
-        String token = CommonParameters.suppliedToken(request.parameters(), request::header);
+        String token = token(request);
         String path = PATH_SECRETS.shortenId(PATH_SECRETS.path(escapedPath, request.path(), route, token), route);
         return Excerpt.of(query.isEmpty() ? path : path + "?" + PATH_SECRETS.query(query, token), MAX_LENGTH);
+    }
+
+    /** Formats the request's error, which may quote the URL. */
+    static String error(Request request, String error) {
+        return Excerpt.of(PATH_SECRETS.hideToken(error, token(request)), MAX_LENGTH);
+    }
+
+    private static String token(Request request) {
+        return CommonParameters.suppliedToken(request.parameters(), request::header);
     }
 }

@@ -187,7 +187,9 @@ class AuditLogTest {
         assertThat(events("\"secrets\"", 2 * (targets.size() + 2)))
                 .anyMatch(line -> line.contains("/v1/acl/token/00000000-"));
         assertThat(file()).content().doesNotContainIgnoringCase(OTHER, ROOT, "confidential", "\"/ui/");
-        assertThat(server.log()).contains("/v1/acl/token/bbbbbbbb-<hidden>").doesNotContainIgnoringCase(OTHER);
+        assertThat(Awaitility.await().until(server::log, log -> log.contains("/v1/acl/token/00000000-")))
+                .contains("/v1/acl/token/bbbbbbbb-<hidden>")
+                .doesNotContainIgnoringCase(OTHER);
     }
 
     @Test
