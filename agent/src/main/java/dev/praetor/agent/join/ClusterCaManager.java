@@ -8,7 +8,7 @@ import dev.praetor.model.join.ClusterAuthority;
 import dev.praetor.model.join.ClusterSeed;
 import dev.praetor.model.join.EnrolledNode;
 import dev.praetor.model.join.EnrollmentCommand;
-import dev.praetor.server.join.NodeTokens;
+import dev.praetor.server.auth.NodeTokens;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.ApplyBootstrap;
 import dev.praetor.state.command.Command;

@@ -4,7 +4,6 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.server.join.NodeTokens;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.ApplyBootstrap;

@@ -7,7 +7,7 @@ import dev.praetor.model.join.EnrolledNode;
 import dev.praetor.model.join.EnrollmentCommand;
 import dev.praetor.model.join.JoinTokenCommand;
 import dev.praetor.model.join.StoredJoinToken;
-import dev.praetor.server.join.NodeTokens;
+import dev.praetor.server.auth.NodeTokens;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Random;

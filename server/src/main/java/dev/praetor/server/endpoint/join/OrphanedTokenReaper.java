@@ -3,7 +3,7 @@ package dev.praetor.server.endpoint.join;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBatchDeleteRequest;
-import dev.praetor.server.join.NodeTokens;
+import dev.praetor.server.auth.NodeTokens;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.leader.LeaderWrites;
 import dev.praetor.state.StateSnapshot;

@@ -1,11 +1,10 @@
-package dev.praetor.server.join;
+package dev.praetor.server.auth;
 
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.acl.ACLNodeIdentity;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.join.EnrolledNode;
-import dev.praetor.server.auth.ContentHash;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.join.JoinTables;
 import java.time.Instant;
