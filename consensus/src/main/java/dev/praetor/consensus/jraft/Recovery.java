@@ -7,13 +7,13 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import dev.praetor.base.file.DurableFile;
 import dev.praetor.consensus.CommitListener;
 import dev.praetor.consensus.ConsensusStartException;
 import dev.praetor.consensus.GuardedListener;
 import dev.praetor.consensus.Member;
 import dev.praetor.consensus.UnknownCommandException;
 import dev.praetor.consensus.jraft.rpc.Peers;
-import dev.praetor.consensus.jraft.storage.PrivateFiles;
 import dev.praetor.consensus.jraft.storage.RocksLog;
 import dev.praetor.consensus.jraft.storage.SnapshotDirectory;
 import dev.praetor.model.request.RestoreRequest;
@@ -169,6 +169,6 @@ final class Recovery {
         if (snapshots.getLastSnapshotIndex() != last.getIndex()) {
             throw new IOException("cannot write a snapshot to " + settings.snapshots());
         }
-        PrivateFiles.syncDirectory(settings.snapshots());
+        DurableFile.syncDirectory(settings.snapshots());
     }
 }

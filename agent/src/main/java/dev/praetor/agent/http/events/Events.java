@@ -7,13 +7,13 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.StatusMapping;
 import dev.praetor.agent.http.Streaming;
 import dev.praetor.base.memory.Headroom;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.MinIndex;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.server.route.AppliedIndex;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -111,7 +111,7 @@ final class Events {
     static QueryOptions next(QueryOptions first, @Unsigned long index, boolean block, @Nullable Throwable lastFailure) {
         QueryOptionsBuilder options =
                 QueryOptionsBuilder.from(first).minQueryIndex(block ? index : 0).maxQueryTime(HEARTBEAT_INTERVAL);
-        if (lastFailure != null && String.valueOf(lastFailure.getMessage()).contains(AppliedIndex.NOT_APPLIED)) {
+        if (ErrorCode.of(lastFailure) == ErrorCode.INDEX_NOT_APPLIED) {
             return options.allowStale(false).build();
         }
         MinIndex requested = first.minAppliedIndex();

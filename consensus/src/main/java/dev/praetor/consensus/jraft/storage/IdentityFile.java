@@ -1,5 +1,6 @@
 package dev.praetor.consensus.jraft.storage;
 
+import dev.praetor.base.file.DurableFile;
 import dev.praetor.consensus.ConsensusStartException;
 import dev.praetor.consensus.FatalErrorHandler;
 import java.io.IOException;
@@ -66,7 +67,7 @@ public final class IdentityFile {
     /** Writes the cluster ID and syncs it to disk. */
     public void save(String name) {
         try {
-            AtomicFile.replace(file, name + "\n");
+            DurableFile.replace(file, name + "\n");
         } catch (IOException cause) {
             fatal.fatal("cannot write the cluster ID to " + file + ": " + cause.getMessage(), cause);
         }

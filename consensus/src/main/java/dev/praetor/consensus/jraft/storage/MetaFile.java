@@ -3,6 +3,7 @@ package dev.praetor.consensus.jraft.storage;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.RaftMetaStorageOptions;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
+import dev.praetor.base.file.DurableFile;
 import dev.praetor.consensus.ConsensusStartException;
 import dev.praetor.consensus.FatalErrorHandler;
 import java.io.IOException;
@@ -75,7 +76,7 @@ public final class MetaFile implements RaftMetaStorage {
         String voteLine = "voted_for=" + (votedFor.isEmpty() ? "" : votedFor.toString());
         String text = termLine + "\n" + voteLine + "\n" + checksum(termLine, voteLine) + "\n";
         try {
-            AtomicFile.replace(file, text);
+            DurableFile.replace(file, text);
             return true;
         } catch (IOException cause) {
             fatal.fatal("cannot write the Raft term and vote to " + file + ": " + cause.getMessage(), cause);

@@ -1,14 +1,13 @@
 package dev.praetor.consensus.jraft.storage;
 
+import dev.praetor.base.file.DurableFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -27,13 +26,7 @@ public final class PrivateFiles {
 
     /** Creates a directory and any missing parents, or restricts an existing directory. */
     public static void createDirectory(Path directory) throws IOException {
-        Path parent = directory.getParent();
-        if (parent != null && !Files.exists(parent)) {
-            createDirectory(parent);
-        }
-        if (!Files.isDirectory(directory)) {
-            Files.createDirectory(directory);
-        }
+        DurableFile.createDirectories(directory);
         restrict(directory, DIRECTORY);
     }
 
@@ -77,13 +70,6 @@ public final class PrivateFiles {
             Files.setPosixFilePermissions(path, permissions);
         } catch (NoSuchFileException | UnsupportedOperationException vanishedOrNoModes) {
             // The file is gone, or the file system has no permissions.
-        }
-    }
-
-    /** Syncs a directory so that new entries survive a power failure. */
-    public static void syncDirectory(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.praetor.consensus.jraft.storage;
 
+import dev.praetor.base.file.DurableFile;
 import dev.praetor.consensus.ConsensusStartException;
 import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.model.recovery.RecoveryDecision;
@@ -96,7 +97,7 @@ public final class RecoveryFiles {
 
     private void write(Path file, String text) {
         try {
-            AtomicFile.replace(file, text);
+            DurableFile.replace(file, text);
         } catch (IOException cause) {
             String message = "cannot write " + file + ": " + cause.getMessage();
             fatal.fatal(message, cause);
