@@ -10,6 +10,7 @@ import dev.praetor.envoy.resource.ResourceType;
 import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.Encoded;
 import dev.praetor.envoy.type.Message;
+import dev.praetor.envoy.type.Meter;
 import dev.praetor.model.config.entry.ResourceReference;
 import dev.praetor.model.config.gateway.APIGatewayConfigEntry;
 import dev.praetor.model.config.gateway.APIGatewayListener;
@@ -31,6 +32,12 @@ import java.util.zip.CRC32;
 /** Adds the resources of an API gateway, for the routes that the servers have bound to its listeners. */
 public final class ApiGateway {
     private static final UpstreamSettings UPSTREAM = UpstreamSettings.defaults("", "");
+
+    /** What a manifest holds for each of a route's services and hosts, on every listener. */
+    private static final long REFERENCE_BYTES = 64;
+
+    /** The size of a virtual host's key and of its place in a graph, without the names. */
+    private static final long HOST_BYTES = 512;
 
     private final Gateway gateway;
     private final Reader reader;
@@ -103,6 +110,8 @@ public final class ApiGateway {
         gateway.listenOnPort("http", listener.port(), new Body(certificates, "", EdgeFilters.of(gateway)));
         // While a route is loading, Envoy keeps the routes that it has.
         if (waiting == null) {
+            Meter.charge(byHost.size()
+                    * (HOST_BYTES + gateway.name().length() + listener.name().length()));
             List<Derived<Encoded>> hosts = new ArrayList<>();
             byHost.forEach((host, hostRoutes) -> hosts.add(
                     new Host(gateway.name() + "-" + listener.name(), host, listener.port(), List.copyOf(hostRoutes))));
@@ -112,6 +121,8 @@ public final class ApiGateway {
 
     private void addRoute(APIGatewayListener listener, HttpRoute route, Map<String, List<HttpRoute>> byHost) {
         HttpRoute.Outline outline = reader.get(route.outline());
+        Meter.charge(REFERENCE_BYTES
+                * (outline.services().size() + outline.hostNames().size()));
         outline.problems()
                 .forEach(problem ->
                         gateway.manifest().warn("http-route " + GoQuote.quote(route.name()) + ": " + problem));

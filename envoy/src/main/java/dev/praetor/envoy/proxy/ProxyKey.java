@@ -44,7 +44,8 @@ public record ProxyKey(String node, String proxyId) implements Derived<Manifest>
                 default -> "";
             };
         } catch (UnavailableException e) {
-            return ""; // The listener reports the cause.
+            // The listener reports the cause. Intentions that are too large must not leave older ones in force.
+            return e.isOversized() ? "oversized" : "";
         }
     }
 }

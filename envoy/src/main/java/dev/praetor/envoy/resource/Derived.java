@@ -15,6 +15,9 @@ public interface Derived<T> extends Key<T> {
 
     /** Estimates the memory that a computed value holds. Except in a manifest, encoded bytes replace their tree. */
     static long retainedBytes(Object value, Meter meter) {
+        if (value instanceof String) {
+            return 0; // A digest, which must stay available when memory is short.
+        }
         if (value instanceof Resource resource) {
             return Math.min(resource.size(), meter.encoded());
         }

@@ -9,11 +9,17 @@ public final class UnavailableException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    private final boolean waiting;
+    private enum Reason {
+        WAITING,
+        FAILED,
+        OVERSIZED
+    }
 
-    private UnavailableException(String message, boolean waiting, @Nullable Throwable cause) {
+    private final Reason reason;
+
+    private UnavailableException(String message, Reason reason, @Nullable Throwable cause) {
         super(message, cause, false, false);
-        this.waiting = waiting;
+        this.reason = reason;
     }
 
     public static UnavailableException waitingFor(Key<?> input) {
@@ -21,11 +27,15 @@ public final class UnavailableException extends RuntimeException {
     }
 
     public static UnavailableException waiting(String message) {
-        return new UnavailableException(message, true, null);
+        return new UnavailableException(message, Reason.WAITING, null);
     }
 
     public static UnavailableException failed(String message) {
-        return new UnavailableException(message, false, null);
+        return new UnavailableException(message, Reason.FAILED, null);
+    }
+
+    public static UnavailableException oversized(String message) {
+        return new UnavailableException(message, Reason.OVERSIZED, null);
     }
 
     /** Converts an exception from {@link Derived#compute}. The result has a cause only if the exception is a bug. */
@@ -33,14 +43,19 @@ public final class UnavailableException extends RuntimeException {
         return switch (e) {
             case UnavailableException unavailable -> unavailable;
             case EncodingException invalid -> failed(String.valueOf(invalid.getMessage()));
-            case MemoryLimitException exceeded -> failed(String.valueOf(exceeded.getMessage()));
-            default -> new UnavailableException("internal error: " + e, false, e);
+            case MemoryLimitException exceeded -> oversized(String.valueOf(exceeded.getMessage()));
+            default -> new UnavailableException("internal error: " + e, Reason.FAILED, e);
         };
     }
 
     /** Returns whether an input is still loading, as opposed to having failed. */
     public boolean waiting() {
-        return waiting;
+        return reason == Reason.WAITING;
+    }
+
+    /** Returns whether a memory limit stopped the computation. */
+    public boolean isOversized() {
+        return reason == Reason.OVERSIZED;
     }
 
     @Override

@@ -278,10 +278,10 @@ public final class Graph {
                 return result;
             }
             starved.put(node, bytes);
-            result = Result.failed(memory.error());
+            result = Result.oversized(memory.error());
         } else if (reduced && meter.stopped()) {
             starved.put(node, REDUCED_LIMIT);
-            result = Result.failed("skipped, because too many of the proxy's resources exceed the memory limit");
+            result = Result.oversized("skipped, because too many of the proxy's resources exceed the memory limit");
         } else if (meter.starved()) {
             starved.put(node, 0L);
         }

@@ -49,4 +49,8 @@ public sealed interface Result<T> {
     static <T> Result<T> failed(String message) {
         return new Unavailable<>(UnavailableException.failed(message));
     }
+
+    static <T> Result<T> oversized(String message) {
+        return new Unavailable<>(UnavailableException.oversized(message));
+    }
 }
