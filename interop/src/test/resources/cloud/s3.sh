@@ -6,6 +6,8 @@ source "${0%/*}/common.sh"
 readonly S3=http://127.0.0.1:8333 API=http://127.0.0.1:8500/v1 SECRET=s3cr3t-key
 s3() { curl -sf --aws-sigv4 aws:amz:eu-west-1:s3 -u "id:$SECRET" -H 'x-amz-content-sha256: UNSIGNED-PAYLOAD' "$@"; }
 keys() { s3 "$S3/backups" | grep -o '<Key>[^<]*' | cut -d '>' -f 2; }
+# SeaweedFS also creates the bucket if the agent's upload arrives first.
+create_bucket() { s3 -X PUT "$S3/backups" || s3 "$S3/backups"; }
 deleted() { ! keys | grep -x "$1"; }
 
 mkdir data
@@ -36,7 +38,7 @@ curl -sf -X PUT --data-binary @value "$API/kv/value" >/dev/null
 echo '# A success clears the error.'
 "$2" server -ip=127.0.0.1 -ip.bind=127.0.0.1 -dir=data -s3 -s3.config=s3.json -master.peers=none \
     -master.telemetry=false -master.volumeSizeLimitMB=16 -volume.max=20 -volume.minFreeSpace=0 >weed.log 2>&1 &
-await s3 -X PUT "$S3/backups"
+await create_bucket
 await responds "$API/praetor/backup" '"s3://backups","LastSuccess":"[^"]+","LastError":""'
 
 echo '# Retention deletes old snapshots and nothing else.'
