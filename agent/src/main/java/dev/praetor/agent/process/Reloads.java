@@ -117,7 +117,7 @@ final class Reloads implements Reload.Action {
             }
             setLogLevel(changed.logging().level());
         } catch (StartException e) {
-            throw new IllegalArgumentException(e.text(), e);
+            throw new IllegalArgumentException(e.advice().isEmpty() ? e.text() : e.text() + "\n" + e.advice(), e);
         } finally {
             manager.ready();
         }

@@ -55,6 +55,17 @@ class AdviceTest {
     }
 
     @Test
+    void secondaryDatacenterNeedsNoVaultRoot() throws ConfigException {
+        RuntimeConfig config = ConfigFixture.dev("primary_datacenter = \"other\"", """
+            connect {
+              ca_provider = "vault"
+              ca_config { token = "t", intermediate_pki_path = "signing" }
+            }
+            """);
+        assertThat(ConnectConfig.of(config.settings()).config()).containsOnlyKeys("Token", "IntermediatePKIPath");
+    }
+
+    @Test
     void treatsEmptyDatacentersAsUnset() throws ConfigException {
         assertThat(ConfigFixture.dev("primary_datacenter = \"\"").node().primaryDatacenter())
                 .isEqualTo("dc1");
