@@ -171,7 +171,10 @@ public final class GatewayLinks {
             if (service.name().equals(WILDCARD)) {
                 wildcard = service;
             } else {
-                links.add(link.apply(service).build());
+                links.add(link.apply(service)
+                        .serviceKind(serviceKind(
+                                state, service.name(), entry.raftIndex().modifyIndex()))
+                        .build());
             }
         }
         if (wildcard == null) {

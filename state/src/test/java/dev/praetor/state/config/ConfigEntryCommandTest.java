@@ -11,6 +11,7 @@ import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.state.Machine;
 import dev.praetor.state.command.ApplyError;
+import dev.praetor.state.gateway.GatewayLinks;
 import dev.praetor.state.modules.MessageType;
 import java.util.List;
 import java.util.Map;
@@ -103,6 +104,22 @@ class ConfigEntryCommandTest {
         assertThat(set(Map.of("Kind", "terminating-gateway", "Name", "g")))
                 .isEqualTo("cannot create a \"terminating-gateway\" config entry with name \"g\","
                         + " a \"ingress-gateway\" config entry with that name already exists");
+    }
+
+    @Test
+    void namedIngressServiceHasAKindOnceItRegisters() {
+        set(Map.of(
+                "Kind",
+                "ingress-gateway",
+                "Name",
+                "g",
+                "Listeners",
+                List.of(Map.of("Port", 80L, "Protocol", "tcp", "Services", List.of(Map.of("Name", "web"))))));
+        assertThat(GatewayLinks.of(machine.snapshot(), "g").getFirst().serviceKind())
+                .isEmpty();
+        machine.register("n1", Machine.service("web", "web").build());
+        assertThat(GatewayLinks.of(machine.snapshot(), "g").getFirst().serviceKind())
+                .isEqualTo("service");
     }
 
     @Test

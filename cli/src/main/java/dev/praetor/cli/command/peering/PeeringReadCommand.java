@@ -62,10 +62,11 @@ final class PeeringReadCommand extends PeeringCommand {
                 "Peer ID:               " + peering.peerId(),
                 "Peer Server Name:      " + peering.peerServerName(),
                 "Peer CA Pems:          " + orEmpty(peering.peerCaPems()).size()));
-        addList(lines, "Peer Server Addresses:", orEmpty(peering.peerServerAddresses()));
+        List<String> addresses = orEmpty(peering.peerServerAddresses());
         StreamStatus status = peering.streamStatus();
         lines.addAll(List.of(
-                "",
+                // As in Consul, the addresses share one line, which replaces the empty one.
+                addresses.isEmpty() ? "" : "Peer Server Addresses:\n    " + String.join("    ", addresses),
                 "Imported Services: " + orEmpty(status.importedServices()).size(),
                 "Exported Services: " + orEmpty(status.exportedServices()).size(),
                 "",
