@@ -9,6 +9,7 @@ import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.agent.tls.AutoTls;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.pki.Validity;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.tls.TlsException;
@@ -105,7 +106,7 @@ public final class ClientEnrollment implements AutoCloseable {
     /** Loads or requests the first certificate. Blocks until a server issues one. */
     public void enroll() throws InterruptedException, TlsException {
         AutoConfigResponse stored = file.read();
-        if (stored != null && !isExpired(stored.certificates())) {
+        if (stored != null && isValid(stored.certificates())) {
             log.info("Using the persisted auto-config settings");
             response = stored;
             use(stored.certificates());
@@ -185,7 +186,7 @@ public final class ClientEnrollment implements AutoCloseable {
     public void keepCurrent(MeshCertificates certificates, Supplier<String> token) {
         LeafManager leaves = certificates.leaves();
         leaves.adopt(key, current.issuedCert(), current.connectCaRoots());
-        Runnable recover = () -> enrollAgainIfExpired(leaves, token);
+        Runnable recover = () -> enrollAgainIfInvalid(leaves, token);
         watches.add(certificates.roots().watch(listener(this::rootsChanged, recover)));
         watches.add(leaves.watch(key, token, listener(this::certificateChanged, recover)));
     }
@@ -231,13 +232,13 @@ public final class ClientEnrollment implements AutoCloseable {
         }
     }
 
-    private void enrollAgainIfExpired(LeafManager leaves, Supplier<String> token) {
-        if (!isExpired(current) || !enrolling.compareAndSet(false, true)) {
+    private void enrollAgainIfInvalid(LeafManager leaves, Supplier<String> token) {
+        if (isValid(current) || !enrolling.compareAndSet(false, true)) {
             return;
         }
         submit(() -> {
             try {
-                log.warn("The agent certificate has expired; requesting a new one without it");
+                log.warn("The agent certificate has expired or is not valid yet; requesting a new one without it");
                 request(token);
                 leaves.adopt(key, current.issuedCert(), current.connectCaRoots());
             } catch (TlsException e) {
@@ -261,9 +262,10 @@ public final class ClientEnrollment implements AutoCloseable {
         current = signed;
     }
 
-    private boolean isExpired(SignedResponse signed) {
-        return !Instant.ofEpochMilli(clock.wallMillis())
-                .isBefore(signed.issuedCert().validBefore());
+    private boolean isValid(SignedResponse signed) {
+        Instant now = Instant.ofEpochMilli(clock.wallMillis());
+        return now.isBefore(signed.issuedCert().validBefore())
+                && !Validity.isPostdated(signed.issuedCert().validAfter(), now);
     }
 
     private static SignedResponse with(SignedResponse signed, IssuedCert certificate, IndexedCARoots roots) {

@@ -24,6 +24,14 @@ record AgentChecks(
 
     private Finding checkCertificates() {
         String node = config.node().name();
+        for (CertificateExpiry each : certificates) {
+            if (now.isBefore(each.notBefore())) {
+                return Finding.fail(
+                        "certificates",
+                        each.setting() + " " + each.file() + " on " + node + " is not valid until " + each.notBefore(),
+                        "Check the clock; if it is right, replace " + each.setting() + " and run: praetor reload");
+            }
+        }
         CertificateExpiry first = certificates.stream()
                 .min(Comparator.comparing(CertificateExpiry::notAfter))
                 .orElse(null);

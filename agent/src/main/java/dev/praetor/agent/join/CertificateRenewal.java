@@ -5,6 +5,7 @@ import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.pki.KeySpec;
 import dev.praetor.base.pki.SigningKey;
+import dev.praetor.base.pki.Validity;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.join.ClusterAuthority;
@@ -20,14 +21,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces the agent's key and certificate at half-life, and when its address has changed. Owned by one thread.
+ * Replaces the agent's key and certificate at half-life, when it is not valid yet, and when its address has changed. Owned by one thread.
  */
 final class CertificateRenewal implements Routine {
 
     private static final Logger log = LoggerFactory.getLogger("agent.enrollment");
 
     /** Bounds the delay after a clock change or a suspended machine. */
-    private static final Duration MAX_DELAY = Duration.ofMinutes(1);
+    private static final Duration MAX_DELAY = Duration.ofSeconds(10);
 
     private static final Duration MIN_DELAY = Duration.ofSeconds(1);
 
@@ -44,12 +45,15 @@ final class CertificateRenewal implements Routine {
 
     @Override
     public Duration runOnce() throws IOException, InterruptedException {
-        CredentialFiles.Credentials credentials = files.readCredentials();
+        CredentialFiles.Credentials credentials = files.readCredentialsValidAt(agent.now());
         Certificate certificate = credentials.certificate();
-        if (!agent.now().isBefore(halfLife(certificate)) || (!renewed && lacksAddress(certificate))) {
-            certificate = renew(credentials);
-        }
         ensureLoaded(certificate);
+        if (!agent.now().isBefore(halfLife(certificate))
+                || Validity.isPostdated(certificate.notBefore(), agent.now())
+                || (!renewed && lacksAddress(certificate))) {
+            certificate = renew(credentials);
+            ensureLoaded(certificate);
+        }
         long millis = Duration.between(agent.now(), halfLife(certificate)).toMillis();
         return Duration.ofMillis(Math.clamp(millis, MIN_DELAY.toMillis(), MAX_DELAY.toMillis()));
     }
@@ -78,6 +82,9 @@ final class CertificateRenewal implements Routine {
         String chain = config.node().server()
                 ? signLocally(current.certificate(), key, config)
                 : agent.call(JoinMethods.RENEW, current, CredentialFiles.signingRequest(key, config));
+        if (!config.node().server()) {
+            files.keepAsSpare();
+        }
         files.writeCredentials(chain, key);
         renewed = true;
         Certificate certificate = Certificate.parse(chain);

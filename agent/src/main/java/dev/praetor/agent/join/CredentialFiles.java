@@ -13,6 +13,7 @@ import dev.praetor.base.pki.PkiException;
 import dev.praetor.base.pki.SigningKey;
 import dev.praetor.base.pki.SigningRequest;
 import dev.praetor.base.pki.SubjectNames;
+import dev.praetor.base.pki.Validity;
 import dev.praetor.base.text.TextDecoder;
 import dev.praetor.model.join.ClusterSeed;
 import dev.praetor.model.join.ClusterSeedCodec;
@@ -24,6 +25,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +42,12 @@ public record CredentialFiles(Path directory) {
      *
      * @param certificate the leaf
      */
-    public record Credentials(SigningKey key, Certificate certificate) {}
+    public record Credentials(SigningKey key, Certificate certificate) {
+
+        boolean isValidAt(Instant now) {
+            return !Validity.isPostdated(certificate.notBefore(), now) && !now.isAfter(certificate.notAfter());
+        }
+    }
 
     /** Returns the configured files, or null if the agent was set up manually. */
     public static @Nullable CredentialFiles of(RuntimeConfig config) {
@@ -71,6 +78,10 @@ public record CredentialFiles(Path directory) {
         return directory.resolve("agent-key.pem");
     }
 
+    private Path spareFile() {
+        return directory.resolve("agent-key.spare.pem");
+    }
+
     private Path tokenFile() {
         return directory.resolve("agent.token");
     }
@@ -80,11 +91,40 @@ public record CredentialFiles(Path directory) {
     }
 
     public Credentials readCredentials() throws IOException {
+        return parse(certificateFile());
+    }
+
+    /** A client agent needs a valid certificate to renew one, so it keeps the last in case the next is postdated. */
+    void keepAsSpare() throws IOException {
+        PrivateFiles.write(spareFile(), read(certificateFile()).getBytes(UTF_8));
+    }
+
+    /** Reads the credentials, after swapping them with the same node's spare ones if only those are valid. */
+    Credentials readCredentialsValidAt(Instant now) throws IOException {
+        Credentials current = readCredentials();
+        if (current.isValidAt(now) || !Files.exists(spareFile())) {
+            return current;
+        }
+        Credentials spare = parse(spareFile());
+        if (!spare.isValidAt(now)
+                || !spare.certificate()
+                        .names()
+                        .uris()
+                        .equals(current.certificate().names().uris())) {
+            return current;
+        }
+        byte[] invalid = read(certificateFile()).getBytes(UTF_8);
+        PrivateFiles.write(certificateFile(), read(spareFile()).getBytes(UTF_8));
+        PrivateFiles.write(spareFile(), invalid);
+        return spare;
+    }
+
+    private static Credentials parse(Path file) throws IOException {
         try {
-            String pem = read(certificateFile());
+            String pem = read(file);
             return new Credentials(SigningKey.parse(pem), Certificate.parse(pem));
         } catch (PkiException e) {
-            throw new IOException(certificateFile() + ": " + e.getMessage(), e);
+            throw new IOException(file + ": " + e.getMessage(), e);
         }
     }
 

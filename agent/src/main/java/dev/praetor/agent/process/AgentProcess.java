@@ -195,7 +195,7 @@ public final class AgentProcess {
             ShutdownMode mode = await(shutdown, config);
             manager.stopping();
             boolean done = !mode.graceful() || leave(agent);
-            ParallelTasks.run(agent::close, () -> updateLastSeen(config));
+            ParallelTasks.run(agent::close, () -> updateLastSeen(config, false));
             pidFile.remove();
             return done ? mode.code() : 1;
         } catch (StartException e) {
@@ -218,7 +218,7 @@ public final class AgentProcess {
             try {
                 return shutdown.get(1, TimeUnit.HOURS);
             } catch (TimeoutException e) {
-                updateLastSeen(config);
+                updateLastSeen(config, true);
             } catch (InterruptedException | ExecutionException e) {
                 Thread.currentThread().interrupt();
                 return ShutdownMode.now(1);
@@ -226,13 +226,18 @@ public final class AgentProcess {
         }
     }
 
-    private static void updateLastSeen(RuntimeConfig config) {
+    private static void updateLastSeen(RuntimeConfig config, boolean mayLower) {
         Path directory = config.node().dataDirectory();
         if (directory == null) {
             return;
         }
         try {
-            DataDirectory.open(directory).updateLastSeen(System.currentTimeMillis() / 1000);
+            long now = System.currentTimeMillis() / 1000;
+            if (mayLower) {
+                DataDirectory.open(directory).updateLastSeen(now);
+            } else {
+                DataDirectory.open(directory).advanceLastSeen(now);
+            }
         } catch (StartException | IOException e) {
             log.atError().addKeyValue("error", e.getMessage()).log("failed to update server metadata");
         }

@@ -72,7 +72,7 @@ public final class DataDirectory {
                         + " kept running without this server, move its data directory aside and let it join as a new"
                         + " server");
             }
-            updateLastSeen(nowSeconds);
+            advanceLastSeen(nowSeconds);
         } catch (IOException e) {
             throw new StartException("error reading server metadata: " + file + ": " + FileErrors.reason(e));
         }
@@ -91,7 +91,17 @@ public final class DataDirectory {
         }
     }
 
-    /** Updates the server's last-seen time. */
+    /**
+     * Updates the last-seen time unless that would lower it. After a short run with a clock that is behind, the server
+     * would otherwise seem to have been offline.
+     */
+    public void advanceLastSeen(long nowSeconds) throws IOException {
+        Path file = directory.resolve("server_metadata.json");
+        long seen = Files.exists(file) ? lastSeen(file) : nowSeconds;
+        updateLastSeen(seen == Long.MAX_VALUE ? nowSeconds : Math.max(seen, nowSeconds));
+    }
+
+    /** Sets the server's last-seen time, which also corrects one from a clock that was ahead. */
     public void updateLastSeen(long nowSeconds) throws IOException {
         write(directory.resolve("server_metadata.json"), "{\"last_seen_unix\":" + nowSeconds + "}");
     }

@@ -15,22 +15,27 @@ import org.jspecify.annotations.Nullable;
  *
  * @param setting {@code cert_file}, {@code ca_file} or {@code ca_path}
  * @param file a file or directory
+ * @param notBefore the first valid instant
  * @param notAfter the last valid instant
  * @param automatic whether the agent renews the certificate itself, and reports failures to do so
  */
-public record CertificateExpiry(String setting, String file, Instant notAfter, boolean automatic) {
+public record CertificateExpiry(String setting, String file, Instant notBefore, Instant notAfter, boolean automatic) {
 
     /** How long before expiry warnings start. */
     static final Duration WARNING_PERIOD = Duration.ofDays(30);
 
     public CertificateExpiry(String setting, String file, Instant notAfter) {
-        this(setting, file, notAfter, false);
+        this(setting, file, Instant.MIN, notAfter, false);
     }
 
     /** Marks the expiry as automatic if its file is in {@code enrollment.directory}, which may be empty. */
     CertificateExpiry renewedIn(String directory) {
         return new CertificateExpiry(
-                setting, file, notAfter, !directory.isEmpty() && Path.of(file).startsWith(directory));
+                setting,
+                file,
+                notBefore,
+                notAfter,
+                !directory.isEmpty() && Path.of(file).startsWith(directory));
     }
 
     /** Returns the earliest expiry in a chain, because all its certificates are needed. */
@@ -38,13 +43,23 @@ public record CertificateExpiry(String setting, String file, Instant notAfter, b
         return new CertificateExpiry(
                 "cert_file",
                 file,
-                expiryTimes(chain).min(Comparator.naturalOrder()).orElse(Instant.MAX));
+                startTimes(chain).max(Comparator.naturalOrder()).orElse(Instant.MIN),
+                expiryTimes(chain).min(Comparator.naturalOrder()).orElse(Instant.MAX),
+                false);
     }
 
     /** Returns the latest expiry among CAs, because CA files keep old certificates next to their replacements. */
     public static CertificateExpiry ofCas(String setting, String file, List<X509Certificate> cas) {
         return new CertificateExpiry(
-                setting, file, expiryTimes(cas).max(Comparator.naturalOrder()).orElse(Instant.MAX));
+                setting,
+                file,
+                startTimes(cas).min(Comparator.naturalOrder()).orElse(Instant.MIN),
+                expiryTimes(cas).max(Comparator.naturalOrder()).orElse(Instant.MAX),
+                false);
+    }
+
+    private static Stream<Instant> startTimes(List<X509Certificate> certificates) {
+        return certificates.stream().map(each -> each.getNotBefore().toInstant());
     }
 
     private static Stream<Instant> expiryTimes(List<X509Certificate> certificates) {

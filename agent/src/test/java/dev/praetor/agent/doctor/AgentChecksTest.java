@@ -25,7 +25,7 @@ class AgentChecksTest {
         RuntimeConfig config = ConfigLoader.load(sources, new HostAddresses(new LocalHost(List.of(), "")));
         List<CertificateExpiry> certificates = List.of(
                 new CertificateExpiry("ca_file", "ca.pem", NOW.plusSeconds(60)),
-                new CertificateExpiry("cert_file", "cert.pem", expiry));
+                new CertificateExpiry("cert_file", "cert.pem", expiry.minusSeconds(100), expiry, false));
         return new AgentChecks(config, certificates, hasGossipKey, new DiskUsage("host", freePercent, 100), NOW)
                 .findings().stream()
                         .map(finding -> finding.id() + " " + finding.level())
@@ -47,5 +47,11 @@ class AgentChecksTest {
 
         assertThat(levels(settings, NOW.minusSeconds(1), true, 4))
                 .containsExactly("disk fail", "certificates fail", "tls warn", "gossip warn", "acl warn");
+    }
+
+    @Test
+    void reportsACertificateThatIsNotValidYet() throws ConfigException {
+        assertThat(levels("", NOW.plusSeconds(100), true, 5)).contains("certificates ok");
+        assertThat(levels("", NOW.plusSeconds(101), true, 5)).contains("certificates fail");
     }
 }

@@ -123,4 +123,12 @@ class DataDirectoryTest {
         assertThatCode(() -> directory.checkLastSeen(weekLater, WEEK, "168h0m0s"))
                 .doesNotThrowAnyException();
     }
+
+    @Test
+    void aStartWithTheClockBehindKeepsTheLastSeenTime() throws StartException {
+        DataDirectory directory = DataDirectory.open(parent);
+        directory.checkLastSeen(1_000_000, WEEK, "168h0m0s");
+        directory.checkLastSeen(5, WEEK, "168h0m0s");
+        assertThat(parent.resolve("server_metadata.json")).hasContent("{\"last_seen_unix\":1000000}");
+    }
 }

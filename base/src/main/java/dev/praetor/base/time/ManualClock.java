@@ -5,7 +5,7 @@ import java.time.Duration;
 /** A clock that moves only when told to, for tests and simulation. Thread-safe. */
 public final class ManualClock implements Clock {
 
-    private final long wallOriginMillis;
+    private long wallOriginMillis;
     private long nanos;
 
     /** Starts at the given wall time, with the monotonic time 0. */
@@ -34,5 +34,10 @@ public final class ManualClock implements Clock {
             throw new IllegalArgumentException("the clock cannot move backwards: " + step);
         }
         nanos += step.toNanos();
+    }
+
+    /** Sets the wall clock forward or back, as an operator or NTP would. The monotonic time stays. */
+    public synchronized void stepWall(Duration step) {
+        wallOriginMillis += step.toMillis();
     }
 }

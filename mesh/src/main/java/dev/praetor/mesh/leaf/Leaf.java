@@ -1,5 +1,6 @@
 package dev.praetor.mesh.leaf;
 
+import dev.praetor.base.pki.Validity;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
@@ -32,7 +33,10 @@ final class Leaf {
     static final Duration IDLE_LIMIT = Duration.ofHours(1);
 
     /** Timers stand still while the machine is suspended, so the wall clock is consulted at least this often. */
-    private static final Duration MAX_SLEEP = Duration.ofMinutes(10);
+    private static final Duration MAX_SLEEP = Duration.ofMinutes(1);
+
+    /** Certificates are backdated by this much, so a clock that goes back further may invalidate them. */
+    private static final Duration BACKDATING = Duration.ofMinutes(1);
 
     private static final Logger log = LoggerFactory.getLogger("agent.leaf-certs");
 
@@ -72,7 +76,12 @@ final class Leaf {
     private Instant due = Instant.EPOCH;
     private Instant lastUsed;
     private Timers.@Nullable Timeout timer;
+    private Instant lastAdvanced = Instant.EPOCH;
     private int failures;
+
+    /** The number of consecutive certificates that were not valid yet. */
+    private int postdated;
+
     private boolean signing;
     private boolean dropped;
 
@@ -158,6 +167,11 @@ final class Leaf {
             return;
         }
         Instant now = now();
+        if (now.isBefore(lastAdvanced.minus(BACKDATING))) {
+            due = now;
+            lastUsed = now;
+        }
+        lastAdvanced = now;
         if (readers.isEmpty()) {
             Instant end = lastUsed.plus(IDLE_LIMIT);
             if (certificate == null || !now.isBefore(end)) {
@@ -223,7 +237,12 @@ final class Leaf {
         issuer = issuedUnder;
         failures = 0;
         Instant now = now();
-        due = now.plus(RenewalSchedule.renewal(issued.validAfter(), issued.validBefore(), now, context.random()));
+        postdated = Validity.isPostdated(issued.validAfter(), now) ? postdated + 1 : 0;
+        // If this agent's clock is the wrong one, every attempt has the same result, so they back off.
+        due = now.plus(
+                postdated > 0
+                        ? RenewalSchedule.afterRateLimit(postdated, context.random())
+                        : RenewalSchedule.renewal(issued.validAfter(), issued.validBefore(), now, context.random()));
         renewSoonIfRotated();
     }
 
@@ -263,7 +282,10 @@ final class Leaf {
     }
 
     private @Nullable IssuedCert valid() {
-        return certificate != null && now().isBefore(certificate.validBefore()) ? certificate : null;
+        if (certificate == null || (failures > 0 && Validity.isPostdated(certificate.validAfter(), now()))) {
+            return null;
+        }
+        return now().isBefore(certificate.validBefore()) ? certificate : null;
     }
 
     private static String issuerOf(IndexedCARoots roots) {

@@ -95,6 +95,33 @@ class LeafManagerTest {
     }
 
     @Test
+    void replacesACertificateFromWhileTheClockWasAhead() {
+        clock.stepWall(Duration.ofDays(60));
+        Received web = watch(WEB, "a");
+        clock.stepWall(Duration.ofDays(-60));
+        timers.advance(Duration.ofMinutes(1));
+        assertThat(web.certificates).hasSize(2);
+        assertThat(web.certificates.getLast().validAfter()).isEqualTo(Instant.ofEpochMilli(clock.wallMillis()));
+    }
+
+    @Test
+    void replacesACertificateFromAServerWhoseClockWasAhead() {
+        IssuedCert issued =
+                watch(LeafKey.service("dc1", "db"), "a").certificates.getFirst();
+        Instant start = issued.validAfter().plus(TTL);
+        manager.adopt(
+                WEB,
+                IssuedCertBuilder.from(issued)
+                        .validAfter(start)
+                        .validBefore(start.plus(TTL))
+                        .build(),
+                roots("first"));
+        Received web = watch(WEB, "a");
+        timers.advance(Duration.ofSeconds(31));
+        assertThat(web.certificates.getLast().validAfter()).isBeforeOrEqualTo(Instant.ofEpochMilli(clock.wallMillis()));
+    }
+
+    @Test
     void revokedTokenGetsNoRenewalAndDoesNotBlockOthers() {
         Received kept = watch(WEB, "a");
         Received revoked = watch(WEB, "b");

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The change that one command made to one object.
  *
  * @param index the index of the command
- * @param millis the leader's time, in epoch milliseconds; never lower than that of an earlier record
+ * @param millis the leader's time, in epoch milliseconds; lower than that of an earlier record only if a clock was wrong
  * @param name the key, node name, service name, {@code KIND/NAME} of a config entry, token accessor, binding rule ID,
  *     or name of another ACL object; empty for a node check
  * @param node the node of a catalog object, otherwise empty

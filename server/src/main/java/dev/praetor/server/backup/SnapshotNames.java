@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Names snapshots {@code consul-UNIXNANOS.snap} and selects those to delete. Pure. */
 final class SnapshotNames {
@@ -19,7 +20,8 @@ final class SnapshotNames {
 
     /**
      * Returns the oldest snapshots beyond {@code retain}. Other names, such as {@code consul-20250101.snap}, are not
-     * ours to delete.
+     * ours to delete. Snapshots that seem newer than the new one are counted separately: either clock may have been wrong,
+     * so neither group may displace the other.
      *
      * @param saved the new snapshot, which is kept even if the clock has moved backward
      * @param retain at least 1
@@ -28,8 +30,11 @@ final class SnapshotNames {
         return names.stream()
                 .filter(name -> NAME.matcher(name).matches() && !name.equals(saved))
                 .sorted(Comparator.reverseOrder())
-                .skip(retain - 1L)
-                .toList()
-                .reversed();
+                .collect(Collectors.partitioningBy(name -> name.compareTo(saved) > 0))
+                .values()
+                .stream()
+                .flatMap(group -> group.stream().skip(retain - 1L))
+                .sorted()
+                .toList();
     }
 }

@@ -2,6 +2,7 @@ package dev.praetor.server.ca;
 
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.pki.Certificate;
+import dev.praetor.base.pki.Validity;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
@@ -59,6 +60,7 @@ final class CaManager {
     private @Nullable Reply<IndexedCARoots> primaryWatch;
     private @Nullable Throwable lastFailure;
     private long lastFailureNanos;
+    private Instant checkedAt = Instant.EPOCH;
 
     CaManager(CaTools tools, long term) {
         this.tools = tools;
@@ -217,6 +219,17 @@ final class CaManager {
         return reply;
     }
 
+    /** Refreshes an authority if the clock was set back since it was opened, which may have left it postdated. */
+    Reply<Authority> refreshIfClockWentBack(Authority working) {
+        synchronized (this) {
+            if (!Validity.isPostdated(checkedAt, tools.now())) {
+                return Reply.of(working);
+            }
+            checkedAt = tools.now();
+        }
+        return refresh(working).otherwise(_ -> Reply.of(working));
+    }
+
     private Reply<Authority> reopen(Authority working) {
         return supervised(() -> transitions.storedConfig().then(config -> transitions.apply(config, working, false)));
     }
@@ -245,6 +258,7 @@ final class CaManager {
             }
             previous = authority;
             authority = next;
+            checkedAt = tools.now();
             lastFailure = null;
             retryDelay = MIN_RETRY;
         }

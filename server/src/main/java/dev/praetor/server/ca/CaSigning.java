@@ -84,7 +84,8 @@ record CaSigning(CaTools tools, CaManager manager) {
 
     /** Runs a step, and once more after reopening the provider if the signer has expired or been replaced. */
     private <T> Reply<T> withAuthority(Function<Authority, Reply<T>> step) {
-        return ready().then(authority -> Reply.of(authority)
+        return ready().then(manager::refreshIfClockWentBack)
+                .then(authority -> Reply.of(authority)
                         .then(step)
                         .otherwise(cause -> cause instanceof StaleSignerException
                                 ? manager.refresh(authority)

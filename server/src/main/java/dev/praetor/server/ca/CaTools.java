@@ -1,6 +1,7 @@
 package dev.praetor.server.ca;
 
 import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.server.replication.Primary;
@@ -16,7 +17,24 @@ import java.util.concurrent.Executor;
  * @param executor runs CPU-bound work
  */
 public record CaTools(
-        ServerSettings settings, Consensus consensus, Primary primary, Clock clock, Timers timers, Executor executor) {
+        ServerSettings settings,
+        Consensus consensus,
+        Primary primary,
+        Clock clock,
+        ExpiryClock expiry,
+        Timers timers,
+        Executor executor) {
+
+    /** Starts a new expiry clock. */
+    public CaTools(
+            ServerSettings settings,
+            Consensus consensus,
+            Primary primary,
+            Clock clock,
+            Timers timers,
+            Executor executor) {
+        this(settings, consensus, primary, clock, new ExpiryClock(clock), timers, executor);
+    }
 
     boolean isPrimary() {
         return settings.primary().isPrimary();

@@ -3,6 +3,7 @@ package dev.praetor.server.ca;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.model.connect.CAConfiguration;
 import dev.praetor.model.connect.CAConfigurationBuilder;
 import dev.praetor.model.connect.CAConsulProviderState;
@@ -28,6 +29,7 @@ import dev.praetor.server.settings.ConnectSettings;
 import dev.praetor.server.settings.PrimarySettings;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.connect.CaTables;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -286,10 +288,11 @@ final class CaTransitions {
 
     private Reply<Authority> commit(
             StateSnapshot basis, CAConfiguration config, CaProvider provider, Signer signer, CARoot base) {
-        CARoot root = RootSets.signedBy(base, signer.certificate(), tools.now());
+        Instant passed = tools.expiry().confirmedNow(ExpiryClock.PROBATION);
+        CARoot root = RootSets.signedBy(base, signer.certificate(), tools.now(), passed);
         List<CARoot> stored = CaTables.roots(basis);
         List<CARoot> roots =
-                RootSets.withActive(stored, root, provider.settings().leafTtl(), tools.now());
+                RootSets.withActive(stored, root, provider.settings().leafTtl(), tools.now(), passed);
         Authority next = new Authority(config, provider, signer, root);
         CAConfiguration storedConfig = CaTables.config(basis);
         CAConsulProviderState key = signer.state();

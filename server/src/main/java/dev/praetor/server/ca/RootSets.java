@@ -1,6 +1,7 @@
 package dev.praetor.server.ca;
 
 import dev.praetor.base.pki.Certificate;
+import dev.praetor.base.pki.Validity;
 import dev.praetor.model.connect.CAConfiguration;
 import dev.praetor.model.connect.CARoot;
 import dev.praetor.model.connect.CARootBuilder;
@@ -34,9 +35,13 @@ final class RootSets {
                 .build();
     }
 
-    /** Returns whether a root has the name and key of an earlier one and outlasts it, and so verifies its leaves. */
+    /** Returns whether a root has the name and key of an earlier one and a wider validity, and so replaces it. */
     static boolean isRenewal(CARoot root, CARoot earlier) {
-        if (!root.notAfter().isAfter(earlier.notAfter()) || root.notBefore().isAfter(earlier.notBefore())) {
+        boolean extended =
+                root.notAfter().isAfter(earlier.notAfter()) || root.notBefore().isBefore(earlier.notBefore());
+        if (!extended
+                || root.notAfter().isBefore(earlier.notAfter())
+                || root.notBefore().isAfter(earlier.notBefore())) {
             return false;
         }
         Certificate next = Certificate.parse(root.rootCert());
@@ -53,14 +58,23 @@ final class RootSets {
 
     /**
      * Returns the root with {@code signing} as the certificate that signs leaves, and without expired intermediates.
-     * Earlier signing certificates stay, because leaves that they signed may still be in use.
+     * Earlier signing certificates stay, because leaves that they signed may still be in use. Postdated ones go, or a
+     * clock that is behind would add one with every renewal.
+     *
+     * @param passed a time that has certainly passed
      */
-    static CARoot signedBy(CARoot root, Certificate signing, Instant now) {
+    static CARoot signedBy(CARoot root, Certificate signing, Instant now, Instant passed) {
         String fingerprint = signing.fingerprint();
         List<String> intermediates = new ArrayList<>();
         for (String pem : root.intermediates()) {
             Certificate intermediate = Certificate.parse(pem);
-            if (intermediate.notAfter().isAfter(now)
+            boolean postdated = Validity.isPostdated(intermediate.notBefore(), now)
+                    && intermediate.keyId().equals(root.signingKeyId())
+                    && !intermediate
+                            .key()
+                            .equals(Certificate.parse(root.rootCert()).key());
+            if (intermediate.notAfter().isAfter(passed)
+                    && !postdated
                     && !intermediate.fingerprint().equals(fingerprint)) {
                 intermediates.add(pem);
             }
@@ -75,8 +89,8 @@ final class RootSets {
     }
 
     /** Returns the stored roots with a new active one, sorted by ID. Drops those that no valid leaf can need. */
-    static List<CARoot> withActive(List<CARoot> stored, CARoot active, Duration leafTtl, Instant now) {
-        Instant cutoff = now.minus(leafTtl.multipliedBy(2));
+    static List<CARoot> withActive(List<CARoot> stored, CARoot active, Duration leafTtl, Instant now, Instant passed) {
+        Instant cutoff = passed.minus(leafTtl.multipliedBy(2));
         List<CARoot> roots = new ArrayList<>(List.of(active));
         for (CARoot root : stored) {
             // A TLS library may pick the expired one of two certificates with the same name and key.

@@ -45,7 +45,7 @@ public final class NodeCertificates {
 
     private NodeCertificates() {}
 
-    /** Creates the CA of a new cluster. */
+    /** Creates the CA of a new cluster. It is valid from 1970, in case the clock is ahead. */
     public static ClusterAuthority newAuthority(String datacenter, String domain, Duration certTtl, Instant now) {
         SigningKey key = SigningKey.generate(KeySpec.DEFAULT);
         UUID id = UUID.randomUUID();
@@ -53,8 +53,7 @@ public final class NodeCertificates {
                 key,
                 "Praetor Cluster CA " + id,
                 "praetor://cluster/" + id,
-                new Issuer.Terms(
-                        CertificateAuthority.newSerial(), now.minus(MAX_CLOCK_SKEW), now.plus(AUTHORITY_LIFETIME)));
+                new Issuer.Terms(CertificateAuthority.newSerial(), Instant.EPOCH, now.plus(AUTHORITY_LIFETIME)));
         return new ClusterAuthority(root.pem(), key.pem(), datacenter, domain, certTtl, 0);
     }
 

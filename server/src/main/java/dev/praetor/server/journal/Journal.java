@@ -4,6 +4,7 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.StepDetector;
 import dev.praetor.consensus.CommitListener;
 import dev.praetor.model.history.EraseRequest;
 import dev.praetor.model.wire.Unsigned;
@@ -40,6 +41,7 @@ public final class Journal implements CommitListener {
     private final HistorySettings settings;
     private final @Nullable JournalDirectory directory;
     private final Clock clock;
+    private final StepDetector clockSteps;
     private final Set<Runnable> followers = ConcurrentHashMap.newKeySet();
 
     private JournalWriter writer;
@@ -66,7 +68,10 @@ public final class Journal implements CommitListener {
         this.settings = settings;
         this.directory = directory;
         this.clock = clock;
+        clockSteps = new StepDetector(clock);
         writer = open();
+        writer.manifest.steps.addIfFell(
+                writer.lastRecord, writer.manifest.millis, Long.MAX_VALUE, clockSteps.wallMillis());
         writer.manifest.exclude(settings.excludePrefixes());
         lastRecord = writer.lastRecord;
         latestMillis = writer.manifest.millis;
@@ -142,7 +147,7 @@ public final class Journal implements CommitListener {
             return true;
         }
         Stamp stamp = command.stamp();
-        if (stamp == null || stamp.millis() <= writer.manifest.millis) {
+        if (stamp == null || stamp.millis() <= writer.manifest.maxMillis) {
             return false;
         }
         LOG.atWarn()
@@ -161,6 +166,7 @@ public final class Journal implements CommitListener {
         boolean needsMaintenance;
         synchronized (this) {
             long epochBefore = epoch;
+            observeClock();
             if (settings.enabled()) {
                 record(snapshot.index(), recording);
             }
@@ -174,6 +180,16 @@ public final class Journal implements CommitListener {
             requestMaintenance();
         }
         notifyFollowers();
+    }
+
+    /** Between two writes, a clock can be set back by less than their distance, which their stamps do not show. */
+    private void observeClock() {
+        long step = clockSteps.poll();
+        if (step != 0) {
+            long now = clockSteps.wallMillis();
+            writer.manifest.steps.add(new ClockSteps.Step(writer.lastRecord, now - step, now));
+            writer.manifest.millis = Math.min(writer.manifest.millis, now);
+        }
     }
 
     private void record(@Unsigned long index, Runnable recording) {
@@ -325,13 +341,14 @@ public final class Journal implements CommitListener {
      * Returns the journal's current contents. Reading them may block on the disk, so never do that on an event loop.
      */
     public synchronized JournalView view() {
+        observeClock();
         Manifest manifest = writer.manifest.copy();
         if (!settings.enabled()) {
             manifest.restart(state.index(), Long.MAX_VALUE);
         }
         SegmentStore store = writer.store;
         return new JournalView(
-                state, manifest, store, clock.wallMillis(), settings.enabled(), new JournalView.Source() {
+                state, manifest, store, clockSteps.wallMillis(), settings.enabled(), new JournalView.Source() {
                     @Override
                     public @Unsigned long floor(Section section) {
                         return currentFloor(section);

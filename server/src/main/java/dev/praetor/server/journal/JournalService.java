@@ -2,6 +2,7 @@ package dev.praetor.server.journal;
 
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.server.settings.HistorySettings;
 import java.nio.file.Path;
@@ -34,22 +35,28 @@ public final class JournalService implements AutoCloseable {
      * @param executor runs the background work, which blocks if the journal is on disk
      */
     public static JournalService open(
-            HistorySettings settings, @Nullable Path directory, Clock clock, Timers timers, Executor executor) {
+            HistorySettings settings,
+            @Nullable Path directory,
+            Clock clock,
+            ExpiryClock expiry,
+            Timers timers,
+            Executor executor) {
         return new JournalService(
-                settings, directory == null ? null : new JournalDirectory(directory), clock, timers, executor);
+                settings, directory == null ? null : new JournalDirectory(directory), clock, expiry, timers, executor);
     }
 
     JournalService(
             HistorySettings settings,
             @Nullable JournalDirectory directory,
             Clock clock,
+            ExpiryClock expiry,
             Timers timers,
             Executor executor) {
         this.settings = settings;
         this.timers = timers;
         this.executor = executor;
         journal = new Journal(settings, directory, clock);
-        maintenance = new Maintenance(journal, settings, directory, clock);
+        maintenance = new Maintenance(journal, settings, directory, expiry);
     }
 
     public Journal journal() {

@@ -1,6 +1,7 @@
 package dev.praetor.server.journal;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.history.Point;
@@ -9,6 +10,7 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.history.Rewind;
 import dev.praetor.state.history.Subjects;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -89,11 +91,13 @@ public final class JournalView {
      *
      * @param parameter the name of the request parameter, for errors
      * @param sections the sections whose records after the point must be complete
-     * @throws HistoryException 400 if the point is malformed or in the future, 410 if records are missing
+     * @throws HistoryException 400 if the point is malformed or in the future, 409 if a wrong clock makes it
+     *     ambiguous, 410 if records are missing
      */
     public @Unsigned long resolve(String parameter, String text, List<Section> sections) {
         long millis;
-        switch (Point.parse(parameter, text)) {
+        Point point = Point.parse(parameter, text);
+        switch (point) {
             case Point.AtIndex(long index) -> {
                 if (index > index()) {
                     throw HistoryException.future(parameter, text);
@@ -113,32 +117,68 @@ public final class JournalView {
         if (millis > Math.max(nowMillis, manifest.millis)) {
             throw HistoryException.future(parameter, text);
         }
-        @Unsigned long index = 0;
+        Function<ClockSteps.Step, HistoryException> unreliable = step -> HistoryException.conflict(
+                "Cannot resolve " + parameter + " " + GoQuote.quote(text) + " reliably: after index " + step.index()
+                        + ", the servers' time changed from " + Instant.ofEpochMilli(step.from()) + " to "
+                        + Instant.ofEpochMilli(step.to()) + ". Check their clocks, and use an index instead");
+        ClockSteps.Bounds bounds = manifest.steps.bounds(millis, nowMillis, point instanceof Point.Ago, unreliable);
+        requireNoFutureRecords(millis, bounds, unreliable);
+        @Unsigned long index = bounds.low();
         for (Section section : Section.ALL) {
             SectionLog log = manifest.section(section);
-            if (log.floor != 0 && millis < log.floorMillis) {
+            if (log.floor > bounds.high() || (log.floor > bounds.low() && millis < log.floorMillis)) {
                 if (sections.contains(section)) {
                     throw missing(section, sections);
                 }
                 continue;
             }
-            HistoryRecord last = lastUntil(section, millis);
+            HistoryRecord last = lastUntil(section, millis, bounds.high());
             index = Math.max(index, last == null ? log.floor : last.index());
         }
         requireRecords(index, sections);
         return Math.min(index, index());
     }
 
-    /** Returns the last visible record of a section with at most the given time, or null. */
+    /** A record from the future shows that the leader's clock or this server's is wrong, before any step is known. */
+    private void requireNoFutureRecords(
+            long millis, ClockSteps.Bounds bounds, Function<ClockSteps.Step, HistoryException> unreliable) {
+        for (Section section : Section.ALL) {
+            for (Segment segment : manifest.section(section).segments) {
+                ClockSteps.Step step = new ClockSteps.Step(segment.lastIndex(), segment.lastMillis(), nowMillis);
+                if (step.index() > bounds.low()
+                        && step.index() <= bounds.high()
+                        && ClockSteps.isFall(step.from(), nowMillis)
+                        && step.distorts(Math.min(millis, nowMillis - 1))) {
+                    throw unreliable.apply(step);
+                }
+            }
+        }
+    }
+
+    /**
+     * Returns the newest record that has expired together with all before it, or null. A record from a slow clock thus
+     * takes no others with it, and one from the future expires with its successor.
+     */
     @Nullable
-    HistoryRecord lastUntil(Section section, long millis) {
+    HistoryRecord lastExpired(Section section, long cutoff) {
+        for (Segment segment : manifest.section(section).segments) {
+            if (segment.lastMillis() > cutoff && segment.firstMillis() <= nowMillis) {
+                return lastUntil(section, cutoff, segment.lastIndex());
+            }
+        }
+        return lastUntil(section, cutoff, Long.MAX_VALUE);
+    }
+
+    /** Returns the last visible record of a section with at most the given time and index, or null. */
+    private @Nullable HistoryRecord lastUntil(Section section, long millis, @Unsigned long through) {
         HistoryRecord found = null;
         @Unsigned long low = manifest.section(section).floor;
         @Unsigned long high = low;
         for (Segment segment : manifest.section(section).segments) {
-            if (segment.firstMillis() <= millis) {
-                low = Math.max(low, (segment.lastMillis() <= millis ? segment.lastIndex() : segment.firstIndex()) - 1);
-                high = segment.lastIndex();
+            if (segment.firstMillis() <= millis && segment.firstIndex() <= through) {
+                boolean whole = segment.lastMillis() <= millis && segment.lastIndex() <= through;
+                low = Math.max(low, (whole ? segment.lastIndex() : segment.firstIndex()) - 1);
+                high = Math.min(segment.lastIndex(), through);
             }
         }
         // The result is the record found so far, or has an index above low and at most high.

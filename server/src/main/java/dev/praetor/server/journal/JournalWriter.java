@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Adds records to a store, enforces retention and keeps the manifest in step. Guarded by the journal's lock. */
 final class JournalWriter {
@@ -74,7 +75,7 @@ final class JournalWriter {
     /** Records a command that follows the manifest's head. An unstamped command gets the local time. */
     void record(CommandChanges changes, Clock clock) {
         Stamp stamp = changes.command().stamp();
-        long millis = Math.max(manifest.millis, stamp == null ? clock.wallMillis() : stamp.millis());
+        long millis = timeOf(changes.index(), stamp, clock);
         Author author = stamp == null ? Author.UNKNOWN : stamp.author();
         Recorder.record(changes, millis, author, excluded, this::add);
         finish(changes.index(), changes.command(), millis);
@@ -83,7 +84,7 @@ final class JournalWriter {
     /** Records a user restore or a recovery from lost quorum, as {@link Restores} describes. */
     void recordRestore(@Unsigned long previous, @Unsigned long index, Command command, Clock clock) {
         Stamp stamp = command.stamp();
-        long millis = Math.max(manifest.millis, stamp == null ? clock.wallMillis() : stamp.millis());
+        long millis = timeOf(index, stamp, clock);
         boolean recovery = RestoreRequest.RECOVERY.equals(command.request());
         Author unstamped = recovery ? Author.CLUSTER : Author.UNKNOWN;
         add(event(
@@ -96,6 +97,12 @@ final class JournalWriter {
         finish(index, command, millis);
     }
 
+    private long timeOf(@Unsigned long index, @Nullable Stamp stamp, Clock clock) {
+        long millis = ClockSteps.next(manifest.millis, stamp == null ? clock.wallMillis() : stamp.millis());
+        manifest.steps.addIfFell(lastRecord, manifest.millis, index, millis);
+        return millis;
+    }
+
     private void finish(@Unsigned long index, Command command, long millis) {
         Stamp stamp = command.stamp();
         if (stamp != null && manifest.term >= 0 && stamp.term() > manifest.term) {
@@ -106,6 +113,7 @@ final class JournalWriter {
         }
         manifest.head = index;
         manifest.millis = millis;
+        manifest.maxMillis = Math.max(manifest.maxMillis, millis);
         manifest.term = stamp == null ? manifest.term : stamp.term();
         if (lastRecord == index) {
             Arrays.fill(commandBytes, 0);
@@ -135,7 +143,10 @@ final class JournalWriter {
             log.floorMillis = Math.min(log.floorMillis, millis);
         }
         Segment open = log.segments.isEmpty() ? null : log.segments.getLast();
-        if (open == null || isFull(open) || millis - open.firstMillis() > maxAgeMillis / SEGMENTS) {
+        if (open == null
+                || isFull(open)
+                || millis < open.lastMillis()
+                || millis - open.firstMillis() > maxAgeMillis / SEGMENTS) {
             open = Segment.empty(manifest.nextSegment++);
             log.segments.add(open);
             newSegment = true;
@@ -290,8 +301,13 @@ final class JournalWriter {
                 accepted.add(manifest.masked(record));
             }
         }
-        if (!accepted.isEmpty()) {
-            insert(log, accepted.reversed());
+        int start = 0;
+        for (int end = 1; end <= accepted.size(); end++) {
+            if (end == accepted.size()
+                    || accepted.get(end).millis() > accepted.get(end - 1).millis()) {
+                insert(log, accepted.subList(start, end).reversed());
+                start = end;
+            }
         }
         if (oldest != null) {
             // More records of the oldest index may follow, so it stays hidden.
@@ -309,7 +325,12 @@ final class JournalWriter {
 
     private void insert(SectionLog log, List<HistoryRecord> records) {
         Segment first = log.segments.isEmpty() ? null : log.segments.getFirst();
+        HistoryRecord newest = records.getLast();
+        if (first != null) {
+            manifest.steps.addIfFell(newest.index(), newest.millis(), first.firstIndex(), first.firstMillis());
+        }
         if (first == null
+                || newest.millis() > first.firstMillis()
                 || isFull(first)
                 || first.lastMillis() - records.getFirst().millis() > maxAgeMillis / SEGMENTS) {
             first = Segment.empty(manifest.nextSegment++);

@@ -1,6 +1,6 @@
 package dev.praetor.server.journal;
 
-import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.history.HistoryKind;
 import dev.praetor.model.history.HistoryRecord;
@@ -28,12 +28,12 @@ final class Maintenance {
     private final Journal journal;
     private final HistorySettings settings;
     private final @Nullable JournalDirectory directory;
-    private final Clock clock;
+    private final ExpiryClock clock;
 
     private boolean verified;
     private boolean stopped;
 
-    Maintenance(Journal journal, HistorySettings settings, @Nullable JournalDirectory directory, Clock clock) {
+    Maintenance(Journal journal, HistorySettings settings, @Nullable JournalDirectory directory, ExpiryClock clock) {
         this.journal = journal;
         this.settings = settings;
         this.directory = directory;
@@ -108,9 +108,10 @@ final class Maintenance {
     }
 
     private void expire() {
-        long cutoff = clock.wallMillis() - settings.maxAge().toMillis();
+        long cutoff = clock.confirmedNow(settings.maxAge()).toEpochMilli()
+                - settings.maxAge().toMillis();
         for (Section section : Section.ALL) {
-            HistoryRecord expired = journal.view().lastUntil(section, cutoff);
+            HistoryRecord expired = journal.view().lastExpired(section, cutoff);
             if (expired != null) {
                 journal.update(writer -> writer.expire(section, expired));
             }

@@ -39,7 +39,12 @@ final class Manifest {
     /** The time of that command. */
     long millis;
 
-    /** The term of that command; 0 before the first one, and -1 if unknown. */
+    /** The highest time of any command so far. */
+    long maxMillis;
+
+    final ClockSteps steps = new ClockSteps();
+
+    /** The term of the last command; 0 before the first one, and -1 if unknown. */
     long term;
 
     int nextSegment;
@@ -92,6 +97,7 @@ final class Manifest {
             empty.incomplete = index != 0;
             sections.set(section.number(), empty);
         }
+        steps.truncate(index);
         erasures.clear();
         exclusions.removeIf(rule -> rule.through() != Long.MAX_VALUE);
         head = index;
@@ -107,6 +113,8 @@ final class Manifest {
         copy.exclusions.addAll(exclusions);
         copy.head = head;
         copy.millis = millis;
+        copy.maxMillis = maxMillis;
+        copy.steps.addAll(steps);
         copy.term = term;
         copy.nextSegment = nextSegment;
         return copy;
@@ -116,12 +124,15 @@ final class Manifest {
         MsgpackWriter out = new MsgpackWriter();
         out.int32(FORMAT);
         out.uint64(head);
-        out.int64(millis);
+        out.int64(maxMillis);
         out.int64(term);
         out.int32(nextSegment);
         sections.forEach(section -> section.write(out));
         write(erasures, out);
         write(exclusions, out);
+        // Earlier releases neither write nor read the rest.
+        out.int64(millis);
+        steps.write(out);
         return out.toByteArray();
     }
 
@@ -135,12 +146,17 @@ final class Manifest {
         }
         Manifest manifest = new Manifest();
         manifest.head = in.uint64();
-        manifest.millis = in.int64();
+        manifest.maxMillis = in.int64();
         manifest.term = in.int64();
         manifest.nextSegment = in.int32();
         manifest.sections.replaceAll(_ -> SectionLog.read(in));
         read(in, manifest.erasures);
         read(in, manifest.exclusions);
+        manifest.millis = manifest.maxMillis;
+        if (in.position() < encoded.length) {
+            manifest.millis = in.int64();
+            manifest.steps.read(in);
+        }
         return manifest;
     }
 

@@ -34,8 +34,10 @@ final class SectionLog {
 
     /** Hides the records up to an index for good. */
     void expire(@Unsigned long index, long millis) {
-        floor = Math.max(floor, index);
-        floorMillis = Math.max(floorMillis, millis);
+        if (index > floor) {
+            floor = index;
+            floorMillis = millis;
+        }
         incomplete = false;
     }
 

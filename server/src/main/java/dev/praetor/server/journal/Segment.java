@@ -7,7 +7,7 @@ import dev.praetor.model.wire.Unsigned;
 import java.util.List;
 
 /**
- * A run of consecutive records of one section. Retention deletes whole segments.
+ * A run of consecutive records of one section, whose times never decrease. Retention deletes whole segments.
  *
  * @param id identifies it in the store
  * @param bytes the sum of the records' sizes

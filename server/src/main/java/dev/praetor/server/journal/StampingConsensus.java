@@ -8,15 +8,13 @@ import dev.praetor.consensus.Submission;
 import dev.praetor.model.history.Author;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.Stamp;
-import java.util.concurrent.atomic.AtomicLong;
 
-/** Stamps every proposal with the leader's time, which never decreases, and with its author. Thread-safe. */
+/** Stamps every proposal with the leader's time and its author. Thread-safe. */
 public final class StampingConsensus extends ForwardingConsensus {
 
     private final String nodeName;
     private final Clock clock;
     private final Journal journal;
-    private final AtomicLong lastIssued = new AtomicLong();
 
     public StampingConsensus(Consensus raft, String nodeName, Clock clock, Journal journal) {
         super(raft);
@@ -28,7 +26,7 @@ public final class StampingConsensus extends ForwardingConsensus {
     @Override
     public Reply<Submission> apply(Command command, long expectedTerm) {
         Stamp authored = command.stamp();
-        long millis = lastIssued.accumulateAndGet(Math.max(clock.wallMillis(), journal.latestMillis()), Math::max);
+        long millis = ClockSteps.next(journal.latestMillis(), clock.wallMillis());
         Stamp stamp = new Stamp(
                 millis,
                 authored == null ? Author.CLUSTER : authored.author(),

@@ -1,6 +1,7 @@
 package dev.praetor.server.module;
 
 import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.server.cluster.Pools;
 import dev.praetor.server.cluster.ServerLinks;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param logObserver receives Raft metrics
  * @param leaderObserver receives the timings of leader tasks
  * @param links connections to other servers; {@code null} for a standalone server
+ * @param expiry follows {@code clock}, and decides when expired data is deleted
  */
 public record ServerTools(
         Clock clock,
@@ -34,4 +36,34 @@ public record ServerTools(
         ServerRule serverRule,
         LogObserver logObserver,
         LeaderObserver leaderObserver,
-        @Nullable ServerLinks links) {}
+        @Nullable ServerLinks links,
+        ExpiryClock expiry) {
+
+    /** Starts a new expiry clock. */
+    public ServerTools(
+            Clock clock,
+            Timers timers,
+            Executor watchExecutor,
+            Executor readExecutor,
+            Executor leaderExecutor,
+            RandomGenerator random,
+            Pools pools,
+            ServerRule serverRule,
+            LogObserver logObserver,
+            LeaderObserver leaderObserver,
+            @Nullable ServerLinks links) {
+        this(
+                clock,
+                timers,
+                watchExecutor,
+                readExecutor,
+                leaderExecutor,
+                random,
+                pools,
+                serverRule,
+                logObserver,
+                leaderObserver,
+                links,
+                new ExpiryClock(clock));
+    }
+}

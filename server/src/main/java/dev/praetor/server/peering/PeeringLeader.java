@@ -1,9 +1,11 @@
 package dev.praetor.server.peering;
 
+import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.pki.KeySpec;
 import dev.praetor.base.pki.SigningKey;
 import dev.praetor.base.pki.SigningRequest;
 import dev.praetor.base.pki.SubjectNames;
+import dev.praetor.base.pki.Validity;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.reply.SerialOperations;
@@ -28,6 +30,7 @@ import dev.praetor.state.peering.PeeringTables;
 import dev.praetor.state.table.Change;
 import dev.praetor.state.table.Table;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -183,16 +186,19 @@ public final class PeeringLeader implements LeaderTask {
     }
 
     /**
-     * Issues the servers' certificate if there is none, its root is no longer active, or half of its lifetime is over.
+     * Issues the servers' certificate if there is none, its root is no longer active, it is not valid yet, or half
+     * of its lifetime is over.
      */
     public Reply<Boolean> ensureCertificate() {
         return maintenance.submit(() -> context.meshCa().roots().then(roots -> {
             String name = PeeringCertificate.serverName(context.datacenter(), roots.trustDomain());
             PeeringCertificate stored = certificate();
+            Instant now = Instant.ofEpochMilli(context.clock().wallMillis());
             boolean current = stored != null
                     && stored.serverName().equals(name)
                     && stored.rootId().equals(roots.activeRootId())
-                    && stored.renewAt().toEpochMilli() > context.clock().wallMillis();
+                    && stored.renewAt().isAfter(now)
+                    && !Validity.isPostdated(Certificate.parse(stored.certPem()).notBefore(), now);
             return current ? Reply.of(true) : issue(name, roots).then(issued -> write(PeeringSync.CERTIFICATE, issued));
         }));
     }

@@ -106,6 +106,12 @@ class BackupScheduleTest {
     }
 
     @Test
+    void snapshotsFromTheFutureDisplaceNoOthers() {
+        List<String> names = List.of(nameAfter(-2), nameAfter(-1), nameAfter(0), nameAfter(100), nameAfter(101));
+        assertThat(SnapshotNames.expired(names, nameAfter(0), 2)).containsExactly(nameAfter(-2), nameAfter(100));
+    }
+
+    @Test
     void retriesWithinAMinuteAndClearsTheError() throws IOException {
         Path blocked = Files.writeString(directory.resolve("blocked"), "");
         BackupSchedule schedule = start(1, List.of(), new LocalDestination(blocked));

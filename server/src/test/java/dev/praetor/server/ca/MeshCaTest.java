@@ -252,6 +252,28 @@ class MeshCaTest {
     }
 
     @Test
+    void extendsARootFromWhileTheClockWasAhead() {
+        server.clock.stepWall(Duration.ofDays(60));
+        CARoot postdated = ca.activeRoot();
+        server.clock.stepWall(Duration.ofDays(-60));
+        IssuedCert leaf = ca.sign(ca.webRequest());
+        assertThat(ca.roots().all()).hasSize(1);
+        assertThat(ca.activeRoot().notBefore()).isEqualTo(leaf.validAfter());
+        assertThat(ca.activeRoot().signingKeyId()).isEqualTo(postdated.signingKeyId());
+    }
+
+    @Test
+    void keepsTheOldRootWhileTheClockIsAhead() {
+        ca.configure(Map.of("PrivateKeyType", "ec", "PrivateKeyBits", 384L));
+        server.advance(Duration.ofMinutes(110));
+        server.clock.stepWall(Duration.ofDays(60));
+        server.advance(Duration.ofMinutes(20));
+        assertThat(ca.roots().all()).hasSize(2);
+        server.advance(Duration.ofHours(1));
+        assertThat(ca.roots().all()).hasSize(1);
+    }
+
+    @Test
     void keepsTheRootWhenOnlyLifetimesChange() {
         IndexedCARoots before = ca.roots();
         ca.configure(Map.of("LeafCertTTL", "2h"));

@@ -8,6 +8,7 @@ import dev.praetor.base.pki.SigningRequest;
 import dev.praetor.base.pki.SubjectNames;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.model.connect.CAConsulProviderState;
 import dev.praetor.model.connect.CARoot;
 import dev.praetor.model.connect.CASignRequest;
@@ -47,6 +48,7 @@ class SecondaryCaTest {
             secondary.node.consensus(),
             this::callPrimary,
             secondary.clock,
+            new ExpiryClock(secondary.clock),
             secondary.timers,
             Runnable::run));
 

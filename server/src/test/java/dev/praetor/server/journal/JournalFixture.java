@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.model.acl.rule.Authorizer;
@@ -75,6 +76,9 @@ final class JournalFixture implements AutoCloseable {
     final ManualTimers timers = new ManualTimers(clock);
     final List<Command> log = new ArrayList<>();
 
+    /** How far the clock that stamps the commands is ahead of this server's. */
+    Duration leaderSkew = Duration.ZERO;
+
     /** The free space that the journal's disk reports. */
     long freeBytes = Long.MAX_VALUE;
 
@@ -99,7 +103,7 @@ final class JournalFixture implements AutoCloseable {
                         return freeBytes;
                     }
                 };
-        return new JournalService(settings, directory, clock, timers, Runnable::run);
+        return new JournalService(settings, directory, clock, new ExpiryClock(clock), timers, Runnable::run);
     }
 
     Journal journal() {
@@ -117,7 +121,8 @@ final class JournalFixture implements AutoCloseable {
     /** Applies a command one second after the previous one, and returns its index. */
     long apply(CommandType type, Record request) {
         clock.advance(Duration.ofSeconds(1));
-        Command command = new Command(type, request).stamped(new Stamp(clock.wallMillis(), Author.CLUSTER, 0, ""));
+        Command command = new Command(type, request)
+                .stamped(new Stamp(clock.wallMillis() + leaderSkew.toMillis(), Author.CLUSTER, 0, ""));
         log.add(command);
         apply(log.size(), command);
         return log.size();

@@ -44,6 +44,9 @@ final class HistoryStream implements Streaming {
     /** All records up to this index are sent. */
     private @Unsigned long since;
 
+    /** The index from which the client would resume. */
+    private @Unsigned long lastId;
+
     /** The cursor within a backlog; empty once the stream has caught up. */
     private String after = "";
 
@@ -62,6 +65,7 @@ final class HistoryStream implements Streaming {
         this.request = request;
         this.caller = caller;
         this.firstPage = firstPage;
+        this.lastId = Point.indexOrZero(request.since());
         this.permissions = firstPage.permissions();
     }
 
@@ -72,10 +76,10 @@ final class HistoryStream implements Streaming {
             IndexedHistory page = Objects.requireNonNull(firstPage);
             firstPage = null;
             scheduleHeartbeat();
-            if (Point.indexOrZero(request.since()) == 0) {
+            if (lastId == 0) {
                 // The same URL would name a later point when the client reconnects.
                 List<HistoryRecord> records = Objects.requireNonNullElse(page.records(), List.of());
-                opened.offer(Events.position(
+                opened.offer(position(
                         records.isEmpty()
                                 ? page.meta().index()
                                 : records.getFirst().index() - 1));
@@ -110,6 +114,7 @@ final class HistoryStream implements Streaming {
                 chunk.writeBytes(Events.start("changes", record.index()));
                 chunk.write('[');
                 openIndex = record.index();
+                lastId = record.index();
                 since = record.index() - 1;
             }
             chunk.writeBytes(JsonWriter.encode(record, HistoryRecordCodec.INSTANCE));
@@ -121,6 +126,11 @@ final class HistoryStream implements Streaming {
         }
         failures = 0;
         deliver(chunk.toByteArray());
+    }
+
+    private byte[] position(@Unsigned long id) {
+        lastId = id;
+        return Events.position(id);
     }
 
     private void endEvent(ByteArrayOutputStream chunk) {
@@ -190,7 +200,8 @@ final class HistoryStream implements Streaming {
                         Events.HEARTBEAT_INTERVAL,
                         () -> run(() -> {
                             if (openIndex == 0 && !undelivered) {
-                                Objects.requireNonNull(output).offer(Events.position(since));
+                                Objects.requireNonNull(output)
+                                        .offer(since > lastId ? position(since) : Events.HEARTBEAT);
                             }
                             scheduleHeartbeat();
                         }));

@@ -6,6 +6,7 @@ import dev.praetor.base.pki.KeySpec;
 import dev.praetor.base.pki.SigningKey;
 import dev.praetor.base.pki.SigningRequest;
 import dev.praetor.base.pki.SubjectNames;
+import dev.praetor.base.pki.Validity;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.connect.CAConfiguration;
 import dev.praetor.model.connect.CAConsulProviderState;
@@ -92,7 +93,7 @@ public final class BuiltInProvider implements CaProvider {
             if (stored != null && !stored.rootCert().isEmpty()) {
                 SigningKey key = SigningKey.parse(stored.privateKey());
                 return new KeySigner(
-                        key, givenRoot.isEmpty() ? unexpired(stored.rootCert(), key) : stored.rootCert(), "");
+                        key, givenRoot.isEmpty() ? extended(stored.rootCert(), key) : stored.rootCert(), "");
             }
             SigningKey key = givenKey.isEmpty() ? SigningKey.generate(settings.key()) : SigningKey.parse(givenKey);
             return new KeySigner(key, givenRoot.isEmpty() ? newRoot(key) : validatedRoot(), "");
@@ -100,18 +101,24 @@ public final class BuiltInProvider implements CaProvider {
     }
 
     /**
-     * Extends an expired root. Its name, key and start stay the same, so existing certificates remain valid, even if the
-     * root only seemed expired to a wrong clock.
+     * Extends a root that has expired or is not valid yet. Its name and key stay the same and its validity only grows, so
+     * existing certificates remain valid, even if the root only seemed invalid to a wrong clock.
      */
-    private String unexpired(String rootPem, SigningKey key) {
+    private String extended(String rootPem, SigningKey key) {
         Certificate root = Certificate.parse(rootPem);
-        if (!root.notAfter().isBefore(context.now())) {
+        boolean expired = root.notAfter().isBefore(context.now());
+        if (!expired && !Validity.isPostdated(root.notBefore(), context.now())) {
             return rootPem;
         }
         Duration lifetime = Collections.max(List.of(settings.rootTtl(), MIN_ROOT_EXTENSION));
         Issuer.Terms terms = context.newTerms(lifetime);
         return Issuer.of(root, key)
-                .crossSign(root, new Issuer.Terms(terms.serial(), root.notBefore(), terms.notAfter()))
+                .crossSign(
+                        root,
+                        new Issuer.Terms(
+                                terms.serial(),
+                                expired ? root.notBefore() : terms.notBefore(),
+                                expired ? terms.notAfter() : root.notAfter()))
                 .pem();
     }
 

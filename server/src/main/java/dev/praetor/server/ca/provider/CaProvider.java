@@ -1,6 +1,7 @@
 package dev.praetor.server.ca.provider;
 
 import dev.praetor.base.pki.Certificate;
+import dev.praetor.base.pki.Validity;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.connect.CAConfiguration;
 import java.time.Duration;
@@ -35,9 +36,10 @@ public interface CaProvider {
     /** Stops background work. */
     default void close() {}
 
-    /** Returns whether an intermediate has passed half of its lifetime. */
+    /** Returns whether an intermediate has passed half of its lifetime, or is not valid yet. */
     static boolean isDueForRenewal(Certificate intermediate, Instant now) {
         Duration lifetime = Duration.between(intermediate.notBefore(), intermediate.notAfter());
-        return !now.isBefore(intermediate.notBefore().plus(lifetime.dividedBy(2)));
+        return !now.isBefore(intermediate.notBefore().plus(lifetime.dividedBy(2)))
+                || Validity.isPostdated(intermediate.notBefore(), now);
     }
 }

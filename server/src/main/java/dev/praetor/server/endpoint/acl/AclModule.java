@@ -32,7 +32,7 @@ public final class AclModule implements ServerModule {
         }
         registry.leaderTask(
                 "token_reaper",
-                executor -> new TokenReaper(consensus, acl, context.clock(), context.timers(), executor));
+                executor -> new TokenReaper(consensus, acl, context.tools().expiry(), context.timers(), executor));
         if (!acl.enabled()) {
             AllMethods.declaredIn(AclMethods.class).forEach(method -> disable(registry, method));
             AllMethods.declaredIn(OidcMethods.class).forEach(method -> disable(registry, method));

@@ -1,6 +1,6 @@
 package dev.praetor.server.endpoint.acl;
 
-import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.acl.ACLToken;
@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,7 +37,7 @@ public final class TokenReaper implements LeaderTask {
     private final Consensus consensus;
     private final LeaderWrites writes;
     private final AclSettings settings;
-    private final Clock clock;
+    private final ExpiryClock clock;
     private final Timers timers;
     private final Executor executor;
     private Timers.@Nullable Timeout next;
@@ -46,7 +47,7 @@ public final class TokenReaper implements LeaderTask {
     /**
      * @param executor the leader's executor, which runs one task at a time
      */
-    public TokenReaper(Consensus consensus, AclSettings settings, Clock clock, Timers timers, Executor executor) {
+    public TokenReaper(Consensus consensus, AclSettings settings, ExpiryClock clock, Timers timers, Executor executor) {
         this.consensus = consensus;
         this.writes = new LeaderWrites(consensus);
         this.settings = settings;
@@ -73,7 +74,7 @@ public final class TokenReaper implements LeaderTask {
         if (!leading) {
             return;
         }
-        List<String> expired = expired(Instant.ofEpochMilli(clock.wallMillis()));
+        List<String> expired = expired(clock.now());
         if (expired.isEmpty()) {
             scheduleNext();
             return;
@@ -97,7 +98,9 @@ public final class TokenReaper implements LeaderTask {
         while (accessors.size() < MAX_BATCH_SIZE
                 && byExpiration.next()
                 && PermissionsFactory.isExpired(byExpiration.value(), now)) {
-            accessors.add(byExpiration.value().accessorId());
+            if (clock.hasPassed(Objects.requireNonNull(byExpiration.value().expirationTime()))) {
+                accessors.add(byExpiration.value().accessorId());
+            }
         }
         return accessors;
     }

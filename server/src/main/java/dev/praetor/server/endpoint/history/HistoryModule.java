@@ -38,6 +38,7 @@ public final class HistoryModule implements ServerModule {
                 settings.history(),
                 data == null ? null : data.resolve(DIRECTORY),
                 tools.clock(),
+                tools.expiry(),
                 tools.timers(),
                 data == null ? tools.watchExecutor() : diskExecutor());
     }

@@ -2,6 +2,7 @@ package dev.praetor.server.endpoint.history;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.memory.Budget;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.history.HistoryException;
@@ -20,12 +21,16 @@ import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.journal.JournalView;
 import dev.praetor.server.journal.PastStates;
+import dev.praetor.server.journal.ReadBudget;
 import dev.praetor.server.journal.Selection;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.kv.KeyReads;
 import dev.praetor.state.modules.MessageType;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Plans the transaction that restores the values and flags of keys. */
 record KeyRollback(JournalView view, RollbackRequest request, Permissions permissions, boolean keyList) {
@@ -42,24 +47,11 @@ record KeyRollback(JournalView view, RollbackRequest request, Permissions permis
         if (!keys.prefix()) {
             view.requireIncluded(keys.name(), to);
         }
-        List<HistoryRecord> changes = view.firstChanges(selection, to).values().stream()
-                .filter(this::differsNow)
-                .toList();
         RecordAccess access = RecordAccess.of(permissions.authorizer(), keys, keyList);
-        for (HistoryRecord change : changes) {
-            if (!permissions
-                    .authorizer()
-                    .allows(Resource.KEY, Access.WRITE, change.name().array())) {
-                throw access.isVisible(change)
-                        ? permissions.denied(
-                                Resource.KEY, Access.WRITE, change.name().toString())
-                        : permissions.deniedOnHidden(Resource.KEY, Access.WRITE);
-            }
-        }
+        Collection<HistoryRecord> changes = changesToUndo(selection, to, access);
         PastStates.requireValues(view, selection, changes, permissions.authorizer());
         RollbackGuard.requireUnchanged(view, request, selection, access::isVisible);
         List<TxnOp> operations = changes.stream().map(this::operation).toList();
-        requireWithinLimits(changes);
         return new RollbackPlan(
                 view.index(),
                 operations.size(),
@@ -107,18 +99,40 @@ record KeyRollback(JournalView view, RollbackRequest request, Permissions permis
         return new TxnOp(new TxnKVOp(past == null ? "delete-cas" : "cas", entry), null, null, null, null);
     }
 
-    private static void requireWithinLimits(List<HistoryRecord> changes) {
-        long bytes = 0;
-        for (HistoryRecord change : changes) {
+    /** Keeps only the keys that differ, and stops at the first one that is denied or exceeds a limit. */
+    private Collection<HistoryRecord> changesToUndo(Selection selection, @Unsigned long to, RecordAccess access) {
+        Budget keys = new Budget(MAX_KEYS, KeyRollback::tooLarge);
+        Budget bytes = new Budget(MAX_BYTES, KeyRollback::tooLarge);
+        Function<HistoryRecord, @Nullable HistoryRecord> admit = change -> {
+            if (!differsNow(change)) {
+                return null;
+            }
+            requireWrite(change, access);
             Bytes before = change.before();
             Bytes value = before == null
                     ? null
                     : HistoryObjects.key(change.name(), before).value();
-            bytes += change.name().length() + (value == null ? 0 : value.length());
+            keys.charge(1);
+            bytes.charge((long) change.name().length() + (value == null ? 0 : value.length()));
+            return change;
+        };
+        return view.firstChanges(selection, to, _ -> true, admit, new ReadBudget())
+                .values();
+    }
+
+    private void requireWrite(HistoryRecord change, RecordAccess access) {
+        if (!permissions
+                .authorizer()
+                .allows(Resource.KEY, Access.WRITE, change.name().array())) {
+            throw access.isVisible(change)
+                    ? permissions.denied(
+                            Resource.KEY, Access.WRITE, change.name().toString())
+                    : permissions.deniedOnHidden(Resource.KEY, Access.WRITE);
         }
-        if (changes.size() > MAX_KEYS || bytes > MAX_BYTES) {
-            throw HistoryException.tooLarge("The rollback would change " + changes.size() + " keys with " + bytes
-                    + " bytes; the limits are " + MAX_KEYS + " keys and " + MAX_BYTES + " bytes. Use a longer prefix");
-        }
+    }
+
+    private static HistoryException tooLarge() {
+        return HistoryException.tooLarge("The rollback would change too much; the limits are " + MAX_KEYS + " keys and "
+                + MAX_BYTES + " bytes. Use a longer prefix");
     }
 }

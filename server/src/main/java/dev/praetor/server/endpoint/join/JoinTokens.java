@@ -5,6 +5,7 @@ import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoHostPort;
 import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.model.join.ClusterAuthority;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.BinaryOperator;
 
 /** Creates, lists and deletes join tokens on the leader. Thread-safe. */
 record JoinTokens(ServerContext context) {
@@ -107,7 +109,17 @@ record JoinTokens(ServerContext context) {
 
     private Reply<?> propose(String operation, StoredJoinToken token) {
         return context.proposals()
-                .propose(JoinStateModule.JOIN_TOKEN, new JoinTokenCommand(operation, token, now()), "");
+                .propose(JoinStateModule.JOIN_TOKEN, new JoinTokenCommand(operation, token, sweepTime()), "");
+    }
+
+    /** Each command deletes the tokens that have expired by this time. */
+    private Instant sweepTime() {
+        ExpiryClock expiry = context.tools().expiry();
+        return JoinTables.tokens(context.proposals().state()).stream()
+                .map(StoredJoinToken::expirationTime)
+                .filter(time -> !expiry.hasPassed(time))
+                .map(time -> time.minusMillis(1))
+                .reduce(expiry.now(), BinaryOperator.minBy(Comparator.naturalOrder()));
     }
 
     private static JoinTokenInfo describe(StoredJoinToken token, String encoded) {

@@ -20,6 +20,10 @@ public final class RemovalModule implements ServerModule {
         registry.leaderTask(
                 "removal_reaper",
                 executor -> new RemovalReaper(
-                        context.datacenter(), context.consensus(), context.clock(), context.timers(), executor));
+                        context.datacenter(),
+                        context.consensus(),
+                        context.tools().expiry(),
+                        context.timers(),
+                        executor));
     }
 }

@@ -1,6 +1,6 @@
 package dev.praetor.server.endpoint.removal;
 
-import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.operator.SystemMetadataRequest;
@@ -28,7 +28,7 @@ public final class RemovalReaper implements LeaderTask {
     private final String datacenter;
     private final Consensus consensus;
     private final LeaderWrites writes;
-    private final Clock clock;
+    private final ExpiryClock clock;
     private final Timers timers;
     private final Executor executor;
     private Timers.@Nullable Timeout next;
@@ -38,7 +38,7 @@ public final class RemovalReaper implements LeaderTask {
     /**
      * @param executor the leader's executor, which runs one task at a time
      */
-    public RemovalReaper(String datacenter, Consensus consensus, Clock clock, Timers timers, Executor executor) {
+    public RemovalReaper(String datacenter, Consensus consensus, ExpiryClock clock, Timers timers, Executor executor) {
         this.datacenter = datacenter;
         this.consensus = consensus;
         this.writes = new LeaderWrites(consensus);
@@ -63,7 +63,7 @@ public final class RemovalReaper implements LeaderTask {
         if (!leading) {
             return;
         }
-        Instant now = Instant.ofEpochMilli(clock.wallMillis());
+        Instant now = clock.confirmedNow(ExpiryClock.PROBATION);
         for (SystemMetadataRequest removal :
                 RemovalMarks.deleteExpired(consensus.snapshot(), datacenter, now, BATCH_SIZE)) {
             writes.write(

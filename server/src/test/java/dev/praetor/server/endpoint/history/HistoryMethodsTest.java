@@ -187,6 +187,20 @@ class HistoryMethodsTest {
     }
 
     @Test
+    void aClockJumpDeletesNoTokenAndMisdatesNoLaterWrite() {
+        asRoot(AclMethods.TOKEN_SET, "'Create': true, 'ACLToken': {'ExpirationTTL': 120000000000}");
+        cluster.clock.stepWall(Duration.ofDays(8));
+        put("k", "misdated");
+        leader.advance(Duration.ofSeconds(10));
+        cluster.clock.stepWall(Duration.ofDays(-8));
+        put("k", "v");
+        assertThat(records("key").getFirst().millis()).isEqualTo(cluster.clock.wallMillis());
+        assertThat(records("token").getFirst().op().text()).isEqualTo("create");
+        leader.advance(Duration.ofMinutes(2));
+        assertThat(records("token").getFirst().op().text()).isEqualTo("delete");
+    }
+
+    @Test
     void skipsWritesThatChangeNothingOrOnlyACheckOutput() {
         put("k", "1");
         put("k", "1");

@@ -1,0 +1,44 @@
+package dev.praetor.base.time;
+
+/** Notices when the wall clock is set, by comparing it with the monotonic clock. Not thread-safe. */
+public final class StepDetector {
+
+    /** Clocks that differ by at most this many milliseconds agree. */
+    public static final long TOLERANCE_MILLIS = 1000;
+
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    private final Clock clock;
+    private long wallMillis;
+
+    /** Bounds on the wall time minus the monotonic time. They differ if the thread paused between the readings. */
+    private long minOffset;
+
+    private long maxOffset;
+
+    public StepDetector(Clock clock) {
+        this.clock = clock;
+        read();
+    }
+
+    /** Reads the clock, and returns the milliseconds by which it was set forward since the last call; 0 if it was not set. */
+    public long poll() {
+        long previousMin = minOffset;
+        long previousMax = maxOffset;
+        read();
+        long step = Math.clamp(0, minOffset - previousMax, maxOffset - previousMin);
+        return Math.abs(step) > TOLERANCE_MILLIS ? step : 0;
+    }
+
+    /** Returns the wall time of the last reading. */
+    public long wallMillis() {
+        return wallMillis;
+    }
+
+    private void read() {
+        long before = clock.nanoTime();
+        wallMillis = clock.wallMillis();
+        maxOffset = wallMillis - before / NANOS_PER_MILLI;
+        minOffset = Math.min(maxOffset, wallMillis - clock.nanoTime() / NANOS_PER_MILLI);
+    }
+}
