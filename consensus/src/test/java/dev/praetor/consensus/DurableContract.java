@@ -326,6 +326,6 @@ abstract class DurableContract extends ConsensusContract {
         awaitApplied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
         target.consensus().close();
         assertThatThrownBy(() -> await(leader.consensus().transferLeadership(target.id())))
-                .hasMessageContaining("leadership");
+                .hasMessageMatching("leadership transfer timeout|cannot transfer leadership: No such peer.*");
     }
 }

@@ -3,6 +3,7 @@ package dev.praetor.server.endpoint.operator;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Member;
+import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.model.operator.LeaderTransferRequest;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
@@ -32,7 +33,13 @@ public final class OperatorTransferLeader implements ServiceMethod<LeaderTransfe
         if (!rejection.isEmpty()) {
             return Reply.failed(new RpcException(rejection));
         }
-        return consensus.transferLeadership(id).map(done -> Responses.unshared(true));
+        return consensus
+                .transferLeadership(id)
+                .otherwise(cause -> Reply.failed(
+                        cause instanceof NotLeaderException
+                                ? cause
+                                : new RpcException(String.valueOf(cause.getMessage()))))
+                .map(done -> Responses.unshared(true));
     }
 
     private String errorWithoutTarget() {
