@@ -48,6 +48,7 @@ final class ReleasedJavaApiTest {
                         .filter(type -> !type.isSealed())
                         .flatMap(type -> members(type)
                                 .filter(ReleasedJavaApiTest::mustBeImplemented)
+                                .filter(member -> !released.contains(entry(member.getDeclaringClass(), member)))
                                 .map(member -> entry(type, member)))
                         .filter(member -> !released.contains(member)))
                 .as("new abstract methods, which break existing implementations; give them a default")

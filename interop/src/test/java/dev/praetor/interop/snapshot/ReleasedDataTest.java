@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Tests that data from every release still loads: the data directories of a server and of a client agent, and a
  * snapshot. Each fixture also holds the last responses of that release. {@code first} is commit 8fc7e26; {@code second}
- * is commit 68434f4, with ACLs enabled.
+ * is commit 68434f4, with ACLs enabled; {@code third} is commit 30ddcf6, with history, key TTLs, a CA and peerings.
  */
 @Tag("slow")
 final class ReleasedDataTest {
@@ -57,6 +58,19 @@ final class ReleasedDataTest {
         return Snapshots.json(Snapshots.get(agent.url(), path).body());
     }
 
+    /** The third fixture has two keys with the longest TTL, which is a year. */
+    private static boolean leasesHaveExpired() {
+        return Instant.now().isAfter(Instant.parse("2027-12-28T09:00:00Z"));
+    }
+
+    private static @Nullable Object withoutExpiredKeys(@Nullable Object response) {
+        return leasesHaveExpired() && response instanceof List<?> rows
+                ? rows.stream()
+                        .filter(row -> !row.toString().contains("/lease"))
+                        .toList()
+                : response;
+    }
+
     private List<String> flags(String role, Map<String, @Nullable Object> responses) {
         List<String> flags = new ArrayList<>(List.of("-node=" + role + "-one", "-data-dir=" + directory.resolve(role)));
         if (role.equals("server")) {
@@ -70,6 +84,9 @@ final class ReleasedDataTest {
                     "-hcl=acl { enabled = true, default_policy = \"deny\", tokens { agent = \"%s\", default = \"%s\" } }"
                             .formatted(token, token));
         }
+        if (responses.containsKey("config")) {
+            flags.add("-hcl=history { max_age = \"876000h\" }");
+        }
         return flags;
     }
 
@@ -80,7 +97,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"first", "second"})
+    @ValueSource(strings = {"first", "second", "third"})
     void serverKeepsItsDataAndRestoresTheSnapshot(String release) throws IOException {
         unpack(release);
         Map<String, @Nullable Object> responses = responses();
@@ -88,9 +105,14 @@ final class ReleasedDataTest {
             Snapshots.map(responses.get("reads")).forEach((path, response) -> {
                 // The server has a new address and sends new coordinates.
                 if (!path.equals("/v1/catalog/nodes") && !path.equals("/v1/coordinate/nodes")) {
-                    assertThat(read(server, path)).as(path).isEqualTo(response);
+                    assertThat(withoutExpiredKeys(read(server, path))).as(path).isEqualTo(withoutExpiredKeys(response));
                 }
             });
+
+            if (release.equals("third") && !leasesHaveExpired()) {
+                assertThat(server.get("/v1/kv/after/lease").headers().firstValue("X-Praetor-Expires"))
+                        .contains("2027-12-28T09:49:12.454Z");
+            }
 
             restoreSnapshot(server);
 
@@ -116,7 +138,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"first", "second"})
+    @ValueSource(strings = {"first", "second", "third"})
     void clientAgentKeepsItsServices(String release) throws IOException {
         unpack(release);
         Map<String, @Nullable Object> responses = responses();

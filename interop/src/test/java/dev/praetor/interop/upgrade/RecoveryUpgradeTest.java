@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Recovers a cluster whose lost majority runs the previous release, and lets that majority return. */
+/** Recovers a cluster whose lost majority runs a release without recovery, and lets that majority return. */
 @Tag("slow")
 final class RecoveryUpgradeTest {
     @TempDir
@@ -24,7 +24,7 @@ final class RecoveryUpgradeTest {
     @Test
     void fencesLostServersThatDoNotCheckForARecovery() throws IOException {
         Profile.require("upgrade");
-        Release previous = Release.previous(directory);
+        Release previous = Release.beforeRecovery(directory);
         try (Server survivor = new Server("s1", directory);
                 Server second = new Server("s2", directory);
                 Server third = new Server("s3", directory)) {

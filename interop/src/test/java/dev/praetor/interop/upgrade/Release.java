@@ -16,8 +16,9 @@ import java.util.Map;
 record Release(String name, String executable) {
 
     /** The latest release. Update it after each release. */
-    private static final String PREVIOUS = "68434f4";
+    private static final String PREVIOUS = "30ddcf6";
 
+    private static final String BEFORE_RECOVERY = "68434f4";
     private static final String FIRST = "8fc7e26";
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(15);
 
@@ -33,7 +34,15 @@ record Release(String name, String executable) {
      * git history, the test is skipped, or fails when {@code CI=true}.
      */
     static Release previous(Path workingDirectory) {
-        String commit = System.getProperty("praetor.upgrade.from", PREVIOUS);
+        return build(System.getProperty("praetor.upgrade.from", PREVIOUS), workingDirectory);
+    }
+
+    /** Builds the last release that does not check for a recovery from lost quorum. */
+    static Release beforeRecovery(Path workingDirectory) {
+        return build(BEFORE_RECOVERY, workingDirectory);
+    }
+
+    private static Release build(String commit, Path workingDirectory) {
         Path script = Executable.root().resolve("interop/upgrade/build-release");
         ExternalProgram.Result build = ExternalProgram.runToExit(
                 BUILD_TIMEOUT, workingDirectory, Map.of(), List.of(script.toString(), commit));
