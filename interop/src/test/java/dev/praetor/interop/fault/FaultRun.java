@@ -7,6 +7,7 @@ import dev.praetor.interop.fault.nemesis.Nemeses;
 import dev.praetor.interop.fault.nemesis.Nemesis;
 import dev.praetor.interop.fault.workload.CheckResult;
 import dev.praetor.interop.fault.workload.Tally;
+import dev.praetor.interop.fault.workload.TimelineWorkload;
 import dev.praetor.interop.fault.workload.Workload;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import java.util.function.Predicate;
 
 /**
  * Runs clients against a cluster while injecting random faults one at a time. After each fault, every server must
- * accept writes again. Each kind of fault is injected once before any kind repeats.
+ * vote and accept writes again. Each kind of fault is injected once before any kind repeats.
  *
  * @param title the name of the run in the report
  * @param time how long to keep injecting faults
@@ -31,7 +32,7 @@ record FaultRun(String title, Layout layout, Duration time, long seed, Predicate
     private static final Duration RECOVERY_LIMIT = Duration.ofMinutes(3);
 
     /** The result of a run. */
-    record Result(CheckResult checkResult, Tally faults) {}
+    record Result(CheckResult checkResult, List<String> timelineViolations, Tally faults) {}
 
     /** Runs the test and prints a report. */
     Result run(Path directory) throws IOException {
@@ -40,7 +41,9 @@ record FaultRun(String title, Layout layout, Duration time, long seed, Predicate
         Tally faults = new Tally();
         List<Duration> recoveries = new ArrayList<>();
         try (Cluster cluster = Cluster.start(layout.inProduction(), directory);
-                Workload workload = Workload.start(cluster, random.split())) {
+                Workload workload = Workload.start(cluster, random.split());
+                TimelineWorkload timeline =
+                        layout.servers() > 1 ? TimelineWorkload.start(cluster, random.split()) : null) {
             List<Nemesis> kinds =
                     Nemeses.applicableTo(cluster).stream().filter(wanted).toList();
             List<Nemesis> remaining = new ArrayList<>();
@@ -49,18 +52,25 @@ record FaultRun(String title, Layout layout, Duration time, long seed, Predicate
                     remaining.addAll(kinds);
                 }
                 Nemesis nemesis = remaining.remove(random.nextInt(remaining.size()));
+                if (timeline != null && nemesis.shiftsClocks()) {
+                    timeline.distrustClocks();
+                }
                 nemesis.inject(cluster, new FaultContext(random.split(), message -> print(started, message)));
+                cluster.requireRunning();
                 cluster.heal();
                 Duration recovery = cluster.awaitWritable(RECOVERY_LIMIT);
                 print(
                         started,
                         nemesis.name() + " ended; all servers accepted writes after " + recovery.toMillis() + " ms");
+                cluster.awaitVoters(RECOVERY_LIMIT);
                 recoveries.add(recovery);
                 faults.count(nemesis.name());
             } while (System.nanoTime() - started < time.toNanos());
+            workload.stop();
+            List<String> timelineViolations = timeline == null ? List.of() : timeline.evaluate();
             CheckResult checkResult = workload.evaluate();
             report(checkResult, faults, recoveries);
-            return new Result(checkResult, faults);
+            return new Result(checkResult, timelineViolations, faults);
         }
     }
 

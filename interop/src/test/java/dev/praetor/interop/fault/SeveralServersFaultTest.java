@@ -62,6 +62,7 @@ final class SeveralServersFaultTest {
         assertThat(result.checkResult().violations())
                 .as(result.checkResult().report())
                 .isEmpty();
+        assertThat(result.timelineViolations()).isEmpty();
         assertThat(result.checkResult().undecided())
                 .isLessThanOrEqualTo(result.checkResult().parts() / 20);
     }

@@ -20,6 +20,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiFunction;
+import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -243,6 +244,10 @@ public final class Cluster implements Closeable {
                 .max(Comparator.comparing(server -> votes.get(server.serverAddress())));
     }
 
+    public ServerProcess any(SplittableRandom random) {
+        return servers.get(random.nextInt(servers.size()));
+    }
+
     /** Returns a random running server other than the leader. */
     public Optional<ServerProcess> follower(SplittableRandom random) {
         ServerProcess leader = leader().orElse(null);
@@ -271,12 +276,42 @@ public final class Cluster implements Closeable {
                     }
                 }
             }
-            if (!server.isAlive()) {
-                throw new IOException(server.name() + " exited with status "
-                        + server.exitStatus().orElse(-1) + "; its log ends:\n" + logTail(server));
-            }
+            requireRunning(server);
         }
         return Duration.ofNanos(System.nanoTime() - started);
+    }
+
+    /** Fails if a server has exited. */
+    public void requireRunning() throws IOException {
+        for (ServerProcess server : servers) {
+            requireRunning(server);
+        }
+    }
+
+    private static void requireRunning(ServerProcess server) throws IOException {
+        if (!server.isAlive()) {
+            throw new IOException(server.name() + " exited with status "
+                    + server.exitStatus().orElse(-1) + "; its log ends:\n" + logTail(server));
+        }
+    }
+
+    /** Waits until every server is a voter under its current node ID. */
+    public void awaitVoters(Duration limit) throws IOException {
+        for (ServerProcess server : servers) {
+            String id = Files.readString(server.data().resolve("node-id")).strip();
+            Pattern voter = Pattern.compile(id + "[^}]*\"Voter\": ?true");
+            try (HttpConnection connection = connect(server)) {
+                Awaitility.await(server.name() + " as a voter")
+                        .atMost(limit)
+                        .pollDelay(Duration.ZERO)
+                        .ignoreExceptionsInstanceOf(IOException.class)
+                        .until(
+                                () -> connection
+                                        .get("/v1/operator/raft/configuration")
+                                        .body(),
+                                voter.asPredicate());
+            }
+        }
     }
 
     private static boolean isWritableWithin(ServerProcess server, HttpConnection connection, Duration limit) {

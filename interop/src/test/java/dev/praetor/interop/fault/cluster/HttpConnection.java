@@ -10,10 +10,13 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,18 +59,28 @@ public final class HttpConnection implements AutoCloseable {
         return call("DELETE", path, "");
     }
 
+    /** Sends a GET with extra header lines, and passes each chunk of the response to the receiver as it arrives. */
+    public HttpResponse stream(String path, String headers, Consumer<String> chunks) throws IOException {
+        return call("GET", path, headers, "", chunks);
+    }
+
+    private HttpResponse call(String method, String path, String body) throws IOException {
+        return call(method, path, "", body, _ -> {});
+    }
+
     /**
      * Sends a request and waits for the response.
      *
      * @throws NotSentException if the request was not sent
      * @throws IOException if no response arrived; the request may have taken effect, or still may
      */
-    private HttpResponse call(String method, String path, String body) throws IOException {
+    private HttpResponse call(String method, String path, String headers, String body, Consumer<String> chunks)
+            throws IOException {
         SocketChannel socket = connect();
         byte[] content = body.getBytes(StandardCharsets.UTF_8);
         String target = datacenter.isEmpty() ? path : path + (path.contains("?") ? "&dc=" : "?dc=") + datacenter;
-        String head =
-                method + " " + target + " HTTP/1.1\r\nHost: fault\r\nContent-Length: " + content.length + "\r\n\r\n";
+        String head = method + " " + target + " HTTP/1.1\r\nHost: fault\r\n" + headers + "Content-Length: "
+                + content.length + "\r\n\r\n";
         ByteBuffer request = ByteBuffer.allocate(head.length() + content.length)
                 .put(head.getBytes(StandardCharsets.US_ASCII))
                 .put(content)
@@ -78,7 +91,7 @@ public final class HttpConnection implements AutoCloseable {
             while (request.hasRemaining()) {
                 socket.write(request);
             }
-            return readResponse(socket);
+            return readResponse(socket, chunks);
         } catch (IOException | RuntimeException failure) {
             close();
             throw failure;
@@ -114,35 +127,33 @@ public final class HttpConnection implements AutoCloseable {
         }
     }
 
-    private HttpResponse readResponse(SocketChannel socket) throws IOException {
+    private HttpResponse readResponse(SocketChannel socket, Consumer<String> chunks) throws IOException {
         String statusLine = readLine(socket);
         if (!statusLine.startsWith("HTTP/1.1 ")) {
             throw new IOException("invalid status line: " + statusLine);
         }
         int status = Integer.parseInt(statusLine.substring(9, 12));
-        long length = 0;
-        boolean chunked = false;
+        Map<String, String> headers = new HashMap<>();
         for (String line = readLine(socket); !line.isEmpty(); line = readLine(socket)) {
-            String header = line.toLowerCase(Locale.ROOT);
-            if (header.startsWith("content-length:")) {
-                length = Long.parseLong(header.substring(15).trim());
-            } else if (header.startsWith("transfer-encoding:")) {
-                chunked = header.contains("chunked");
-            }
+            String[] header = line.split(":", 2);
+            headers.put(header[0].toLowerCase(Locale.ROOT), header[1].strip());
         }
         ByteArrayOutputStream body = new ByteArrayOutputStream();
-        if (!chunked) {
-            read(socket, length, body);
-            return new HttpResponse(status, body.toString(StandardCharsets.UTF_8));
+        if (!headers.containsKey("transfer-encoding")) {
+            read(socket, Long.parseLong(headers.getOrDefault("content-length", "0")), body);
+            return new HttpResponse(status, headers, body.toString(StandardCharsets.UTF_8));
         }
         long size = Long.parseLong(readLine(socket).trim(), 16);
         while (size > 0) {
-            read(socket, size, body);
+            ByteArrayOutputStream chunk = new ByteArrayOutputStream();
+            read(socket, size, chunk);
+            chunks.accept(chunk.toString(StandardCharsets.UTF_8));
+            chunk.writeTo(body);
             readLine(socket);
             size = Long.parseLong(readLine(socket).trim(), 16);
         }
         readLine(socket);
-        return new HttpResponse(status, body.toString(StandardCharsets.UTF_8));
+        return new HttpResponse(status, headers, body.toString(StandardCharsets.UTF_8));
     }
 
     private String readLine(SocketChannel socket) throws IOException {

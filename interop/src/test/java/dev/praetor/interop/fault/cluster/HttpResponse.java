@@ -1,9 +1,16 @@
 package dev.praetor.interop.fault.cluster;
 
-/** An HTTP response. */
-public record HttpResponse(int status, String body) {
+import java.util.Map;
+
+/** An HTTP response. Header names are in lower case. */
+public record HttpResponse(int status, Map<String, String> headers, String body) {
 
     public boolean ok() {
         return status == 200;
+    }
+
+    /** Returns the value of a numeric header that must be present. */
+    public long number(String header) {
+        return Long.parseLong(headers.get(header));
     }
 }

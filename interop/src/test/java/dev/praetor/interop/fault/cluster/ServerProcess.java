@@ -214,6 +214,31 @@ public final class ServerProcess implements Closeable {
         }
     }
 
+    /** Resets the outgoing RPC and Raft connections, and returns their number. Requires a private network. */
+    public long resetConnections() throws IOException {
+        if (!(host instanceof NamespaceHost namespace)) {
+            throw new IllegalStateException(name + " shares its network with other processes");
+        }
+        return namespace
+                .holder()
+                .run(
+                        "ss",
+                        "--kill",
+                        "--tcp",
+                        "--numeric",
+                        "dport",
+                        "=",
+                        ":" + host.ports().get("server"))
+                .lines()
+                .filter(line -> line.startsWith("ESTAB"))
+                .count();
+    }
+
+    /** Empties the data directory of a stopped server. */
+    public void deleteData() throws IOException {
+        Programs.run(host.command(List.of("find", host.data().toString(), "-mindepth", "1", "-delete")));
+    }
+
     private void signal(String signal) throws IOException {
         Process current = process;
         if (current != null && current.isAlive()) {

@@ -23,6 +23,11 @@ record ClockJumps() implements Nemesis {
     }
 
     @Override
+    public boolean shiftsClocks() {
+        return true;
+    }
+
+    @Override
     public void inject(Cluster cluster, FaultContext context) throws IOException {
         SplittableRandom random = context.random();
         for (int jump = 0; jump < 3; jump++) {

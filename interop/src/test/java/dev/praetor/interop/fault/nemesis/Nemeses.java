@@ -38,7 +38,12 @@ public final class Nemeses {
                 new ClockJumps(),
                 new TornTail(Victim.LEADER),
                 new TornTail(Victim.ALL),
-                new MembershipChange());
+                new MembershipChange(),
+                new Stutter(),
+                new ConnectionResets(),
+                new LeadershipTransfers(),
+                new SnapshotInstall(),
+                new LostDisk());
         return Stream.concat(others, network);
     }
 }

@@ -12,6 +12,10 @@ public interface Nemesis {
     /** Returns whether this fault can be injected into the cluster on this machine. */
     boolean appliesTo(Cluster cluster);
 
+    default boolean shiftsClocks() {
+        return false;
+    }
+
     /** Injects the fault, waits, and ends it. {@link Cluster#heal} repairs anything that remains. */
     void inject(Cluster cluster, FaultContext context) throws IOException;
 }
