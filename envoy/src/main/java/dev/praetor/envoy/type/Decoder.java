@@ -33,10 +33,7 @@ final class Decoder {
             } else if (field.repeated()) {
                 elements(field, in, lists.computeIfAbsent(field.name(), _ -> new ArrayList<>()));
             } else {
-                Object value = single(field, in);
-                if (value != null) {
-                    fields.put(field.name(), value);
-                }
+                fields.put(field.name(), Objects.requireNonNullElse(single(field, in), WellKnownTypes.Null.INSTANCE));
             }
         }
         lists.forEach((name, list) -> fields.put(name, Collections.unmodifiableList(list)));

@@ -66,9 +66,16 @@ final class Encoder {
             if (field == null) {
                 throw new EncodingException("unknown field " + Scalars.describe(name) + " in " + type.name());
             }
-            if (member.getValue() != null) {
+            Object value = member.getValue();
+            if (value == null
+                    && field.typeName().equals(WellKnownTypes.VALUE)
+                    && !field.repeated()
+                    && field.mapKey() == null) {
+                value = WellKnownTypes.Null.INSTANCE;
+            }
+            if (value != null) {
                 requireUnassigned(assignments, field, name);
-                assignments.add(new Assignment(field, name, member.getValue()));
+                assignments.add(new Assignment(field, name, value));
             }
         }
         assignments.sort(FIELD_ORDER);

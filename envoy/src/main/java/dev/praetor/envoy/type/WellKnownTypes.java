@@ -21,6 +21,16 @@ final class WellKnownTypes {
     private static final Pattern DURATION = Pattern.compile("(-?)([0-9]{1,12})(?:\\.([0-9]{1,9}))?s");
     private static final long MAX_DURATION_SECONDS = 315_576_000_000L;
 
+    /** The JSON null in a field of type {@code Value}. In any other field, null means that the field is not set. */
+    enum Null {
+        INSTANCE;
+
+        @Override
+        public String toString() {
+            return "null";
+        }
+    }
+
     private WellKnownTypes() {}
 
     /** Returns whether the JSON form of a type differs from an object with its fields. */
@@ -31,8 +41,8 @@ final class WellKnownTypes {
     /** Returns the fields of a special type other than {@code Any}. */
     static Map<String, ?> toFields(MessageType type, @Nullable Object value) {
         if (type.name().equals(VALUE)) {
-            return switch (value) {
-                case null -> Map.of("null_value", 0);
+            return switch (value == null ? Null.INSTANCE : value) {
+                case Null _ -> Map.of("null_value", 0);
                 case String _ -> Map.of("string_value", value);
                 case Boolean _ -> Map.of("bool_value", value);
                 case List<?> _ -> Map.of("list_value", value);

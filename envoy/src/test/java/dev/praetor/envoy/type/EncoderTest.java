@@ -63,6 +63,13 @@ class EncoderTest {
         }
     }
 
+    @Test
+    void keepsNullInAFieldOfTypeValue() throws IOException {
+        assertMatchesOracle(
+                "{\"value\":null}",
+                REGISTRY.find("envoy.extensions.filters.http.json_to_metadata.v3.JsonToMetadata.KeyValuePair"));
+    }
+
     private static void assertMatchesOracle(String json, Descriptor type) throws IOException {
         DynamicMessage.Builder expected = DynamicMessage.newBuilder(type);
         JsonFormat.parser().usingTypeRegistry(REGISTRY).merge(json, expected);
