@@ -45,6 +45,12 @@ public final class TerminatingGateway {
         return version.equals(Policy.LOADING) ? "" : version;
     }
 
+    public static List<String> services(Reader reader, Proxy proxy) {
+        return reader.get(new Links(proxy.service())).stream()
+                .map(LinkedService::name)
+                .toList();
+    }
+
     private static void add(Gateway gateway) {
         Reader reader = gateway.reader();
         List<TerminatedService> services = reader.get(new Links(gateway.name())).stream()

@@ -68,6 +68,9 @@ final class DeltaState {
     /** Sets the configuration to converge on. With {@code null}, the proxy keeps what it has. */
     void configure(@Nullable ProxyConfig next) {
         config = next;
+        if (next != null) {
+            guard.configure(next);
+        }
         subscriptions.values().forEach(TypeSubscription::configChanged);
     }
 

@@ -1,5 +1,6 @@
 package dev.praetor.mesh.ads;
 
+import dev.praetor.envoy.proxy.LoadedIntentions;
 import dev.praetor.envoy.resource.Resource;
 import dev.praetor.envoy.resource.ResourceType;
 import java.util.HashMap;
@@ -18,13 +19,31 @@ final class IntentionGuard {
     /** Envoy may have applied any part of a response that it rejected. */
     private static final String UNCERTAIN = "";
 
-    /** The policy version of each public listener that the proxy may have. */
+    /** The intentions have changed, but an unavailable input hides the new policy. No listener has this one. */
+    private static final String SUPERSEDED = "superseded";
+
+    /** The version of each public listener that the proxy may have. */
     private final Map<String, String> enforced = HashMap.newHashMap(1);
 
     private @Nullable DeltaResponse unacknowledged;
 
     /** The version that Envoy rejected in a response without other listeners. */
     private String rejectedVersion = "";
+
+    private LoadedIntentions intentions = LoadedIntentions.NONE;
+
+    /** The last policy that was known, or {@link #SUPERSEDED}; empty if there was none. */
+    private String policy = "";
+
+    void configure(ProxyConfig config) {
+        LoadedIntentions next = config.intentions().rules().isEmpty() ? intentions : config.intentions();
+        if (!config.policy().isEmpty()) {
+            policy = config.policy();
+        } else if (next.supersedes(intentions)) {
+            policy = SUPERSEDED;
+        }
+        intentions = next;
+    }
 
     /** Records a request for listeners. */
     void receive(DeltaRequest request, boolean first) {
@@ -48,18 +67,20 @@ final class IntentionGuard {
     }
 
     private void accepted(String name, String version) {
-        String policy = Resource.policyOf(version);
-        if (policy.isEmpty()) {
+        if (Resource.policyOf(version).isEmpty()) {
             enforced.remove(name);
         } else {
-            enforced.put(name, policy);
+            enforced.put(name, version);
         }
     }
 
     private void possiblyAccepted(Resource listener) {
-        String policy = Resource.policyOf(listener.version());
-        if (!policy.isEmpty()) {
-            enforced.merge(listener.name(), policy, (before, after) -> before.equals(after) ? before : UNCERTAIN);
+        String sent = Resource.policyOf(listener.version());
+        if (!sent.isEmpty()) {
+            enforced.merge(
+                    listener.name(),
+                    listener.version(),
+                    (before, _) -> Resource.policyOf(before).equals(sent) ? before : UNCERTAIN);
         }
     }
 
@@ -71,17 +92,18 @@ final class IntentionGuard {
     /** Returns the response that replaces or removes an outdated public listener, if one is due. */
     @Nullable
     DeltaResponse correction(ProxyConfig config, Supplier<String> nonce) {
-        if (unacknowledged != null || config.policy().isEmpty()) {
+        if (unacknowledged != null || policy.isEmpty()) {
             return null;
         }
         ResourceSet listeners = config.set(ResourceType.LISTENER);
         for (Map.Entry<String, String> entry : enforced.entrySet()) {
             String name = entry.getKey();
-            if (entry.getValue().equals(config.policy())) {
+            Resource current = listeners.available().get(name);
+            if (Resource.policyOf(entry.getValue()).equals(policy)
+                    || (current != null && current.version().equals(entry.getValue()))) {
                 continue;
             }
             // A listener that is still waiting is removed too: its certificate may never arrive.
-            Resource current = listeners.available().get(name);
             return current == null || current.version().equals(rejectedVersion)
                     ? new DeltaResponse(ResourceType.LISTENER, List.of(), List.of(name), nonce.get())
                     : new DeltaResponse(ResourceType.LISTENER, List.of(current), List.of(), nonce.get());

@@ -1,6 +1,7 @@
 package dev.praetor.mesh.ads;
 
 import dev.praetor.envoy.input.Input;
+import dev.praetor.envoy.proxy.LoadedIntentions;
 import dev.praetor.envoy.proxy.ProxyKey;
 import dev.praetor.envoy.resource.Derived;
 import dev.praetor.envoy.resource.Manifest;
@@ -22,7 +23,11 @@ import java.util.Set;
  * @param sets has every type
  */
 record ProxyConfig(
-        String service, String policy, Map<ResourceType, ResourceSet> sets, List<Manifest.Problem> problems) {
+        String service,
+        String policy,
+        LoadedIntentions intentions,
+        Map<ResourceType, ResourceSet> sets,
+        List<Manifest.Problem> problems) {
 
     private static final int MAX_PROBLEMS = 20;
 
@@ -51,6 +56,7 @@ record ProxyConfig(
             return new ProxyConfig(
                     service,
                     proxy.policy(reader),
+                    reader.get(new LoadedIntentions.Of(proxy)),
                     sets,
                     problems.isEmpty()
                             ? List.of()
@@ -69,6 +75,6 @@ record ProxyConfig(
                 return false;
             }
         }
-        return policy.equals(other.policy);
+        return policy.equals(other.policy) && Objects.equals(intentions, other.intentions);
     }
 }

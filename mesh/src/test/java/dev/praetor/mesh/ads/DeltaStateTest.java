@@ -7,6 +7,8 @@ import static dev.praetor.envoy.resource.ResourceType.ROUTE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.envoy.common.ListenerOptions;
+import dev.praetor.envoy.input.IntentionRule;
+import dev.praetor.envoy.proxy.LoadedIntentions;
 import dev.praetor.envoy.resource.Evaluator;
 import dev.praetor.envoy.resource.Manifest;
 import dev.praetor.envoy.resource.Reader;
@@ -14,6 +16,7 @@ import dev.praetor.envoy.resource.Resource;
 import dev.praetor.envoy.resource.ResourceKey;
 import dev.praetor.envoy.resource.ResourceType;
 import dev.praetor.envoy.type.Message;
+import dev.praetor.model.intention.IntentionBuilder;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -37,6 +40,7 @@ final class DeltaStateTest {
     private final Set<ResourceType> incomplete = new HashSet<>();
     private final Map<ResourceType, String> nonces = new EnumMap<>(ResourceType.class);
     private String policy = "";
+    private LoadedIntentions loaded = LoadedIntentions.NONE;
 
     private static Resource resource(ResourceType type, String name, int version) {
         Message message = switch (type) {
@@ -89,7 +93,7 @@ final class DeltaStateTest {
                             incomplete.contains(type),
                             missing.values().stream().anyMatch(Manifest.Problem::waiting)));
         }
-        state.configure(new ProxyConfig("web", policy, sets, List.of()));
+        state.configure(new ProxyConfig("web", policy, loaded, sets, List.of()));
         return poll();
     }
 
@@ -397,5 +401,26 @@ final class DeltaStateTest {
         assertThat(publish()).contains(type + " +db");
         assertThat(ack(LISTENER)).isEmpty();
         assertThat(ack(ROUTE)).containsExactly("CLUSTER -db");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void actsOnNewIntentionsWhileAnotherInputHidesThePolicy(boolean buildable) {
+        loaded = new LoadedIntentions(Set.of("web"), Map.of("web", List.of()));
+        startWithPublicListener();
+        addWarmingCluster();
+        if (buildable) {
+            putPublicListener("loading");
+        } else {
+            lose(LISTENER, "public", false);
+        }
+        policy = "";
+        assertThat(publish()).isEmpty();
+
+        IntentionRule deny = IntentionRule.of(
+                new IntentionBuilder().sourceName("mallory").action("deny").build());
+        loaded = new LoadedIntentions(Set.of("web", "unloaded"), Map.of("web", List.of(deny)));
+        assertThat(publish()).containsExactly(buildable ? "LISTENER +public" : "LISTENER -public");
+        assertThat(ack(LISTENER)).isEmpty();
     }
 }
