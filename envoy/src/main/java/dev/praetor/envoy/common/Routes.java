@@ -30,4 +30,9 @@ public final class Routes {
     public static Message rds(String name, @Nullable Duration fetchTimeout) {
         return Message.of("rds.route_config_name", name).with("rds.config_source", ConfigSources.ads(fetchTimeout));
     }
+
+    /** Returns a route that fails the requests it matches, so that they do not reach another route's service. */
+    public static Message unavailable(Message match) {
+        return Message.of("match", match).with("direct_response.status", 503);
+    }
 }

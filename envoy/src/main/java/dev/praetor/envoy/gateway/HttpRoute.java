@@ -2,6 +2,7 @@ package dev.praetor.envoy.gateway;
 
 import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.common.Routes;
+import dev.praetor.envoy.outbound.RouteCheck;
 import dev.praetor.envoy.outbound.RouteMatches;
 import dev.praetor.envoy.resource.Derived;
 import dev.praetor.envoy.resource.Reader;
@@ -53,7 +54,7 @@ record HttpRoute(String name, String datacenter) implements Derived<HttpRoute.Va
                 entry(reader).map(HTTPRouteConfigEntry::rules).orElse(List.of());
         for (int index = 0; index < definitions.size(); index++) {
             HTTPRouteRule rule = definitions.get(index);
-            Message action = VirtualHosts.unavailable(Routes.MATCH_ALL);
+            Message action = Routes.unavailable(Routes.MATCH_ALL);
             try {
                 action = RouteCheck.check(HttpActions.of(reader, rule, datacenter))
                         .encode(VirtualHosts.ROUTE_TYPE)

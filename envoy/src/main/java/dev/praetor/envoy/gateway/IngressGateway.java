@@ -8,6 +8,7 @@ import dev.praetor.envoy.input.Proxy;
 import dev.praetor.envoy.input.WildcardService;
 import dev.praetor.envoy.outbound.ChainRoutes;
 import dev.praetor.envoy.outbound.Chains;
+import dev.praetor.envoy.outbound.RouteCheck;
 import dev.praetor.envoy.resource.Derived;
 import dev.praetor.envoy.resource.ListenerBody;
 import dev.praetor.envoy.resource.Reader;
@@ -191,11 +192,9 @@ public final class IngressGateway {
     private record ServiceRoutes(IngressService service, String datacenter) implements Derived<Message> {
         @Override
         public Message compute(Reader reader) {
-            return RouteCheck.check(Message.of(
-                            "routes",
-                            ChainRoutes.routes(Chains.read(reader, Gateway.chain(service.name(), datacenter))))
-                    .withAll(ChainRoutes.headers("request", service.requestHeaders()))
-                    .withAll(ChainRoutes.headers("response", service.responseHeaders())));
+            return RouteCheck.check(ChainRoutes.headers("request", service.requestHeaders())
+                            .withAll(ChainRoutes.headers("response", service.responseHeaders())))
+                    .with("routes", ChainRoutes.routes(Chains.read(reader, Gateway.chain(service.name(), datacenter))));
         }
     }
 
@@ -212,7 +211,7 @@ public final class IngressGateway {
                 if (e.waiting()) {
                     throw e;
                 }
-                return host.with("routes", List.of(VirtualHosts.unavailable(Routes.MATCH_ALL)))
+                return host.with("routes", List.of(Routes.unavailable(Routes.MATCH_ALL)))
                         .encode(VirtualHosts.HOST_TYPE);
             }
         }

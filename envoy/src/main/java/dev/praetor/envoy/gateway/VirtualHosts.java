@@ -17,11 +17,6 @@ record VirtualHosts(String name, List<Derived<Encoded>> hosts) implements Resour
     static final String HOST_TYPE = "envoy.config.route.v3.VirtualHost";
     static final String ROUTE_TYPE = "envoy.config.route.v3.Route";
 
-    /** Returns a route that fails the requests it matches, so that they do not reach another route's service. */
-    static Message unavailable(Message match) {
-        return Message.of("match", match).with("direct_response.status", 503);
-    }
-
     /** Returns a virtual host without routes. Clients may send the listener's port as part of the host name. */
     static Message host(String name, List<String> hostNames, int port) {
         Set<String> domains = new LinkedHashSet<>(hostNames);

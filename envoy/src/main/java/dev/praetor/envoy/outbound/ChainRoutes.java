@@ -5,6 +5,7 @@ import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.common.MeshEntry;
 import dev.praetor.envoy.common.Routes;
 import dev.praetor.envoy.input.Input;
+import dev.praetor.envoy.resource.Derived;
 import dev.praetor.envoy.resource.Reader;
 import dev.praetor.envoy.resource.Resource;
 import dev.praetor.envoy.resource.ResourceKey;
@@ -25,11 +26,13 @@ import dev.praetor.model.config.entry.HTTPHeaderModifiers;
 import dev.praetor.model.config.entry.MeshConfigEntry;
 import dev.praetor.model.config.gateway.RetryFilter;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,19 +56,55 @@ public record ChainRoutes(String name, Input.Chain chain) implements ResourceKey
                         .withAll(validation(reader)));
     }
 
-    /** Returns the routes of a chain, of which the last matches every request. */
+    /**
+     * Returns the routes of a chain, of which the last matches every request. A route that Envoy would reject responds
+     * with 503, or is omitted if its match is invalid.
+     */
     public static List<Message> routes(CompiledDiscoveryChain compiled) {
         DiscoveryGraphNode start = compiled.node(compiled.startNode());
+        if (!start.type().equals(DiscoveryGraphNode.ROUTER)) {
+            return List.of(
+                    ifValid(defaultRoute(compiled, start)).orElseGet(() -> Routes.unavailable(Routes.MATCH_ALL)));
+        }
         // Routes to the same node share its action, which can list many splits.
-        Map<String, Message> actions = new HashMap<>();
-        return start.type().equals(DiscoveryGraphNode.ROUTER)
-                ? Lists.orEmpty(start.routes()).stream()
-                        .map(route -> route(
-                                route,
-                                actions.computeIfAbsent(
-                                        route.nextNode(), next -> action(compiled, compiled.node(next)))))
-                        .toList()
-                : List.of(defaultRoute(compiled, start));
+        Map<String, Optional<Message>> actions = new HashMap<>();
+        List<Message> routes = new ArrayList<>();
+        for (DiscoveryRoute step : Lists.orEmpty(start.routes())) {
+            Message route = route(Objects.requireNonNullElse(step.definition(), new ServiceRoute(null, null)));
+            Optional<Message> action =
+                    actions.computeIfAbsent(step.nextNode(), next -> ifValid(action(compiled, compiled.node(next))));
+            if (action.isPresent() && ifValid(route).isPresent()) {
+                routes.add(route.with("route", route.message("route").withAll(action.get())));
+            } else {
+                ifValid(route.message("match")).map(Routes::unavailable).ifPresent(routes::add);
+            }
+        }
+        return List.copyOf(routes);
+    }
+
+    private static Optional<Message> ifValid(Message part) {
+        return RouteCheck.error(part).isEmpty() ? Optional.of(part) : Optional.empty();
+    }
+
+    /** The key of the reasons why some routes of a chain do not forward requests. */
+    record Problems(Input.Chain chain) implements Derived<List<String>> {
+        @Override
+        public List<String> compute(Reader reader) {
+            CompiledDiscoveryChain compiled = Chains.read(reader, chain);
+            DiscoveryGraphNode start = compiled.node(compiled.startNode());
+            List<DiscoveryRoute> steps = Lists.orEmpty(start.routes());
+            Stream<DiscoveryGraphNode> targets = steps.isEmpty()
+                    ? Stream.of(start)
+                    : steps.stream().map(DiscoveryRoute::nextNode).distinct().map(compiled::node);
+            return Stream.concat(
+                            steps.stream()
+                                    .flatMap(step -> Stream.ofNullable(step.definition()))
+                                    .map(ChainRoutes::route),
+                            targets.map(node -> action(compiled, node)))
+                    .flatMap(part -> RouteCheck.error(part).stream())
+                    .distinct()
+                    .toList();
+        }
     }
 
     /** Returns the field that makes Envoy reject routes to unknown clusters, if the mesh entry asks for it. */
@@ -83,9 +122,9 @@ public record ChainRoutes(String name, Input.Chain chain) implements ResourceKey
                 .with("route", action(compiled, start).with("timeout", timeout(requestTimeout)));
     }
 
-    private static Message route(DiscoveryRoute step, Message action) {
-        ServiceRoute definition = Objects.requireNonNullElse(step.definition(), new ServiceRoute(null, null));
-        Message route = Message.of("match", RouteMatches.of(definition.match())).with("route", action);
+    /** Returns a router's route without its clusters. */
+    public static Message route(ServiceRoute definition) {
+        Message route = Message.of("match", RouteMatches.of(definition.match()));
         ServiceRouteDestination destination = definition.destination();
         if (destination == null) {
             return route;

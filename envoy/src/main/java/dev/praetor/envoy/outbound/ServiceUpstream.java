@@ -17,6 +17,7 @@ import dev.praetor.model.chain.DiscoveryTarget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,12 @@ public record ServiceUpstream(String id, Input.Chain chain, UpstreamSettings set
         }
         if (Chains.usesRds(compiled)) {
             manifest.add(new ChainRoutes(id, chain));
+            manifest.attempt(
+                    Outbound.subject(id),
+                    Set.of(),
+                    () -> reader.get(new ChainRoutes.Problems(chain))
+                            .forEach(problem ->
+                                    manifest.warn(Outbound.subject(id) + ": a route is disabled: " + problem)));
         }
         if (!compiled.isDefault()
                 && !(settings.listenerJson().isEmpty() && settings.clusterJson().isEmpty())) {

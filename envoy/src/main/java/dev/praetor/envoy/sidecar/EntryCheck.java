@@ -1,14 +1,21 @@
 package dev.praetor.envoy.sidecar;
 
+import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.envoy.common.FixedResource;
 import dev.praetor.envoy.common.ListenerOptions;
 import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.extension.Extensions;
+import dev.praetor.envoy.outbound.ChainRoutes;
+import dev.praetor.envoy.outbound.RouteCheck;
 import dev.praetor.envoy.resource.ResourceType;
 import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.EncodingException;
+import dev.praetor.envoy.type.Message;
+import dev.praetor.envoy.type.Meter;
 import dev.praetor.envoy.type.UserJson;
 import dev.praetor.model.catalog.EnvoyExtension;
+import dev.praetor.model.config.chain.ServiceRouterConfigEntry;
+import dev.praetor.model.config.chain.ServiceSplitterConfigEntry;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ProxyConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
@@ -19,9 +26,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the extensions and escape hatches in a config entry that no proxy could use. */
+/** Finds the extensions, escape hatches and routes in a config entry that no proxy could use. */
 public final class EntryCheck {
     private final List<String> errors = new ArrayList<>();
 
@@ -36,8 +44,27 @@ public final class EntryCheck {
         } else if (entry instanceof ServiceConfigEntry service) {
             check.extensions(service.envoyExtensions());
             check.upstreams(service.upstreamConfig());
+        } else if (entry instanceof ServiceRouterConfigEntry router) {
+            check.routes("Routes", Lists.orEmpty(router.routes()), ChainRoutes::route);
+        } else if (entry instanceof ServiceSplitterConfigEntry splitter) {
+            check.routes(
+                    "Splits",
+                    Lists.orEmpty(splitter.splits()),
+                    split -> ChainRoutes.headers("request", split.requestHeaders())
+                            .withAll(ChainRoutes.headers("response", split.responseHeaders())));
         }
         return List.copyOf(check.errors);
+    }
+
+    /** Reports only the first error. The meter bounds the cost of compiling regular expressions. */
+    private <T> void routes(String field, List<T> parts, Function<T, Message> convert) {
+        Meter meter = new Meter(Meter.LIMIT);
+        for (int index = 0; index < parts.size() && errors.isEmpty(); index++) {
+            T part = parts.get(index);
+            attempt(
+                    "invalid " + field + "[" + index + "]: ",
+                    () -> meter.run(() -> RouteCheck.check(convert.apply(part))));
+        }
     }
 
     private void extensions(@Nullable List<EnvoyExtension> configured) {
@@ -96,7 +123,7 @@ public final class EntryCheck {
     private void attempt(String prefix, Runnable check) {
         try {
             check.run();
-        } catch (UnavailableException | EncodingException e) {
+        } catch (UnavailableException | EncodingException | MemoryLimitException e) {
             errors.add(prefix + e.getMessage());
         }
     }

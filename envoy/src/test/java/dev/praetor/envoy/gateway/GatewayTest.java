@@ -64,6 +64,7 @@ class GatewayTest {
             strings = {
                 "'Filters': {'Headers': [{'Set': {'Host': 'x'}}]}, 'Services': [{'Name': 'a'}]",
                 "'Filters': {'Headers': [{'Add': {'x-load': '5%'}}]}, 'Services': [{'Name': 'a'}]",
+                "'Filters': {'Headers': [{'Set': {'x': 'caf%C3%A9'}}]}, 'Services': [{'Name': 'a'}]",
                 "'Services': [{'Name': 'denied'}]"
             })
     void aBrokenRuleFailsAloneAndKeepsItsRequests(String broken) {

@@ -337,4 +337,24 @@ class OutboundTest {
                 .hasSize(warnings)
                 .allMatch(problem -> problem.contains("db:127.0.0.1:1000") && problem.contains("public_listener"));
     }
+
+    @Test
+    void aStoredRouteThatEnvoyWouldRejectFailsAlone() {
+        ProxyResources web = new ProxyResources(scenario("""
+            {'config': {'Kind': 'proxy-defaults', 'Name': 'global', 'Config': {'protocol': 'http'}}},
+            {'config': {'Kind': 'service-splitter', 'Name': 'sale', 'Splits': [{'Weight': 100, 'RequestHeaders': {'Set': {'x': '5%'}}}]}},
+            {'config': {'Kind': 'service-router', 'Name': 'db', 'Routes': [
+              {'Match': {'HTTP': {'PathPrefix': '/host'}}, 'Destination': {'RequestHeaders': {'Set': {'Host': 'a'}}}},
+              {'Match': {'HTTP': {'PathRegex': '('}}},
+              {'Match': {'HTTP': {'PathPrefix': '/sale'}}, 'Destination': {'Service': 'sale'}}]}}
+            """, proxy("web", "web", "'Upstreams': [" + DB + "]")), "web");
+
+        assertThat(web.tree(ResourceType.ROUTE, "db")
+                        .messages("virtual_hosts")
+                        .getFirst()
+                        .messages("routes"))
+                .map(route -> route.string("match.prefix") + " " + route.get("direct_response.status"))
+                .containsExactly("/host 503", "/sale 503", "/ null");
+        assertThat(web.problems()).hasSize(3).allMatch(problem -> problem.contains("a route is disabled"));
+    }
 }

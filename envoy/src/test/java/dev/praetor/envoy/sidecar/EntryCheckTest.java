@@ -30,6 +30,9 @@ final class EntryCheckTest {
         proxy-defaults | "Config": {"envoy_listener_tracing_json": "{\\"nope\\": 1}"} | nope
         service-defaults | "UpstreamConfig": {"Defaults": {"EnvoyClusterJSON": "[]"}} | Defaults.EnvoyClusterJSON
         service-defaults | "UpstreamConfig": {"Overrides": [{"EnvoyListenerJSON": "1"}]} | Overrides[0].EnvoyListenerJSON
+        service-router | "Routes": [{}, {"Destination": {"RequestHeaders": {"Set": {"Host": "a"}}}}] | Routes[1]: Envoy cannot modify the header "Host"
+        service-router | "Routes": [{"Match": {"HTTP": {"PathRegex": "/(?!a)"}}}] | Routes[0]: invalid regular expression
+        service-splitter | "Splits": [{"ResponseHeaders": {"Add": {"x": "50% off"}}}] | Splits[0]: the value of the header "x" has a % at offset 2
         """)
     void namesTheInvalidSetting(String kind, String fields, String expected) {
         assertThat(errors(kind, fields)).singleElement().asString().contains(expected);

@@ -8,6 +8,7 @@ import dev.praetor.model.config.batch.ConfigBatchRequest;
 import dev.praetor.model.config.batch.ConfigBatchResponse;
 import dev.praetor.model.config.batch.EntryOutcome;
 import dev.praetor.model.config.batch.EntryWarnings;
+import dev.praetor.model.config.batch.HttpRouteWarnings;
 import dev.praetor.model.config.batch.ProxyImpact;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.rule.EntryException;
@@ -135,7 +136,8 @@ final class ConfigEntryApplyBatch implements ServiceMethod<ConfigBatchRequest, C
         }
         StateSnapshot after = trial.snapshot();
         List<EntryOutcome> outcomes = IntStream.range(0, entries.size())
-                .mapToObj(position -> accepted(entries.get(position), changes.get(position), after))
+                .mapToObj(position -> accepted(
+                        entries.get(position), request.writesOrEmpty().get(position), changes.get(position), after))
                 .toList();
         return request.dryRun()
                 ? Plan.of(new ConfigBatchResponse(outcomes, impact(before, after, permissions)))
@@ -176,8 +178,10 @@ final class ConfigEntryApplyBatch implements ServiceMethod<ConfigBatchRequest, C
         return errors;
     }
 
-    private EntryOutcome accepted(ConfigEntry entry, String change, StateSnapshot after) {
-        List<String> warnings = EntryWarnings.of(entry, ConfigTables.lookup(after), environment.defaultAllow());
+    private EntryOutcome accepted(ConfigEntry entry, ConfigEntryRequest submitted, String change, StateSnapshot after) {
+        List<String> warnings =
+                new ArrayList<>(EntryWarnings.of(entry, ConfigTables.lookup(after), environment.defaultAllow()));
+        warnings.addAll(HttpRouteWarnings.of(submitted.entry()));
         return new EntryOutcome(entry.kind(), entry.name(), change, "", warnings);
     }
 

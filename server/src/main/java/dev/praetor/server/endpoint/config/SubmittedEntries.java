@@ -1,5 +1,7 @@
 package dev.praetor.server.endpoint.config;
 
+import dev.praetor.model.config.chain.ServiceRouterConfigEntry;
+import dev.praetor.model.config.chain.ServiceSplitterConfigEntry;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ProxyConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
@@ -23,12 +25,15 @@ final class SubmittedEntries {
                         .toList();
     }
 
-    /** Returns the errors in an entry's extensions, escape hatches or permissions, or an empty string. */
+    /** Returns the errors in an entry's extensions, escape hatches, routes or permissions, or an empty string. */
     static String proxySettingsError(ConfigEntry entry) {
         if (entry instanceof ServiceIntentionsConfigEntry intentions) {
             return PermissionCheck.error(intentions);
         }
-        if (!(entry instanceof ProxyConfigEntry || entry instanceof ServiceConfigEntry)) {
+        if (!(entry instanceof ProxyConfigEntry
+                || entry instanceof ServiceConfigEntry
+                || entry instanceof ServiceRouterConfigEntry
+                || entry instanceof ServiceSplitterConfigEntry)) {
             return "";
         }
         return String.join(

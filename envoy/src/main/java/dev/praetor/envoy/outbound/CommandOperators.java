@@ -1,0 +1,53 @@
+package dev.praetor.envoy.outbound;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Envoy's substitutions in header values, such as {@code %REQ(x-id)%}, from the resource {@code operators.txt}. */
+final class CommandOperators {
+    private static final Pattern SUBSTITUTION = Pattern.compile("%%|%([A-Z0-9_]++)((?:\\(.*?\\))?(?::[0-9]++)?)%");
+    private static final Map<String, Pattern> ARGUMENTS = load();
+
+    private CommandOperators() {}
+
+    /** Returns the offset of the first percent sign that Envoy would reject, or -1. */
+    static int firstInvalid(String value) {
+        Matcher matcher = SUBSTITUTION.matcher(value);
+        for (int at = value.indexOf('%'); at >= 0; at = value.indexOf('%', matcher.end())) {
+            if (!matcher.region(at, value.length()).lookingAt()) {
+                return at;
+            }
+            if (matcher.group(1) != null) {
+                Pattern arguments = ARGUMENTS.get(matcher.group(1));
+                if (arguments == null || !arguments.matcher(matcher.group(2)).matches()) {
+                    return at;
+                }
+            }
+        }
+        return -1;
+    }
+
+    private static Map<String, Pattern> load() {
+        try (InputStream in = Objects.requireNonNull(CommandOperators.class.getResourceAsStream("operators.txt"))) {
+            Map<String, Pattern> operators = new HashMap<>();
+            for (String block : new String(in.readAllBytes(), StandardCharsets.US_ASCII).split("\n\n", -1)) {
+                if (!block.startsWith("#")) {
+                    List<String> words = List.of(block.strip().split("\\s+", -1));
+                    Pattern arguments = Pattern.compile(words.getFirst());
+                    words.stream().skip(1).forEach(name -> operators.put(name, arguments));
+                }
+            }
+            return Map.copyOf(operators);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
