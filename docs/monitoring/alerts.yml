@@ -50,6 +50,24 @@ groups:
           summary: "{{ $labels.job }} loses quorum if one more voter fails"
           description: Start or replace the failed servers.
 
+      - alert: PraetorStoreFilling
+        expr: max by (job) (consul_state_size_bytes / consul_state_quota_bytes) > 0.75
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The state of {{ $labels.job }} uses more than 75% of its quota"
+          description: Delete data or raise the heap of the servers. See "State store quota" in monitoring.md.
+
+      - alert: PraetorStoreFull
+        expr: max by (job) (consul_state_size_bytes / consul_state_quota_bytes) > 0.98
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The state store of {{ $labels.job }} is full, so writes that add data fail"
+          description: Delete data or raise the heap of the servers. See "State store quota" in monitoring.md.
+
       - alert: PraetorFrequentElections
         expr: sum by (job) (increase(consul_raft_state_candidate[1h])) > 5
         labels:

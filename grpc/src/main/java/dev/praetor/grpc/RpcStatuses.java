@@ -25,7 +25,7 @@ public final class RpcStatuses {
         return switch (error) {
             case ROOT_TOKEN -> Code.UNAUTHENTICATED;
             case PERMISSION_DENIED -> Code.PERMISSION_DENIED;
-            case RATE_LIMITED, LEADER_RATE_LIMITED -> Code.RESOURCE_EXHAUSTED;
+            case RATE_LIMITED, LEADER_RATE_LIMITED, STORE_FULL -> Code.RESOURCE_EXHAUSTED;
             case NO_LEADER -> Code.UNAVAILABLE;
             case NO_PATH_TO_DATACENTER -> Code.NOT_FOUND;
             default -> error.isAclNotFound() ? Code.UNAUTHENTICATED : Code.UNKNOWN;

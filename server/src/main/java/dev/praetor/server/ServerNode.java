@@ -12,6 +12,9 @@ import dev.praetor.protocol.Router;
 import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.SnapshotRpcHandler;
 import dev.praetor.server.admission.CheckedConsensus;
+import dev.praetor.server.admission.QuotaConsensus;
+import dev.praetor.server.admission.StoreQuota;
+import dev.praetor.server.admission.StoreUsage;
 import dev.praetor.server.auth.TokenResolver;
 import dev.praetor.server.autopilot.AutopilotOverview;
 import dev.praetor.server.backup.BackupModule;
@@ -90,6 +93,7 @@ public final class ServerNode implements AutoCloseable {
     private static final long FIRST_INDEX_OFFSET = 10;
 
     private final CheckedConsensus consensus;
+    private final StoreQuota quota;
     private final Watches watches;
     private final SessionModule sessions;
     private final OperatorModule operator = new OperatorModule();
@@ -139,7 +143,9 @@ public final class ServerNode implements AutoCloseable {
                 nodeNames,
                 tools.clock(),
                 tools.leaderExecutor());
-        consensus = new CheckedConsensus(gate.consensus(), tools.watchExecutor());
+        quota = new StoreQuota(raft, tools.pools().lan(), settings.nodeName(), tools.clock());
+        consensus = new CheckedConsensus(
+                new QuotaConsensus(gate.consensus(), machine.schema(), quota), tools.watchExecutor());
         watches.attach(consensus);
 
         Replication replication = new Replication(
@@ -166,7 +172,8 @@ public final class ServerNode implements AutoCloseable {
                 gate,
                 new PoolBroadcast(tools.pools().lan()),
                 nodeNames,
-                meshCa);
+                meshCa,
+                quota);
         LeaderTasks leaderTasks = new LeaderTasks(tools.leaderExecutor(), tools.timers(), nodeNames);
         registrations = new Registrations(leaderTasks);
         modules.forEach(module -> module.register(registrations, context));
@@ -336,6 +343,11 @@ public final class ServerNode implements AutoCloseable {
     /** Returns the Raft node, for metrics. */
     public CheckedConsensus consensus() {
         return consensus;
+    }
+
+    /** Returns the size and quota of the state, for metrics. */
+    public StoreUsage storeUsage() {
+        return quota.usage();
     }
 
     /** Returns the watch engine, for change streams and metrics. */

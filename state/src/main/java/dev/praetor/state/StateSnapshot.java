@@ -17,6 +17,7 @@ public final class StateSnapshot implements StateReader {
     private final @Unsigned long index;
     private final @Unsigned long offset;
     private final @Unsigned long floor;
+    private final long heapBytes;
     private volatile @Nullable List<TableVersion<?>> tables;
     private volatile @Nullable Staging staging;
 
@@ -29,6 +30,7 @@ public final class StateSnapshot implements StateReader {
         this.index = index;
         this.offset = offset;
         this.floor = floor;
+        this.heapBytes = TableVersion.heapBytes(tables);
         this.tables = tables;
         this.staging = staging;
     }
@@ -79,6 +81,11 @@ public final class StateSnapshot implements StateReader {
     /** Returns an empty query result, raising its index to the {@link #floor}. */
     public <T extends @Nullable Object> Indexed<T> absent(@Unsigned long resultIndex) {
         return Indexed.none(Math.max(resultIndex, floor));
+    }
+
+    /** Returns the estimated memory of all tables, without a restore in progress. */
+    public long heapBytes() {
+        return heapBytes;
     }
 
     /** The tables in the order of their positions. */

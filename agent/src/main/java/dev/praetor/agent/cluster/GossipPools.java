@@ -13,6 +13,7 @@ import dev.praetor.gossip.PoolHub;
 import dev.praetor.gossip.swim.PoolTimings;
 import dev.praetor.server.cluster.Pools;
 import dev.praetor.server.members.Advertisement;
+import dev.praetor.server.members.CapacityTag;
 import dev.praetor.server.members.ClientLog;
 import dev.praetor.server.members.ClientTags;
 import dev.praetor.server.members.LanRule;
@@ -93,7 +94,10 @@ public final class GossipPools implements AutoCloseable {
                         ? ServerTags.asReadReplica(tags.lan())
                         : tags.lan();
         Advertisement advertisement = new Advertisement(
-                datacenter, lanTags, stage, !config.gossip().lan().join().isEmpty());
+                datacenter,
+                CapacityTag.addTo(lanTags),
+                stage,
+                !config.gossip().lan().join().isEmpty());
         events.add(new ServerLog(false));
         events.add(advertisement);
         Pool lan =

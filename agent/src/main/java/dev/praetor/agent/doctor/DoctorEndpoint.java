@@ -45,7 +45,7 @@ import java.util.stream.Stream;
 public record DoctorEndpoint(RuntimeConfig config, AgentTls tls, Supplier<Pools> pools, Clock clock, Timers timers) {
     private static final Duration SERVER_TIMEOUT = Duration.ofMillis(3500);
     private static final Duration TOKEN_TIMEOUT = Duration.ofSeconds(1);
-    private static final List<String> SERVER_CHECKS = List.of("quorum", "versions", "clock", "backup");
+    private static final List<String> SERVER_CHECKS = List.of("quorum", "versions", "clock", "store", "backup");
 
     public void register(Routes routes, Api api, AclGuard guard) {
         routes.route("/v1/praetor/doctor", List.of("GET"), request -> handle(request, api, guard));

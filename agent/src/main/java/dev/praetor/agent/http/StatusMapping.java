@@ -49,6 +49,7 @@ public final class StatusMapping {
             case RATE_LIMITED -> 429;
             case FEATURE_UNAVAILABLE -> 501;
             case LEADER_RATE_LIMITED, INDEX_NOT_APPLIED -> 503;
+            case STORE_FULL -> 507;
             default -> code.isDenial() ? 403 : 500;
         };
     }

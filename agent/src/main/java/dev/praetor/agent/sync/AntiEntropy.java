@@ -18,6 +18,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.Nothing;
 import dev.praetor.protocol.Router;
 import java.time.Duration;
@@ -384,7 +385,16 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
         if (outcome instanceof Outcome.Failure<Nothing> && isStopped()) {
             return false;
         }
-        if (!journal.written(step, outcome)) {
+        boolean settled = journal.written(step, outcome);
+        if (outcome instanceof Outcome.Failure<Nothing>(Throwable cause)
+                && ErrorCode.of(cause) == ErrorCode.STORE_FULL) {
+            // Later stages must still report health. The next round finds this write again.
+            synchronized (this) {
+                backlog.requestFullSync();
+            }
+            return true;
+        }
+        if (!settled) {
             return false;
         }
         List<StoreChange> tagChanges = List.of();

@@ -5,6 +5,7 @@ import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.Nothing;
 import java.util.HashMap;
 import java.util.List;
@@ -72,10 +73,26 @@ final class CatalogWriter {
         if (removesNothing(step)) {
             return Reply.of(Nothing.INSTANCE);
         }
-        return send(step)
-                .otherwise(cause -> AclDenial.of(cause) == null
-                        ? Reply.failed(cause)
-                        : reportStatuses(checksOf(step)).then(done -> Reply.failed(cause)));
+        return send(step).otherwise(cause -> {
+            if (ErrorCode.of(cause) == ErrorCode.STORE_FULL) {
+                return sendOnlyStatuses(checksOf(step)).then(done -> Reply.failed(cause));
+            }
+            return AclDenial.of(cause) == null
+                    ? Reply.failed(cause)
+                    : reportStatuses(checksOf(step)).then(done -> Reply.failed(cause));
+        });
+    }
+
+    /** A full store rejects a larger definition, but accepts a new result for the stored one. */
+    private Reply<Nothing> sendOnlyStatuses(List<LocalCheck> checks) {
+        Reply<Nothing> all = Reply.of(Nothing.INSTANCE);
+        for (LocalCheck check : checks) {
+            LocalCheck update = statusUpdate(check);
+            if (update != null) {
+                all = all.then(done -> send(new SyncStep.PushCheck(update)));
+            }
+        }
+        return all;
     }
 
     private synchronized boolean removesNothing(SyncStep step) {
@@ -136,7 +153,7 @@ final class CatalogWriter {
                 || existing.status().equals(current.status())) {
             return null;
         }
-        return new LocalCheck(existing, local.type(), "", local.origin(), null)
+        return new LocalCheck(existing, local.type(), local.token(), local.origin(), null)
                 .with(current.status(), current.output(), null);
     }
 

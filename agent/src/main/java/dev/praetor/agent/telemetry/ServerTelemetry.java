@@ -78,7 +78,7 @@ public final class ServerTelemetry implements Runnable {
         healthy.set(overview.healthy() ? 1 : 0);
         blockingQueries.set(server.watches().metrics().waiters());
         activeSessionTtls.set(server.expiringSessions());
-        state.collect(log.snapshot());
+        state.collect(log.snapshot(), server.storeUsage());
         collectCaExpiry();
         collectPeerings();
     }

@@ -3,6 +3,7 @@ package dev.praetor.agent.telemetry;
 import dev.praetor.base.metrics.Gauge;
 import dev.praetor.base.metrics.Label;
 import dev.praetor.base.metrics.Metrics;
+import dev.praetor.server.admission.StoreUsage;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.catalog.ServiceInstance;
@@ -26,6 +27,8 @@ final class StateTelemetry {
     private final Gauge billable;
     private final Gauge keys;
     private final Gauge peerings;
+    private final Gauge size;
+    private final Gauge quota;
     private final Map<String, Gauge> meshInstances = new HashMap<>();
     /** The services table's last change when it was counted. Instances are recounted only after a change. */
     private long countedChange = -1;
@@ -41,12 +44,16 @@ final class StateTelemetry {
         billable = metrics.gauge("state.billable_service_instances", label);
         keys = metrics.gauge("state.kv_entries", label);
         peerings = metrics.gauge("state.peerings", label);
+        size = metrics.gauge("state.size_bytes", label);
+        quota = metrics.gauge("state.quota_bytes", label);
         for (String kind : KINDS) {
             meshInstances.put(kind, metrics.gauge("state.connect_instances", label, new Label("kind", kind)));
         }
     }
 
-    void collect(StateSnapshot state) {
+    void collect(StateSnapshot state, StoreUsage usage) {
+        size.set((double) usage.bytes());
+        quota.set((double) usage.quota());
         nodes.set(state.table(CatalogTables.NODES).rows().size());
         services.set(state.table(CatalogTables.SERVICE_NAMES).rows().size());
         instances.set(state.table(CatalogTables.SERVICES).rows().size());

@@ -21,13 +21,16 @@ final class DeclaredFamilies {
      *
      * @param type {@code gauge}, {@code counter} or {@code summary}
      * @param name without the prefix
+     * @param labels those of the series that starts at zero, such as {@code network="lan"}; may be empty
      * @param help what it measures; may be empty
      */
-    record Declared(String type, String name, String help) {
+    record Declared(String type, String name, String labels, String help) {
 
         private static Declared of(String line) {
             String[] parts = line.split(" ", 3);
-            return new Declared(parts[0], parts[1], parts.length > 2 ? parts[2] : "");
+            String[] series = parts[1].split("[{}]", -1);
+            return new Declared(
+                    parts[0], series[0], series.length > 1 ? series[1] : "", parts.length > 2 ? parts[2] : "");
         }
     }
 

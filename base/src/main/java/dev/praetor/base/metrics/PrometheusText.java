@@ -29,12 +29,13 @@ final class PrometheusText {
         this.names = names;
         for (DeclaredFamilies.Declared declared : DeclaredFamilies.all()) {
             String name = MetricNameSanitizer.prometheus(names.prefix() + "." + declared.name());
-            Family family = new Family(declared.type(), declared.help(), new TreeMap<>());
-            families.put(name, family);
-            family.series()
-                    .put(
-                            "",
-                            declared.type().equals("summary") ? summary(name, "", new double[0], 0, 0) : name + " 0\n");
+            String labels = declared.labels();
+            String zero = declared.type().equals("summary")
+                    ? summary(name, labels, new double[0], 0, 0)
+                    : name + (labels.isEmpty() ? "" : "{" + labels + "}") + " 0\n";
+            families.computeIfAbsent(name, _ -> new Family(declared.type(), declared.help(), new TreeMap<>()))
+                    .series()
+                    .put(labels, zero);
         }
         ProcessMetricsCollector.collect(this::addProcessMetric);
     }

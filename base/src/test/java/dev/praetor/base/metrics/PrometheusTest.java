@@ -155,4 +155,15 @@ final class PrometheusTest {
         }
         assertThat(order).isSorted().doesNotHaveDuplicates();
     }
+
+    /** {@code increase()} cannot see the first value of a series. */
+    @Test
+    void firstMemberFailureContinuesASeriesFromZero() {
+        Metrics metrics = metrics("consul", "");
+        String series = "\nconsul_serf_member_failed{network=\"lan\"} ";
+        assertThat(text(metrics)).contains(series + "0\n");
+
+        metrics.counter("serf.member.failed", new Label("network", "lan")).increment();
+        assertThat(text(metrics)).contains(series + "1\n").containsOnlyOnce(series);
+    }
 }

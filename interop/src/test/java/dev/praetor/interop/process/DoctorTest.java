@@ -39,6 +39,7 @@ final class DoctorTest {
                             "warn quorum",
                             "ok versions",
                             "ok clock",
+                            "ok store",
                             "ok certificates",
                             "warn tls",
                             "warn gossip",
@@ -57,7 +58,7 @@ final class DoctorTest {
                     .isEqualTo(200);
             server.kill();
             ExternalProgram.Result alone = run(client, "doctor");
-            assertThat(levels(alone)).hasSize(9).contains("fail leader", "warn clock", "ok acl");
+            assertThat(levels(alone)).hasSize(10).contains("fail leader", "warn clock", "ok acl");
             assertThat(alone.status()).isEqualTo(2);
             assertThat(client.get("/v1/praetor/doctor?token=" + NO_ACCESS).statusCode())
                     .isEqualTo(403);

@@ -70,7 +70,7 @@ final class JavaOptionsTest {
                 "#!/bin/sh\nPRAETOR_JAVA_OPTIONS='-Xmx40m -XX:+UseG1GC' exec " + Executable.path() + " \"$@\"\n");
         Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
         try (TestAgent agent = TestAgent.start(script.toString(), directory, List.of("-dev", "-log-level", "info"))) {
-            String value = "x".repeat(500_000);
+            String value = "x".repeat(50_000);
             for (int key = 0; key < 1_000 && agent.process().isAlive(); key++) {
                 put(agent, key, value);
             }
@@ -81,7 +81,10 @@ final class JavaOptionsTest {
 
     private static void put(TestAgent agent, int key, String value) {
         try {
-            agent.put("/v1/kv/" + key, value);
+            // The agent's own definitions are not subject to the state store's quota.
+            agent.put(
+                    "/v1/agent/check/register",
+                    "{\"Name\":\"c" + key + "\",\"TTL\":\"1h\",\"Body\":\"" + value + "\"}");
         } catch (UncheckedIOException agentExited) {
             // The agent exits in the middle of a request.
         }

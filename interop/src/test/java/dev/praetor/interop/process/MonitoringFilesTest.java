@@ -40,15 +40,12 @@ final class MonitoringFilesTest {
                 "-bootstrap",
                 "-node=monitored",
                 "-data-dir=" + directory.resolve("data"),
-                "-hcl=telemetry { prometheus_retention_time = \"10m\", disable_hostname = true }",
-                "-hcl=gossip_lan { probe_interval = \"200ms\", probe_timeout = \"100ms\" }");
+                "-hcl=telemetry { prometheus_retention_time = \"10m\", disable_hostname = true }");
         try (TestAgent server = TestAgent.start(directory, flags);
                 TestAgent other = TestAgent.dev(Files.createDirectory(directory.resolve("other")))) {
-            // Two metrics appear only with their first event: a second Raft cluster, and a failed member.
+            // One metric appears only with a second Raft cluster.
             assertThat(server.put("/v1/agent/join/" + other.lanAddress(), "").statusCode())
                     .isEqualTo(200);
-            await().until(() -> exported(server).contains("consul_raft_clusters"));
-            other.kill();
 
             await().untilAsserted(() ->
                     assertThat(exported(server)).containsAll(alerts).containsAll(dashboard));

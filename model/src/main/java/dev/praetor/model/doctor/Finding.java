@@ -13,8 +13,8 @@ import java.util.List;
 @GoStruct("Finding")
 public record Finding(@Key("ID") String id, String level, String message, String fix) {
     /** The IDs of all checks, in the order of the report. */
-    public static final List<String> IDS =
-            List.of("leader", "quorum", "versions", "clock", "disk", "certificates", "tls", "gossip", "acl", "backup");
+    public static final List<String> IDS = List.of(
+            "leader", "quorum", "versions", "clock", "disk", "store", "certificates", "tls", "gossip", "acl", "backup");
 
     private static final List<String> LEVELS = List.of("ok", "warn", "fail");
 

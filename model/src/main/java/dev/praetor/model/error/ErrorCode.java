@@ -27,6 +27,7 @@ public enum ErrorCode {
             "rate limit exceeded, try again later or against a different server*",
             CaErrors.RATE_LIMITED),
     LEADER_RATE_LIMITED("rate limit exceeded for operation that can only be performed by the leader*"),
+    STORE_FULL("State store quota exceeded: *", "Raft error when restoring snapshot: State store quota exceeded: *"),
     UNKNOWN_METHOD("rpc: can't find *"),
     FEATURE_UNAVAILABLE(FeatureErrors.UNAVAILABLE + "*"),
 

@@ -1,5 +1,6 @@
 package dev.praetor.server.admission;
 
+import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.state.precondition.Fact;
 import dev.praetor.state.table.StateReader;
 import java.util.ArrayDeque;
@@ -129,7 +130,7 @@ final class WriteScheduler {
     private boolean tryStart(Write write) {
         Set<Fact> facts = new LinkedHashSet<>();
         if (write.reliesOn != null) {
-            facts.addAll(write.reliesOn.apply(state.get()));
+            facts.addAll(currentFacts(write.reliesOn));
             facts.add(Fact.EVERYTHING);
         }
         Predicate<Write> ahead = other -> other.started || other.arrival < write.arrival;
@@ -149,5 +150,14 @@ final class WriteScheduler {
         write.facts = facts;
         reliedOn.add(facts, write);
         return write.started;
+    }
+
+    private List<Fact> currentFacts(Function<StateReader, List<Fact>> reliesOn) {
+        try {
+            return reliesOn.apply(state.get());
+        } catch (MemoryLimitException installingSnapshot) {
+            // Only a follower has no readable state, and its writes fail when they start.
+            return List.of();
+        }
     }
 }

@@ -34,6 +34,7 @@ public final class PraetorTag {
         }
         Map<String, String> visible = new TreeMap<>(tags);
         visible.remove(TAG);
+        visible.remove(CapacityTag.TAG);
         visible.remove(RaftClusters.TAG);
         return visible;
     }

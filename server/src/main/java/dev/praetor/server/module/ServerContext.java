@@ -3,6 +3,7 @@ package dev.praetor.server.module;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
+import dev.praetor.server.admission.StoreQuota;
 import dev.praetor.server.auth.TokenResolver;
 import dev.praetor.server.ca.MeshCa;
 import dev.praetor.server.cluster.Pools;
@@ -26,6 +27,7 @@ import java.util.function.UnaryOperator;
  * @param events broadcasts events in the LAN pool
  * @param nodeNames resolves a Raft peer's ID to its node name
  * @param meshCa the mesh CA, which initializes on first use
+ * @param quota limits the size of the state
  */
 public record ServerContext(
         ServerSettings settings,
@@ -39,7 +41,8 @@ public record ServerContext(
         FeatureGate features,
         EventBroadcast events,
         UnaryOperator<String> nodeNames,
-        MeshCa meshCa) {
+        MeshCa meshCa,
+        StoreQuota quota) {
 
     /** Returns the name of the local datacenter. */
     public String datacenter() {

@@ -16,6 +16,7 @@ import dev.praetor.state.backup.BackupTable;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -86,12 +87,14 @@ public final class RecoveryModule implements ServerModule {
 
     private static List<Finding> diagnose(ServerContext context, StatusClient servers) throws InterruptedException {
         StatusSurvey survey = servers.survey(DOCTOR_TIMEOUT);
-        return new ServerChecks(
+        List<Finding> findings = new ArrayList<>(new ServerChecks(
                         servers.position(),
                         survey,
                         BackupTable.list(context.consensus().snapshot()),
                         servers::name,
                         Instant.ofEpochMilli(context.clock().wallMillis()))
-                .findings();
+                .findings());
+        findings.add(context.quota().usage().finding());
+        return findings;
     }
 }

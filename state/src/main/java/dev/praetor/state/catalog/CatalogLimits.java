@@ -41,16 +41,18 @@ public final class CatalogLimits {
      * Checks a request before it is proposed, and again when it is applied because an earlier version may have proposed
      * it. Requests that write no checks always pass.
      *
+     * @return the number of characters that the request copies
      * @throws CommandRejectedException when it exceeds the limit
      */
-    public static void check(Record request, StateReader state) {
+    public static long check(Record request, StateReader state) {
+        CatalogLimits limits = new CatalogLimits(state);
         if (request instanceof RegisterRequest register) {
-            CatalogLimits limits = new CatalogLimits(state);
             limits.addService(register.service());
             requestChecks(register).forEach(check -> limits.addCheck(register.node(), check));
         } else if (request instanceof TxnRequest transaction && transaction.ops() != null) {
-            transaction.ops().forEach(new CatalogLimits(state)::addOperation);
+            transaction.ops().forEach(limits::addOperation);
         }
+        return limits.copied;
     }
 
     private void addOperation(TxnOp operation) {

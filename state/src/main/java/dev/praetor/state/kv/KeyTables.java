@@ -22,6 +22,7 @@ public final class KeyTables {
                     RowCodec.of(DirEntryCodec.INSTANCE),
                     entry -> rowKey(Scope.LOCAL, entry.key()),
                     entry -> entry.raftIndex().modifyIndex())
+            .withTombstones(2)
             .withInterests((change, visitor) ->
                     visitor.accept(new Interest.Key(Scope.LOCAL, change.row().key())));
 

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /** The definition of a table: its name, primary key and secondary indexes. Holds no rows. Immutable once declared. */
 public final class Table<R> {
 
+    /** A {@link Change} and the references to it. */
+    private static final int CHANGE_BYTES = 32;
+
     private final int position;
     private final String name;
     private final Feature feature;
@@ -22,6 +25,7 @@ public final class Table<R> {
     private final List<Index<R>> indexes = new ArrayList<>();
     private final Interest allLocalRows;
     private BiConsumer<Change<R>, Consumer<Interest>> narrowInterests = (change, visitor) -> {};
+    private int tombstoneTrees;
 
     /**
      * @param position its position among all tables; a new table takes the next free one
@@ -61,6 +65,22 @@ public final class Table<R> {
     public Table<R> withInterests(BiConsumer<Change<R>, Consumer<Interest>> interests) {
         narrowInterests = interests;
         return this;
+    }
+
+    /**
+     * Declares that deleting a row adds its key to this many trees. Each row reserves that memory, because a command
+     * holds the rows that it deletes until it ends. Call this only while declaring the table.
+     *
+     * @return this table
+     */
+    public Table<R> withTombstones(int trees) {
+        tombstoneTrees = trees;
+        return this;
+    }
+
+    /** Returns the heap bytes of a row's primary key, including the reserve for deleting the row. */
+    long keyBytes(byte[] rowKey) {
+        return (1L + tombstoneTrees) * (HeapSize.TREE_ENTRY + rowKey.length + CHANGE_BYTES);
     }
 
     /** Returns the interest in all rows of a scope. */

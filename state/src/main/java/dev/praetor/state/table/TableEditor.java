@@ -16,6 +16,7 @@ public final class TableEditor<R> implements TableReader<R> {
     private final ArtEditor<R> rows;
     private final List<ArtEditor<R>> indexes = new ArrayList<>();
     private @Unsigned long lastChange;
+    private long heapBytes;
 
     /** The current version, if it has been published. */
     private @Nullable TableVersion<R> frozen;
@@ -27,6 +28,7 @@ public final class TableEditor<R> implements TableReader<R> {
             indexes.add(index.edit());
         }
         lastChange = version.lastChange();
+        heapBytes = version.heapBytes();
         frozen = version;
     }
 
@@ -34,11 +36,14 @@ public final class TableEditor<R> implements TableReader<R> {
     public @Nullable R put(R row, @Unsigned long index) {
         frozen = null;
         lastChange = index;
-        R before = rows.put(table.key(row), row);
+        byte[] key = table.key(row);
+        R before = rows.put(key, row);
+        heapBytes += HeapSize.growth(before, row) + (before == null ? table.keyBytes(key) : 0);
         for (Index<R> each : table.indexes()) {
             ArtEditor<R> indexEditor = indexes.get(each.position());
             byte[] keyAfter = each.key(row);
             byte[] keyBefore = before == null ? null : each.key(before);
+            heapBytes += indexBytes(keyAfter) - indexBytes(keyBefore);
             if (keyBefore != null && !Arrays.equals(keyBefore, keyAfter)) {
                 indexEditor.remove(keyBefore);
             }
@@ -66,13 +71,19 @@ public final class TableEditor<R> implements TableReader<R> {
         }
         frozen = null;
         lastChange = index;
+        heapBytes -= HeapSize.of(before) + table.keyBytes(key);
         for (Index<R> each : table.indexes()) {
             byte[] keyBefore = each.key(before);
+            heapBytes -= indexBytes(keyBefore);
             if (keyBefore != null) {
                 indexes.get(each.position()).remove(keyBefore);
             }
         }
         return before;
+    }
+
+    private static long indexBytes(byte @Nullable [] key) {
+        return key == null ? 0 : HeapSize.TREE_ENTRY + key.length;
     }
 
     /** Sets the index of the last change; for a restore. */
@@ -91,7 +102,7 @@ public final class TableEditor<R> implements TableReader<R> {
         for (ArtEditor<R> indexEditor : indexes) {
             indexTrees.add(indexEditor.freeze());
         }
-        current = new TableVersion<>(table, rows.freeze(), indexTrees, lastChange);
+        current = new TableVersion<>(table, rows.freeze(), indexTrees, lastChange, heapBytes);
         frozen = current;
         return current;
     }
@@ -103,6 +114,7 @@ public final class TableEditor<R> implements TableReader<R> {
             indexes.get(position).reset(version.indexTrees().get(position));
         }
         lastChange = version.lastChange();
+        heapBytes = version.heapBytes();
         frozen = version;
     }
 

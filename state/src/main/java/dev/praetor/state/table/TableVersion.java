@@ -13,12 +13,14 @@ public final class TableVersion<R> implements TableReader<R> {
     private final ArtTree<R> rows;
     private final List<ArtTree<R>> indexes;
     private final @Unsigned long lastChange;
+    private final long heapBytes;
 
-    TableVersion(Table<R> table, ArtTree<R> rows, List<ArtTree<R>> indexes, @Unsigned long lastChange) {
+    TableVersion(Table<R> table, ArtTree<R> rows, List<ArtTree<R>> indexes, @Unsigned long lastChange, long heapBytes) {
         this.table = table;
         this.rows = rows;
         this.indexes = indexes;
         this.lastChange = lastChange;
+        this.heapBytes = heapBytes;
     }
 
     /** A table without rows. */
@@ -27,7 +29,7 @@ public final class TableVersion<R> implements TableReader<R> {
         for (int position = 0; position < table.indexes().size(); position++) {
             indexes.add(ArtTree.empty());
         }
-        return new TableVersion<>(table, ArtTree.empty(table.measure()), indexes, 0);
+        return new TableVersion<>(table, ArtTree.empty(table.measure()), indexes, 0, 0);
     }
 
     public Table<R> table() {
@@ -47,6 +49,19 @@ public final class TableVersion<R> implements TableReader<R> {
     @Override
     public @Unsigned long lastChange() {
         return lastChange;
+    }
+
+    /** Returns the estimated memory that is needed to hold these tables and to delete their rows. */
+    public static long heapBytes(List<TableVersion<?>> tables) {
+        long bytes = 0;
+        for (TableVersion<?> table : tables) {
+            bytes += table.heapBytes;
+        }
+        return bytes;
+    }
+
+    public long heapBytes() {
+        return heapBytes;
     }
 
     /** An editor that begins with this version. */

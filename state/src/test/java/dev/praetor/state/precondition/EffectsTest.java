@@ -2,6 +2,7 @@ package dev.praetor.state.precondition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import dev.praetor.model.history.NameFilter;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.RandomCommands;
@@ -21,12 +22,9 @@ import org.junit.jupiter.api.Test;
 /** Compares the declared effects of random commands with what they really change. */
 class EffectsTest {
 
-    private static final long SEED = Long.getLong("praetor.seed", 1);
-
     @Test
     void commandContradictsEveryFactThatItChanges() {
-        System.out.println("EffectsTest seed " + SEED);
-        RandomCommands commands = new RandomCommands(SEED);
+        RandomCommands commands = new RandomCommands(Seed.VALUE);
         StateMachine machine = new StateMachine();
         Deque<Precondition> recent = new ArrayDeque<>();
         int changed = 0;

@@ -11,6 +11,7 @@ import dev.praetor.server.module.ServerModule;
 import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.kv.Tombstones;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** The KV store: its methods, the expiry of keys and the reaping of tombstones. */
@@ -70,7 +71,10 @@ public final class KvModule implements ServerModule {
                         context.clock(),
                         context.timers(),
                         executor,
-                        settings.timings().tombstoneTtl(),
+                        // Tombstones must not keep a store full after its data was deleted.
+                        () -> context.quota().usage().isHigh()
+                                ? Duration.ZERO
+                                : settings.timings().tombstoneTtl(),
                         settings.timings().tombstoneGranularity()));
     }
 }

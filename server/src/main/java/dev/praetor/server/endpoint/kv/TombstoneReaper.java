@@ -14,6 +14,7 @@ import dev.praetor.state.modules.MessageType;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +38,7 @@ public final class TombstoneReaper implements LeaderTask {
     private final Clock clock;
     private final Timers timers;
     private final Executor executor;
-    private final Duration ttl;
+    private final Supplier<Duration> ttl;
     private final Duration granularity;
     private final ArrayDeque<Step> steps = new ArrayDeque<>();
     private @Unsigned long recordedIndex;
@@ -64,7 +65,7 @@ public final class TombstoneReaper implements LeaderTask {
             Clock clock,
             Timers timers,
             Executor executor,
-            Duration ttl,
+            Supplier<Duration> ttl,
             Duration granularity) {
         this.datacenter = datacenter;
         this.consensus = consensus;
@@ -113,7 +114,7 @@ public final class TombstoneReaper implements LeaderTask {
     private void reap(long now) {
         Step last = null;
         for (Step step = steps.peek();
-                step != null && now - step.recordedNanos() >= ttl.toNanos();
+                step != null && now - step.recordedNanos() >= ttl.get().toNanos();
                 step = steps.peek()) {
             last = steps.remove();
         }

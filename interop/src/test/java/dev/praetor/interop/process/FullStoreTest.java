@@ -1,0 +1,86 @@
+package dev.praetor.interop.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.agent.TestAgent;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Fills a durable server that has a heap of 128 MiB. */
+@Tag("slow")
+final class FullStoreTest {
+
+    private static final String LARGE = "x".repeat(400_000);
+    private static final String SERVICE = """
+        {"Name": "%s", "Tags": ["%s"], "Check": {"TTL": "1h", "Status": "passing"}}\
+        """;
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void rejectsGrowthKeepsServingAndRecovers() throws IOException {
+        try (TestAgent server = start()) {
+            server.put("/v1/agent/service/register", SERVICE.formatted("web", "v1"));
+            server.put("/v1/agent/service/register", SERVICE.formatted("db", "v1"));
+            await().until(() -> server.get("/v1/health/checks/db").body().contains("passing"));
+            fill(server);
+
+            assertThat(server.get("/v1/praetor/doctor").body()).contains("\"ID\":\"store\",\"Level\":\"fail\"");
+            assertThat(server.get("/v1/snapshot").statusCode()).isEqualTo(200);
+
+            // The rejected definition must hold back neither its own check nor another.
+            server.put("/v1/agent/service/register", SERVICE.formatted("web", LARGE));
+            for (String service : List.of("web", "db")) {
+                server.put("/v1/agent/check/fail/service:" + service + "?note=down", "");
+                await().until(() ->
+                        server.get("/v1/health/checks/" + service).body().contains("critical"));
+            }
+            assertThat(server.get("/v1/catalog/service/web").body()).contains("\"v1\"");
+            server.kill();
+        }
+        try (TestAgent server = start()) {
+            await().until(() -> server.get("/v1/kv/data/0?raw").body().equals(LARGE));
+            assertThat(server.put("/v1/kv/more", LARGE + "x".repeat(100_000)).statusCode())
+                    .isEqualTo(507);
+
+            assertThat(server.delete("/v1/kv/data/?recurse").statusCode()).isEqualTo(200);
+            assertThat(server.put("/v1/kv/more", LARGE).statusCode()).isEqualTo(200);
+            server.put("/v1/agent/check/pass/service:db", "");
+            await().until(() -> server.get("/v1/catalog/service/web").body().contains(LARGE));
+        }
+    }
+
+    private static void fill(TestAgent server) {
+        int keys = 0;
+        HttpResponse<String> response;
+        do {
+            response = server.put("/v1/kv/data/" + keys++, LARGE);
+        } while (response.statusCode() == 200);
+        assertThat(response.statusCode()).isEqualTo(507);
+        assertThat(response.body()).contains("State store quota exceeded", "quota of 49 MiB", "-Xmx");
+        assertThat(keys).isBetween(125, 129);
+    }
+
+    private TestAgent start() throws IOException {
+        Path script = directory.resolve("praetor");
+        Files.writeString(
+                script,
+                "#!/bin/sh\nPRAETOR_JAVA_OPTIONS=\"$PRAETOR_JAVA_OPTIONS -Xmx128m\" exec " + Executable.path()
+                        + " \"$@\"\n");
+        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+        return TestAgent.start(
+                script.toString(),
+                directory,
+                List.of("-server", "-bootstrap", "-data-dir=" + directory.resolve("data")));
+    }
+}

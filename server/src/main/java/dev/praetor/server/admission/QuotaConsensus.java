@@ -1,0 +1,175 @@
+package dev.praetor.server.admission;
+
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.consensus.Consensus;
+import dev.praetor.consensus.ForwardingConsensus;
+import dev.praetor.consensus.Submission;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.HealthCheckBuilder;
+import dev.praetor.model.catalog.RegisterRequest;
+import dev.praetor.model.catalog.RegisterRequestBuilder;
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.request.RestoreRequest;
+import dev.praetor.model.txn.TxnCheckOp;
+import dev.praetor.model.txn.TxnOp;
+import dev.praetor.model.txn.TxnRequest;
+import dev.praetor.server.members.CapacityTag;
+import dev.praetor.state.Staging;
+import dev.praetor.state.catalog.CatalogLimits;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.schema.Schema;
+import dev.praetor.state.table.TableVersion;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rejects a command before it enters the log if it would grow the state beyond the {@link StoreQuota}, counting the
+ * commands in flight. A command is measured only if a rough bound does not show that it fits.
+ *
+ * <p>A reserve of an eighth of the quota is open to health updates, leader tasks, joining nodes and commands that will
+ * probably fail. Thread-safe.
+ */
+public final class QuotaConsensus extends ForwardingConsensus {
+
+    private static final int RESERVE_DIVISOR = 8;
+
+    /** Rough bounds may claim only this part of the free space, so that they do not crowd out writes that fit. */
+    private static final int ROUGH_DIVISOR = 8;
+
+    /** The characters of check output that are stored once the reserve is used up. */
+    private static final int SHORT_OUTPUT = 128;
+
+    /** The growth that a health update with short output is always allowed. */
+    private static final int SHORT_UPDATE_BYTES = 2_048;
+
+    private final Schema schema;
+    private final StoreQuota quota;
+
+    /** The growth of the commands in flight, in bytes. Guarded by this. */
+    private long inFlight;
+
+    public QuotaConsensus(Consensus raft, Schema schema, StoreQuota quota) {
+        super(raft);
+        this.schema = schema;
+        this.quota = quota;
+    }
+
+    @Override
+    public Reply<Submission> apply(Command command, long expectedTerm) {
+        boolean byLeader = expectedTerm != ANY_TERM;
+        if (QuotaExemptions.covers(command, byLeader)) {
+            return super.apply(command, expectedTerm);
+        }
+        StoreUsage usage = quota.usage();
+        if (command.request() instanceof RestoreRequest step) {
+            return fits(step, usage) ? super.apply(command, expectedTerm) : reject(usage, "the snapshot");
+        }
+        long bound = Growth.roughBound(command, snapshot());
+        if (claim(bound, usage.quota(), ROUGH_DIVISOR)) {
+            return applyClaimed(command, expectedTerm, bound);
+        }
+        Growth growth = Growth.measure(schema, command, snapshot());
+        if (growth.bytes() <= 0) {
+            return super.apply(command, expectedTerm);
+        }
+        boolean usesReserve = byLeader
+                || growth.kind() != Growth.Kind.DATA
+                || command.type().feature().equals(Feature.JOIN);
+        if (claim(growth.bytes(), usage.quota() + (usesReserve ? usage.quota() / RESERVE_DIVISOR : 0), 1)) {
+            return applyClaimed(command, expectedTerm, growth.bytes());
+        }
+        Command shortened = growth.kind() == Growth.Kind.HEALTH ? withShortOutput(command) : null;
+        return shortened == null ? reject(usage, "this write") : super.apply(shortened, expectedTerm);
+    }
+
+    /**
+     * A restore builds the new state beside the old one. A small snapshot always fits, because it may be the way out of
+     * a full store.
+     */
+    private boolean fits(RestoreRequest step, StoreUsage usage) {
+        Staging staging = snapshot().staging();
+        if (staging == null || !staging.id().equals(step.id()) || step.op().equals(RestoreRequest.ABORT)) {
+            return true;
+        }
+        // The restore watches this server's free heap, which says nothing about a smaller voter.
+        long room =
+                usage.quota() < CapacityTag.LOCAL ? usage.quota() + usage.quota() / 2 - usage.bytes() : Long.MAX_VALUE;
+        // A snapshot of a full store includes what was written to the reserve.
+        long reserve = usage.quota() / RESERVE_DIVISOR;
+        return TableVersion.heapBytes(staging.tables()) <= Math.clamp(room, reserve, usage.quota() + reserve);
+    }
+
+    /** Reads the state under the lock, so that a command is always counted as in flight or as applied. */
+    private synchronized boolean claim(long bytes, long limit, int divisor) {
+        boolean fits = inFlight + bytes <= (limit - snapshot().heapBytes()) / divisor;
+        if (fits) {
+            inFlight += bytes;
+        }
+        return fits;
+    }
+
+    private synchronized void release(long bytes) {
+        inFlight -= bytes;
+    }
+
+    private Reply<Submission> applyClaimed(Command command, long expectedTerm, long bytes) {
+        PendingReply<Submission> reply = new PendingReply<>();
+        Reply.done().then(_ -> super.apply(command, expectedTerm)).whenDone(outcome -> {
+            release(bytes);
+            reply.complete(outcome);
+        });
+        return reply;
+    }
+
+    /** A failing instance must leave service discovery even if its output does not fit. Returns null if still too large. */
+    private @Nullable Command withShortOutput(Command command) {
+        Record request = command.request();
+        int updates = 0;
+        if (request instanceof RegisterRequest register) {
+            List<HealthCheck> checks = CatalogLimits.requestChecks(register);
+            checks.replaceAll(QuotaConsensus::shorten);
+            request = RegisterRequestBuilder.from(register)
+                    .check(null)
+                    .checks(checks)
+                    .build();
+            updates = checks.size();
+        } else if (request instanceof TxnRequest transaction && transaction.ops() != null) {
+            List<TxnOp> operations =
+                    transaction.ops().stream().map(QuotaConsensus::shorten).toList();
+            request = new TxnRequest(transaction.datacenter(), operations, transaction.writeRequest());
+            updates = operations.size();
+        }
+        Command shortened = new Command(command.type(), request, command.feature(), command.stamp());
+        return Growth.measure(schema, shortened, snapshot()).bytes() <= (long) updates * SHORT_UPDATE_BYTES
+                ? shortened
+                : null;
+    }
+
+    private static TxnOp shorten(TxnOp operation) {
+        TxnCheckOp write = operation.check();
+        return write == null
+                ? operation
+                : new TxnOp(
+                        operation.kv(),
+                        operation.node(),
+                        operation.service(),
+                        new TxnCheckOp(write.verb(), shorten(write.check())),
+                        operation.session());
+    }
+
+    private static HealthCheck shorten(HealthCheck check) {
+        String output = check.output();
+        if (output.codePointCount(0, output.length()) <= SHORT_OUTPUT) {
+            return check;
+        }
+        String start = output.substring(0, output.offsetByCodePoints(0, SHORT_OUTPUT));
+        return HealthCheckBuilder.from(check)
+                .output(start + "... (truncated: the state store is full)")
+                .build();
+    }
+
+    private static Reply<Submission> reject(StoreUsage usage, String subject) {
+        return Reply.of(new Submission.NotAccepted(usage.error(subject)));
+    }
+}

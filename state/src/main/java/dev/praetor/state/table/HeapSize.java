@@ -1,0 +1,149 @@
+package dev.praetor.state.table;
+
+import dev.praetor.base.Bytes;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Estimates the heap bytes of immutable records, collections and strings, with compressed references. Shared objects
+ * count once per reference, because loading a snapshot separates them. The estimate must never decide the outcome of a
+ * log entry.
+ */
+public final class HeapSize {
+
+    /** A radix tree's leaf and its share of the inner nodes, without the key's bytes. */
+    public static final int TREE_ENTRY = 88;
+
+    private static final int HEADER = 12;
+    private static final int ARRAY_HEADER = 16;
+    private static final int REFERENCE = 4;
+    private static final int SMALL_OBJECT = 24;
+    private static final int LIST = 48;
+    private static final int MAP = 96;
+    private static final int MAP_ENTRY = 48;
+
+    private static final ClassValue<Layout> LAYOUTS = new ClassValue<>() {
+        @Override
+        protected Layout computeValue(Class<?> type) {
+            long bytes = HEADER;
+            List<Field> references = new ArrayList<>();
+            for (Field field : type.getDeclaredFields()) {
+                if (Modifier.isStatic(field.getModifiers())) {
+                    continue;
+                }
+                bytes += field.getType() == long.class || field.getType() == double.class ? Long.BYTES : REFERENCE;
+                if (!field.getType().isPrimitive()) {
+                    field.setAccessible(true);
+                    references.add(field);
+                }
+            }
+            return new Layout(align(bytes), references);
+        }
+    };
+
+    /** A value that tracks its own size, because it is not a record or is too large to walk for every change. */
+    public interface Tracked {
+        long heapBytes();
+    }
+
+    private record Layout(long bytes, List<Field> references) {}
+
+    private HeapSize() {}
+
+    public static long of(@Nullable Object value) {
+        return switch (value) {
+            case null -> 0;
+            case String text -> text.isEmpty() ? 0 : SMALL_OBJECT + array(storedLength(text));
+            case Bytes bytes -> SMALL_OBJECT + array(bytes.length());
+            case Record record -> ofRecord(record);
+            case Tracked tracked -> tracked.heapBytes();
+            case Collection<?> items -> LIST + array((long) REFERENCE * items.size()) + ofAll(items);
+            case Map<?, ?> map -> ofMap(map);
+            case byte[] bytes -> array(bytes.length);
+            case double[] numbers -> array((long) Double.BYTES * numbers.length);
+            case Duration duration when duration.isZero() -> 0;
+            case Enum<?> _, Boolean _ -> 0;
+            default -> SMALL_OBJECT;
+        };
+    }
+
+    /** Returns {@code of(after) - of(before)} without walking the parts that both share. */
+    @SuppressWarnings("ReferenceEquality") // equals would walk them
+    public static long growth(@Nullable Object before, @Nullable Object after) {
+        if (before == after) {
+            return 0;
+        }
+        long growth = 0;
+        if (before instanceof Record && after != null && before.getClass() == after.getClass()) {
+            for (Field field : LAYOUTS.get(before.getClass()).references()) {
+                growth += growth(read(field, before), read(field, after));
+            }
+            return growth;
+        }
+        if (before instanceof List<?> old && after instanceof List<?> current && old.size() == current.size()) {
+            Iterator<?> replacements = current.iterator();
+            for (Object item : old) {
+                growth += growth(item, replacements.next());
+            }
+            return growth;
+        }
+        return of(after) - of(before);
+    }
+
+    private static long ofRecord(Record record) {
+        Layout layout = LAYOUTS.get(record.getClass());
+        long bytes = layout.bytes();
+        for (Field field : layout.references()) {
+            bytes += of(read(field, record));
+        }
+        return bytes;
+    }
+
+    private static long ofMap(Map<?, ?> map) {
+        long[] bytes = {MAP};
+        // An iterator would leave a cached view object in every stored map.
+        map.forEach((key, value) -> bytes[0] += MAP_ENTRY + of(key) + of(value));
+        return bytes[0];
+    }
+
+    private static long ofAll(Collection<?> items) {
+        long bytes = 0;
+        for (Object item : items) {
+            bytes += of(item);
+        }
+        return bytes;
+    }
+
+    private static @Nullable Object read(Field field, Object record) {
+        try {
+            return field.get(record);
+        } catch (IllegalAccessException e) {
+            throw new LinkageError("cannot read " + field, e);
+        }
+    }
+
+    /** One character outside Latin-1 makes every character take two bytes. */
+    private static long storedLength(String text) {
+        for (int position = 0; position < text.length(); position++) {
+            if (text.charAt(position) > 0xff) {
+                return 2L * text.length();
+            }
+        }
+        return text.length();
+    }
+
+    private static long array(long bytes) {
+        return align(ARRAY_HEADER + bytes);
+    }
+
+    private static long align(long bytes) {
+        return (bytes + 7) & -8;
+    }
+}
