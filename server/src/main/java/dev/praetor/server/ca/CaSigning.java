@@ -8,7 +8,7 @@ import dev.praetor.model.connect.CARoot;
 import dev.praetor.model.connect.CaErrors;
 import dev.praetor.model.connect.IssuedCert;
 import dev.praetor.model.connect.SpiffeId;
-import dev.praetor.model.feature.FeatureErrors;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.server.ca.provider.StaleSignerException;
@@ -123,8 +123,7 @@ record CaSigning(CaTools tools, CaManager manager) {
     Reply<Authority> ready() {
         return manager.ready()
                 .otherwise(cause -> Reply.failed(
-                        cause instanceof RpcException
-                                        && !FeatureErrors.isUnavailable(String.valueOf(cause.getMessage()))
+                        cause instanceof RpcException && ErrorCode.of(cause) != ErrorCode.FEATURE_UNAVAILABLE
                                 ? new RpcException(CaErrors.NOT_INITIALIZED)
                                 : cause));
     }
