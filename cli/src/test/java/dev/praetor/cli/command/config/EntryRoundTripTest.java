@@ -194,7 +194,8 @@ class EntryRoundTripTest {
     private Map<String, Object> viaCommand(Map<String, Object> entry, String text) {
         prepare(entry);
         Run run = Run.withInput(agent.address(), text, "config", "write", "-");
-        assertThat(run.error()).as(text).isEmpty();
+        // A generated route may have a rule that an earlier one shadows.
+        assertThat(run.error().lines()).as(text).allMatch(line -> line.matches("Warning: .* is never used.*"));
         return readAndDelete(entry);
     }
 
