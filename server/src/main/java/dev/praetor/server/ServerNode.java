@@ -128,7 +128,7 @@ public final class ServerNode implements AutoCloseable {
         StateReplacement replacement = new StateReplacement();
         AclChanges aclChanges = new AclChanges(tools.watchExecutor());
         listeners.add("leader", (_, _) -> {}, _ -> replacement.onReplaced());
-        listeners.add("watches", watches::committed, watches::replaced);
+        listeners.add("watches", watches);
         listeners.add("acl_changes", (_, changes) -> aclChanges.committed(changes), _ -> aclChanges.replaced());
         listeners.add("raft_metrics", new CommitMetrics(tools.logObserver()));
         StateMachine machine = new StateMachine(FIRST_INDEX_OFFSET, failure -> Tasks.failed("fsm_apply", failure));

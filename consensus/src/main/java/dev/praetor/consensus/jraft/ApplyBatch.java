@@ -2,6 +2,8 @@ package dev.praetor.consensus.jraft;
 
 import dev.praetor.consensus.Submission;
 import dev.praetor.state.ChangeSet;
+import dev.praetor.state.table.Change;
+import dev.praetor.state.table.HeapSize;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,6 +23,9 @@ final class ApplyBatch {
     private final List<Completion> completions = new ArrayList<>();
     private long bytes;
 
+    /** The number of commands whose replaced rows have been counted. */
+    private int counted;
+
     void add(int entryBytes, ChangeSet changed) {
         changes.add(changed);
         bytes += entryBytes + OVERHEAD_BYTES * (1L + changed.changes().size());
@@ -30,7 +35,13 @@ final class ApplyBatch {
         completions.add(new Completion(closure, submission));
     }
 
+    /** Counts the replaced rows only now, so that a batch of one command never pays for it. */
     boolean isFull() {
+        for (; counted < changes.size() && bytes < MAX_BYTES; counted++) {
+            for (Change<?> change : changes.get(counted).changes()) {
+                bytes += HeapSize.of(change.before());
+            }
+        }
         return bytes >= MAX_BYTES;
     }
 
@@ -50,5 +61,6 @@ final class ApplyBatch {
         completions.clear();
         changes.clear();
         bytes = 0;
+        counted = 0;
     }
 }

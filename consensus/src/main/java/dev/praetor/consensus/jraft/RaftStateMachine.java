@@ -127,11 +127,11 @@ final class RaftStateMachine extends StateMachineAdapter {
                 apply(entries);
                 appliedTerm = entries.getTerm();
                 appliedIndex = index;
+                entries.next();
                 // After a restart, JRaft passes the whole log in one call.
-                if (batch.isFull() || restoredIndex == index) {
+                if (entries.hasNext() && (restoredIndex == index || batch.isFull())) {
                     finishBatch();
                 }
-                entries.next();
             }
         } catch (RuntimeException | Error e) {
             fail("cannot apply entry " + index + " of the Raft log: " + e.getMessage(), e);
