@@ -24,11 +24,12 @@ done
 praetor snapshot inspect uploaded.snap >/dev/null
 rmdir scratch
 
-echo "# Without KMS, the mock's constant ETag means a damaged upload."
+echo "# The mock's ETag is never the digest, so the stored content decides."
 once=(snapshot agent -interval=0 -aws-s3-bucket=b -aws-s3-region=eu-west-1 -aws-s3-force-path-style)
 key=(-aws-access-key-id=id -aws-secret-access-key=secret)
 ! praetor "${once[@]}" "${key[@]}" "-aws-s3-endpoint=$MOCK" >etag.log 2>&1 || fail 'accepted a wrong ETag'
-grep 'returned the ETag 0000' etag.log
+grep 'returned the ETag 0000.*the stored object differs' etag.log
+praetor "${once[@]}" "${key[@]}" "-aws-s3-endpoint=$MOCK" -aws-s3-static-snapshot-name=intact
 
 echo "# S3 and the credential chain's STS client log in to the proxy, which then denies the tunnel."
 export HTTPS_PROXY=http://u:p@127.0.0.1:9000 AWS_MAX_ATTEMPTS=1

@@ -38,6 +38,9 @@ class Handler(BaseHTTPRequestHandler):
         self.respond(403 if self.headers["Proxy-Authorization"] else 407, "")
 
     def do_GET(self):
+        if self.path == "/b/intact":
+            self.respond(200, Path("uploaded.snap").read_bytes().decode("latin-1"))
+            return
         self.respond(200, PAGE.format("", 2) if "continuation-token=next" in self.path else PAGE.format(MORE, 1))
 
     def do_DELETE(self):
@@ -52,7 +55,7 @@ class Handler(BaseHTTPRequestHandler):
         self.send_header("ETag", '"' + "0" * 32 + '"')
         self.send_header("Proxy-Authenticate", 'Basic realm="mock"')
         self.end_headers()
-        self.wfile.write(body.encode())
+        self.wfile.write(body.encode("latin-1"))
 
 
 ThreadingHTTPServer(("127.0.0.1", int(sys.argv[1])), Handler).serve_forever()

@@ -72,21 +72,33 @@ final class S3Bucket {
         try {
             PutObjectResponse response = client.putObject(
                     request, RequestBody.fromContentProvider(() -> fromStart(file), size, "application/octet-stream"));
-            verify(response, HexFormat.of().formatHex(md5));
+            verify(key, response, HexFormat.of().formatHex(md5));
         } catch (SdkException failure) {
             throw failed("PutObject", failure);
         }
     }
 
-    /** Detects damage on a server that ignores {@code Content-MD5}. With KMS and in directory buckets, an ETag is opaque. */
-    private void verify(PutObjectResponse response, String md5) throws IOException {
+    /**
+     * Detects damage on a server that ignores {@code Content-MD5}. The ETag of an encrypted object or in a directory
+     * bucket need not be a digest. Some servers encrypt without saying so, so only the content proves damage.
+     */
+    private void verify(String key, PutObjectResponse response, String md5) throws IOException {
         String etag = String.valueOf(response.eTag()).replace("\"", "");
         String encryption = Objects.requireNonNullElse(response.serverSideEncryptionAsString(), settings.encryption());
         boolean isDigest = etag.matches("\\p{XDigit}{32}")
-                && (encryption.isEmpty() || encryption.equals("AES256"))
+                && encryption.isEmpty()
                 && !settings.bucket().endsWith("--x-s3");
-        if (isDigest && !etag.equalsIgnoreCase(md5)) {
-            throw new IOException("PutObject returned the ETag " + etag + ", but the snapshot's MD5 digest is " + md5);
+        if (!isDigest || etag.equalsIgnoreCase(md5)) {
+            return;
+        }
+        String mismatch = "PutObject returned the ETag " + etag + ", but the snapshot's MD5 digest is " + md5;
+        try (InputStream stored =
+                client.getObject(get -> get.bucket(settings.bucket()).key(key))) {
+            if (!HexFormat.of().formatHex(Md5Utils.computeMD5Hash(stored)).equals(md5)) {
+                throw new IOException(mismatch + ", and the stored object differs");
+            }
+        } catch (SdkException failure) {
+            throw failed(mismatch + "; cannot verify the stored object: GetObject", failure);
         }
     }
 
