@@ -166,7 +166,8 @@ final class OidcProvider {
             throw new IOException("the UserInfo endpoint responded with status " + response.code());
         }
         if (response.code() == 200 && response.header("content-type").matches("(?i)application/jwt *(;.*)?")) {
-            return issuer.verifyUserInfo(response.text(), settings.clientId()).all();
+            return issuer.verifyUserInfo(response.text().strip(), settings.clientId())
+                    .all();
         }
         Map<String, @Nullable Object> claims =
                 response.code() == 200 ? parseOrEmpty(response).members() : Map.of();
