@@ -1,6 +1,7 @@
 package dev.praetor.server.ca;
 
 import dev.praetor.base.pki.Certificate;
+import dev.praetor.base.pki.PkiException;
 import dev.praetor.base.pki.Validity;
 import dev.praetor.model.connect.CAConfiguration;
 import dev.praetor.model.connect.CARoot;
@@ -44,9 +45,14 @@ final class RootSets {
                 || root.notBefore().isAfter(earlier.notBefore())) {
             return false;
         }
-        Certificate next = Certificate.parse(root.rootCert());
-        Certificate previous = Certificate.parse(earlier.rootCert());
-        return next.key().equals(previous.key()) && previous.isIssuedBy(next);
+        try {
+            Certificate next = Certificate.parse(root.rootCert());
+            Certificate previous = Certificate.parse(earlier.rootCert());
+            return next.key().equals(previous.key()) && previous.isIssuedBy(next);
+        } catch (PkiException malformed) {
+            // A damaged root must not prevent its own replacement.
+            return false;
+        }
     }
 
     /** Returns the root with a certificate that its predecessor has signed. */

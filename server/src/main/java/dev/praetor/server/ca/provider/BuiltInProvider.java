@@ -37,6 +37,9 @@ public final class BuiltInProvider implements CaProvider {
     private static final Duration CROSS_SIGNED_LIFETIME = Duration.ofDays(7);
     private static final Duration MIN_ROOT_EXTENSION = Duration.ofHours(1);
 
+    /** Lets proxies and peers fetch a renewed root while they still trust the old one. */
+    private static final Duration ROOT_RENEWAL_LEAD = Duration.ofDays(7);
+
     private final ProviderContext context;
     private final Supplier<? extends StateReader> state;
     private final CommonSettings settings;
@@ -101,24 +104,25 @@ public final class BuiltInProvider implements CaProvider {
     }
 
     /**
-     * Extends a root that has expired or is not valid yet. Its name and key stay the same and its validity only grows, so
+     * Extends a root that expires soon or is not valid yet. Its name and key stay the same and its validity only grows, so
      * existing certificates remain valid, even if the root only seemed invalid to a wrong clock.
      */
     private String extended(String rootPem, SigningKey key) {
         Certificate root = Certificate.parse(rootPem);
-        boolean expired = root.notAfter().isBefore(context.now());
-        if (!expired && !Validity.isPostdated(root.notBefore(), context.now())) {
+        Duration lifetime = Collections.max(List.of(settings.rootTtl(), MIN_ROOT_EXTENSION));
+        Duration lead = Collections.min(List.of(lifetime.dividedBy(10), ROOT_RENEWAL_LEAD));
+        boolean expiring = root.notAfter().isBefore(context.now().plus(lead));
+        if (!expiring && !Validity.isPostdated(root.notBefore(), context.now())) {
             return rootPem;
         }
-        Duration lifetime = Collections.max(List.of(settings.rootTtl(), MIN_ROOT_EXTENSION));
         Issuer.Terms terms = context.newTerms(lifetime);
         return Issuer.of(root, key)
                 .crossSign(
                         root,
                         new Issuer.Terms(
                                 terms.serial(),
-                                expired ? root.notBefore() : terms.notBefore(),
-                                expired ? terms.notAfter() : root.notAfter()))
+                                expiring ? root.notBefore() : terms.notBefore(),
+                                expiring ? terms.notAfter() : root.notAfter()))
                 .pem();
     }
 
