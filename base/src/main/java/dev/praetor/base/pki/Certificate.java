@@ -101,6 +101,11 @@ public final class Certificate {
         return Der.parse(MALFORMED, () -> SubjectNames.of(SubjectNames.all(holder.getExtensions())));
     }
 
+    /** Returns the distinguished name, such as {@code CN=example}. */
+    public String subject() {
+        return Der.parse(MALFORMED, () -> holder.getSubject().toString());
+    }
+
     public boolean hasSubject() {
         return holder.getSubject().size() > 0;
     }

@@ -262,6 +262,7 @@ final class CaManager {
             lastFailure = null;
             retryDelay = MIN_RETRY;
         }
+        next.signer().published();
         if (previous == null) {
             warnOfExpiry(next);
         } else if (!previous.provider().equals(next.provider())) {

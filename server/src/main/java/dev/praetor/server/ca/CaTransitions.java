@@ -24,6 +24,7 @@ import dev.praetor.server.ca.provider.ConfigValues;
 import dev.praetor.server.ca.provider.ProviderContext;
 import dev.praetor.server.ca.provider.Signer;
 import dev.praetor.server.ca.provider.Work;
+import dev.praetor.server.ca.vault.CredentialPolicy;
 import dev.praetor.server.ca.vault.VaultProvider;
 import dev.praetor.server.settings.ConnectSettings;
 import dev.praetor.server.settings.PrimarySettings;
@@ -190,6 +191,7 @@ final class CaTransitions {
                         "could not initialize provider: unknown CA provider " + GoQuote.quote(config.provider()));
         };
         try {
+            new CredentialPolicy(tools.settings().connect(), System.getenv()).checkBeforeUse(config);
             return factory.get();
         } catch (RpcException invalid) {
             throw new RpcException("error configuring provider: " + invalid.getMessage());

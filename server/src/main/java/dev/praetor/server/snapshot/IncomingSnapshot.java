@@ -2,10 +2,8 @@ package dev.praetor.server.snapshot;
 
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Member;
-import dev.praetor.model.connect.CAConfiguration;
 import dev.praetor.model.snapshot.RaftServer;
 import dev.praetor.model.snapshot.SnapshotMeta;
-import dev.praetor.protocol.RpcException;
 import dev.praetor.state.snapshot.StateCheck;
 import dev.praetor.state.snapshot.archive.ArchiveException;
 import dev.praetor.state.snapshot.archive.ArchiveReader;
@@ -20,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -47,8 +44,7 @@ final class IncomingSnapshot implements AutoCloseable {
      * @throws ArchiveException with Consul's message if the snapshot cannot be restored
      * @throws IOException if the source or the disk fails
      */
-    static IncomingSnapshot receive(InputStream source, SnapshotSettings settings, Consumer<CAConfiguration> caCheck)
-            throws IOException {
+    static IncomingSnapshot receive(InputStream source, SnapshotSettings settings) throws IOException {
         Path file = newFile(settings.directory());
         try {
             StateProblem problem = new StateProblem();
@@ -56,7 +52,7 @@ final class IncomingSnapshot implements AutoCloseable {
             try (OutputStream copy = Files.newOutputStream(file);
                     InputStream copied =
                             new TeeInputStream(source, copy, Files.getFileStore(file), settings.minFreeBytes())) {
-                contents = ArchiveReader.read(copied, state -> problem.check(state, caCheck));
+                contents = ArchiveReader.read(copied, problem::check);
             }
             validate(contents, problem, settings);
             return new IncomingSnapshot(file, contents.meta());
@@ -126,13 +122,11 @@ final class IncomingSnapshot implements AutoCloseable {
 
         private String message = "";
 
-        void check(InputStream state, Consumer<CAConfiguration> caCheck) throws IOException {
+        void check(InputStream state) throws IOException {
             try {
-                StateCheck.check(state, caCheck);
+                StateCheck.check(state);
             } catch (StateException corrupt) {
                 message = corrupt.text();
-            } catch (RpcException denied) {
-                message = String.valueOf(denied.getMessage());
             }
         }
     }

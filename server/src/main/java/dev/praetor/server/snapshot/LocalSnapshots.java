@@ -132,8 +132,7 @@ public final class LocalSnapshots implements SnapshotService {
     private void restore(InputStream archive, RestoreProposals proposals, PendingReply<Restored> reply) {
         try (archive) {
             LOG.info("restoring a snapshot");
-            try (IncomingSnapshot incoming = IncomingSnapshot.receive(
-                    archive, settings, ca -> credentials.check(ca, CaTables.config(consensus.snapshot())))) {
+            try (IncomingSnapshot incoming = IncomingSnapshot.receive(archive, settings)) {
                 propose(incoming, proposals);
             }
         } catch (IOException | RuntimeException rejected) {
@@ -151,7 +150,11 @@ public final class LocalSnapshots implements SnapshotService {
         // The other cluster may have continued after the snapshot, and its clients may now come here.
         boolean skipIndexes = incoming.isFromAnotherCluster(consensus);
         try {
-            incoming.read(state -> proposals.restore(new RestoreSteps(id, state, skipIndexes)));
+            incoming.read(state -> proposals.restore(new RestoreSteps(
+                    id,
+                    state,
+                    skipIndexes,
+                    ca -> credentials.admitRestored(ca, CaTables.config(consensus.snapshot())))));
         } catch (IOException e) {
             throw new IOException(RAFT_ERROR + e.getMessage(), e);
         }

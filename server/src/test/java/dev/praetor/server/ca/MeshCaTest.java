@@ -1,6 +1,7 @@
 package dev.praetor.server.ca;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.pki.KeySpec;
@@ -10,6 +11,7 @@ import dev.praetor.base.pki.SubjectNames;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.connect.CAConfiguration;
 import dev.praetor.model.connect.CARoot;
+import dev.praetor.model.connect.CARootBuilder;
 import dev.praetor.model.connect.CASignRequest;
 import dev.praetor.model.connect.CASignRequestCodec;
 import dev.praetor.model.connect.CaErrors;
@@ -21,12 +23,14 @@ import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.protocol.ConnectCaMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.server.TestServer;
+import dev.praetor.server.ca.vault.CredentialPolicy;
 import dev.praetor.state.feature.UsedFeatures;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -53,6 +57,22 @@ class MeshCaTest {
         assertThat(renewed.notAfter()).isAfter(expired.notAfter().plus(Duration.ofHours(2)));
         assertThat(CaClient.trusts(renewed, earlier)).isTrue();
         assertThat(CaClient.trusts(renewed, ca.sign(ca.webRequest()))).isTrue();
+    }
+
+    @Test
+    void renewsARootOnceBeforeItExpires() {
+        ca.configure(
+                Map.of("LeafCertTTL", "1h", "IntermediateCertTTL", "3h", "RootCertTTL", "20h", "PrivateKeyBits", 384L));
+        CARoot old = ca.activeRoot();
+        server.advance(Duration.ofHours(19));
+        CARoot renewed = ca.activeRoot();
+        assertThat(RootSets.isRenewal(renewed, old)).isTrue();
+        assertThat(RootSets.isRenewal(
+                        renewed, CARootBuilder.from(old).rootCert("damaged").build()))
+                .isFalse();
+
+        server.advance(Duration.ofHours(2));
+        assertThat(ca.activeRoot().id()).isEqualTo(renewed.id());
     }
 
     @Test
@@ -227,13 +247,7 @@ class MeshCaTest {
     @Test
     void followsTheAgentConfigurationUntilThereIsARoot() {
         for (String ttl : List.of("1s", "5h", "6h")) {
-            MeshCa restarted = new MeshCa(new CaTools(
-                    CaClient.settings(Map.of("LeafCertTTL", ttl)),
-                    server.node.consensus(),
-                    this::noPrimary,
-                    server.clock,
-                    server.timers,
-                    Runnable::run));
+            MeshCa restarted = new MeshCa(tools(Map.of("LeafCertTTL", ttl)));
             restarted.initialize().whenDone(_ -> {});
             restarted.stop();
         }
@@ -245,6 +259,29 @@ class MeshCaTest {
                                 .connect(),
                         stored))
                 .containsExactly("LeafCertTTL");
+    }
+
+    @Test
+    void doesNotOpenARestoredProviderWithForbiddenFiles() {
+        CaTools tools = tools(Map.of());
+        CAConfiguration restored = new CredentialPolicy(tools.settings().connect(), Map.of())
+                .admitRestored(
+                        Objects.requireNonNull(CaClient.configuration("vault", Map.of("KeyFile", "key.pem"), false)
+                                .config()),
+                        null);
+        CaTransitions transitions = new CaTransitions(tools, new CaLog(tools.consensus(), 1));
+        assertThatThrownBy(() -> transitions.apply(restored, null, false))
+                .hasMessageContaining("connect.ca_credential_dirs");
+    }
+
+    private CaTools tools(Map<String, Object> caConfig) {
+        return new CaTools(
+                CaClient.settings(caConfig),
+                server.node.consensus(),
+                this::noPrimary,
+                server.clock,
+                server.timers,
+                Runnable::run);
     }
 
     private <Q, R> Reply<R> noPrimary(Method<Q, R> method, Q request) {

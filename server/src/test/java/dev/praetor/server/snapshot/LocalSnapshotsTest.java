@@ -12,6 +12,8 @@ import dev.praetor.consensus.CommitListener;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Member;
 import dev.praetor.consensus.local.LocalConsensus;
+import dev.praetor.model.connect.CAConfiguration;
+import dev.praetor.model.connect.CALeafRequestCodec;
 import dev.praetor.model.connect.CARequest;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.KVSRequest;
@@ -43,6 +45,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -130,11 +133,30 @@ class LocalSnapshotsTest {
     }
 
     @Test
-    void restoreCannotIntroduceACredentialFile() throws Exception {
-        storeCa("vault", Map.of("KeyFile", directory.resolve("key").toString()));
+    void restoredCredentialFileIsUnusableUntilTheServerAllowsIt() throws Exception {
+        storeCa(
+                "vault",
+                Map.of("KeyFile", Files.createFile(directory.resolve("key")).toString()));
         byte[] archive = bytes(await(snapshots.save(SAVE)));
+        CredentialPolicy strict = new CredentialPolicy(ConnectSettings.DEFAULT, Map.of());
+        strict.checkBeforeUse(restoreCa(archive));
+
         storeCa("consul", Map.of());
-        assertThatThrownBy(() -> restore(archive)).hasMessageContaining("connect.ca_credential_dirs");
+        restoreCa(archive);
+        // The first restore must not make the second one trusted.
+        CAConfiguration restored = restoreCa(archive);
+        assertThatThrownBy(() -> strict.checkBeforeUse(restored)).hasMessageContaining("connect.ca_credential_dirs");
+        new CredentialPolicy(CaClient.settings(Map.of(), directory.toString()).connect(), Map.of())
+                .checkBeforeUse(restored);
+    }
+
+    /** The mesh's first command after a restore loads the snapshot's CA. */
+    private CAConfiguration restoreCa(byte[] archive) throws Exception {
+        restore(archive);
+        await(consensus.apply(
+                new Command(CaStateModule.CONNECT_CA_LEAF, CALeafRequestCodec.ZERO),
+                consensus.leadership().term()));
+        return Objects.requireNonNull(CaTables.config(consensus.snapshot()));
     }
 
     private void storeCa(String provider, Map<String, Object> settings) throws Exception {

@@ -1,12 +1,19 @@
 package dev.praetor.state.snapshot;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.connect.CAConfiguration;
+import dev.praetor.model.connect.CAConfigurationCodec;
 import dev.praetor.model.request.RestoreRequest;
+import dev.praetor.model.wire.MsgpackReader;
+import dev.praetor.model.wire.MsgpackWriter;
+import dev.praetor.state.snapshot.format.RecordType;
 import dev.praetor.state.snapshot.format.StateException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +29,7 @@ public final class RestoreSteps {
     private final StateStream state;
     private final ArrayDeque<RestoreRequest> ready = new ArrayDeque<>();
     private final boolean skipIndexes;
+    private final UnaryOperator<CAConfiguration> admitCa;
     private long sequence;
     private byte @Nullable [] lookahead;
     private boolean finished;
@@ -30,13 +38,15 @@ public final class RestoreSteps {
      * @param id a unique ID for the restore
      */
     public RestoreSteps(String id, InputStream state) {
-        this(id, state, false);
+        this(id, state, false, UnaryOperator.identity());
     }
 
     /**
      * @param skipIndexes whether to continue {@link RestoreRequest#SKIPPED_INDEXES} above the snapshot's index
+     * @param admitCa returns the CA configuration to store in place of the snapshot's
      */
-    public RestoreSteps(String id, InputStream state, boolean skipIndexes) {
+    public RestoreSteps(String id, InputStream state, boolean skipIndexes, UnaryOperator<CAConfiguration> admitCa) {
+        this.admitCa = admitCa;
         this.skipIndexes = skipIndexes;
         this.id = id;
         this.state = new StateStream(state);
@@ -65,14 +75,14 @@ public final class RestoreSteps {
             add(
                     RestoreRequest.BEGIN,
                     skipIndexes ? RecordReader.raiseIndex(header, RestoreRequest.SKIPPED_INDEXES) : header);
-            lookahead = state.next();
+            lookahead = nextRecord();
             return;
         }
         ByteArrayOutputStream records = new ByteArrayOutputStream();
         byte[] record = lookahead;
         while (record != null && records.size() + record.length <= STEP_BYTES) {
             records.write(record, 0, record.length);
-            record = state.next();
+            record = nextRecord();
         }
         lookahead = record;
         if (records.size() > 0) {
@@ -85,7 +95,24 @@ public final class RestoreSteps {
             return;
         }
         addParts(record);
-        lookahead = state.next();
+        lookahead = nextRecord();
+    }
+
+    private byte @Nullable [] nextRecord() throws IOException {
+        byte[] record = state.next();
+        if (record == null || record[0] != RecordType.CONNECT_CA_CONFIG.number()) {
+            return record;
+        }
+        CAConfiguration saved =
+                MsgpackReader.decode(Arrays.copyOfRange(record, 1, record.length), CAConfigurationCodec.INSTANCE);
+        CAConfiguration admitted = admitCa.apply(saved);
+        if (admitted.equals(saved)) {
+            return record;
+        }
+        MsgpackWriter replacement = new MsgpackWriter();
+        replacement.rawByte(record[0]);
+        replacement.value(admitted, CAConfigurationCodec.INSTANCE);
+        return replacement.toByteArray();
     }
 
     private void addParts(byte[] record) {

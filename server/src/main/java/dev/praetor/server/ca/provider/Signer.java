@@ -33,6 +33,9 @@ public interface Signer {
     /** Signs the root that replaces this one. */
     Reply<Certificate> crossSign(Certificate root);
 
+    /** Called once the certificate is in the stored roots, so that the key it replaces can be deleted. */
+    default void published() {}
+
     default boolean canCrossSign() {
         return true;
     }

@@ -3,6 +3,7 @@ package dev.praetor.server.ca.vault;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.text.RedactedUrl;
 import dev.praetor.model.connect.CAConfiguration;
+import dev.praetor.model.connect.CAConfigurationBuilder;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.ca.provider.ConfigValues;
 import dev.praetor.server.settings.ConnectSettings;
@@ -17,11 +18,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a CA configuration from an API caller may use this server's credential files. Both the files and
- * the Vault address must have been chosen by the server's administrator. Every way to store a configuration passes
- * this check, so a stored one is trusted. Thread-safe.
+ * Decides whether a CA configuration from an API caller may use this server's credential files. A configuration is
+ * checked when it is stored, so an upgrade cannot stop a working CA. A restore never fails this check; it marks the
+ * configuration to be checked before each use instead. Thread-safe.
  */
 public final class CredentialPolicy {
+
+    private static final String UNTRUSTED = "PraetorCheckCredentialFiles";
 
     private static final List<String> DEFAULT_DIRECTORIES = List.of(
             "/var/run/secrets/kubernetes.io/serviceaccount",
@@ -64,18 +67,21 @@ public final class CredentialPolicy {
      */
     public void check(CAConfiguration requested, @Nullable CAConfiguration stored) {
         Use wanted = use(requested);
-        Use current = use(stored);
+        Use current = stored == null || isUntrusted(stored) ? Use.NONE : use(stored);
         Use configured = read(settings.config());
         Use ambient = read(Map.of());
         wanted.files().forEach((purpose, file) -> {
-            // VAULT_CLIENT_CERT without any address is meant for the Vault that the API names.
-            if ((current.has(purpose, file) && current.hasRecipientOf(wanted))
-                    || (ambient.has(purpose, file) && configured.address().isEmpty())) {
+            if (current.has(purpose, file) && current.hasRecipientOf(wanted)) {
                 return;
             }
-            if (Stream.of(configured, ambient, current).noneMatch(known -> known.has(purpose, file))
-                    && Stream.concat(DEFAULT_DIRECTORIES.stream(), settings.credentialDirectories().stream())
-                            .noneMatch(directory -> contains(directory, file))) {
+            boolean offered = ambient.has(purpose, file)
+                    || Stream.concat(DEFAULT_DIRECTORIES.stream(), settings.credentialDirectories().stream())
+                            .anyMatch(directory -> contains(directory, file));
+            // A server that names no Vault leaves the choice to the API.
+            if (offered && configured.address().isEmpty()) {
+                return;
+            }
+            if (!offered && !configured.has(purpose, file) && !current.has(purpose, file)) {
                 throw new RpcException("the Vault credential " + GoQuote.quote(file)
                         + " is not a file in an allowed directory; add its directory to"
                         + " connect.ca_credential_dirs on the servers");
@@ -89,8 +95,34 @@ public final class CredentialPolicy {
         });
     }
 
-    private Use use(@Nullable CAConfiguration config) {
-        return config != null && config.provider().equals(CAConfiguration.VAULT) ? read(config.config()) : Use.NONE;
+    /** Returns a snapshot's configuration, marked for {@link #checkBeforeUse} if it is not allowed. */
+    public CAConfiguration admitRestored(CAConfiguration restored, @Nullable CAConfiguration stored) {
+        try {
+            check(restored, stored);
+            return restored;
+        } catch (RpcException denied) {
+            Map<String, @Nullable Object> marked = new TreeMap<>();
+            if (restored.config() != null) {
+                marked.putAll(restored.config());
+            }
+            marked.put(UNTRUSTED, true);
+            return CAConfigurationBuilder.from(restored).config(marked).build();
+        }
+    }
+
+    /** Throws {@link RpcException} if a restored configuration is still not allowed. */
+    public void checkBeforeUse(CAConfiguration config) {
+        if (isUntrusted(config)) {
+            check(config, null);
+        }
+    }
+
+    private static boolean isUntrusted(CAConfiguration config) {
+        return config.config() != null && config.config().containsKey(UNTRUSTED);
+    }
+
+    private Use use(CAConfiguration config) {
+        return config.provider().equals(CAConfiguration.VAULT) ? read(config.config()) : Use.NONE;
     }
 
     private Use read(@Nullable Map<String, ?> config) {

@@ -1,16 +1,18 @@
 package dev.praetor.server.ca.vault;
 
 import dev.praetor.base.pki.Certificate;
+import dev.praetor.base.pki.PkiException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One PKI secrets engine in Vault. Blocking and thread-safe. */
 record PkiMount(VaultClient client, VaultSettings.Mount mount) {
 
     private static final int NOT_FOUND = 404;
+
+    record Issuer(String id, String keyId, Certificate certificate) {}
 
     /** Returns the default issuer's certificate: null if the engine is not mounted, and empty if it has no issuer. */
     @Nullable
@@ -64,13 +66,33 @@ record PkiMount(VaultClient client, VaultSettings.Mount mount) {
         }
     }
 
-    /**
-     * Imports the certificate for a key that the engine has generated, and makes it the default issuer.
-     *
-     * @param obsolete whether to delete the previous default issuer and its key
-     */
-    void install(Certificate signed, @Nullable Object keyId, Predicate<Certificate> obsolete) throws IOException {
-        VaultResponse previous = keyId == null ? null : attempt("GET", "issuer/default", null);
+    /** Returns the default issuer, or null if there is none or it cannot be read. */
+    @Nullable
+    Issuer defaultIssuer() {
+        VaultResponse found = attempt("GET", "issuer/default", null);
+        try {
+            return found == null
+                    ? null
+                    : new Issuer(
+                            found.text("data", "issuer_id"),
+                            found.text("data", "key_id"),
+                            Certificate.parse(found.text("data", "certificate")));
+        } catch (IOException | PkiException unusable) {
+            return null;
+        }
+    }
+
+    /** Deletes an issuer and its key, unless it has become the default again. */
+    void discard(Issuer replaced) {
+        Issuer current = defaultIssuer();
+        if (current != null && !current.id().equals(replaced.id())) {
+            attempt("DELETE", "issuer/" + replaced.id(), null);
+            discardKey(replaced.keyId());
+        }
+    }
+
+    /** Imports the certificate for a key that the engine has generated, and makes it the default issuer. */
+    void install(Certificate signed, @Nullable Object keyId) throws IOException {
         VaultResponse imported = write("intermediate/set-signed", Map.of("certificate", signed.pem()))
                 .requireSuccess();
         // Before Vault 1.11, an engine has only one issuer.
@@ -91,9 +113,5 @@ record PkiMount(VaultClient client, VaultSettings.Mount mount) {
         }
         config.put("default", issuer);
         write("config/issuers", config).requireSuccess();
-        if (previous != null && obsolete.test(Certificate.parse(previous.text("data", "certificate")))) {
-            attempt("DELETE", "issuer/" + previous.text("data", "issuer_id"), null);
-            discardKey(previous.find("data", "key_id"));
-        }
     }
 }

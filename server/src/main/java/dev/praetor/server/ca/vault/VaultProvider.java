@@ -65,7 +65,7 @@ public final class VaultProvider implements CaProvider {
             Certificate root = Certificate.parse(rootPem);
             Certificate existing = prepareIntermediateMount();
             if (existing != null && existing.isIssuedBy(root) && !CaProvider.isDueForRenewal(existing, context.now())) {
-                return new VaultSigner(rootPem, existing);
+                return new VaultSigner(rootPem, existing, null);
             }
             VaultResponse request = generateKey("intermediate");
             try {
@@ -77,15 +77,20 @@ public final class VaultProvider implements CaProvider {
         });
     }
 
-    /** Deletes the replaced issuer only if it is an intermediate of this cluster, never a root or another CA. */
     private Signer install(String rootPem, Certificate signed, VaultResponse key) throws IOException {
-        intermediateMount.install(
-                signed,
-                key.find("data", "key_id"),
-                old -> old.names().uris().contains(context.authorityUri())
-                        && !old.isIssuedBy(old)
-                        && !signed.isIssuedBy(old));
-        return new VaultSigner(rootPem, signed);
+        PkiMount.Issuer previous = intermediateMount.defaultIssuer();
+        intermediateMount.install(signed, key.find("data", "key_id"));
+        boolean obsolete = previous != null
+                && isOwnIntermediate(previous.certificate())
+                && !signed.isIssuedBy(previous.certificate());
+        return new VaultSigner(rootPem, signed, obsolete ? previous : null);
+    }
+
+    /** An external CA that serves as the root also has the cluster's SPIFFE ID, but not a generated name. */
+    private boolean isOwnIntermediate(Certificate certificate) {
+        return certificate.names().uris().contains(context.authorityUri())
+                && certificate.subject().matches("CN=(pri|sec)-\\w+\\.vault\\.ca\\.\\w+\\.consul")
+                && !certificate.isIssuedBy(certificate);
     }
 
     /** Returns the root with its issuers. */
@@ -157,7 +162,7 @@ public final class VaultProvider implements CaProvider {
         return Work.on(
                 VaultClient.THREADS,
                 () -> Optional.ofNullable(prepareIntermediateMount())
-                        .<Signer>map(found -> new VaultSigner(rootPem, found)));
+                        .<Signer>map(found -> new VaultSigner(rootPem, found, null)));
     }
 
     @Override
@@ -211,10 +216,20 @@ public final class VaultProvider implements CaProvider {
 
         private final String rootPem;
         private final Certificate certificate;
+        private final PkiMount.@Nullable Issuer replaced;
 
-        VaultSigner(String rootPem, Certificate certificate) {
+        VaultSigner(String rootPem, Certificate certificate, PkiMount.@Nullable Issuer replaced) {
             this.rootPem = rootPem;
             this.certificate = certificate;
+            this.replaced = replaced;
+        }
+
+        @Override
+        public void published() {
+            PkiMount.Issuer old = replaced;
+            if (old != null) {
+                VaultClient.THREADS.execute(() -> intermediateMount.discard(old));
+            }
         }
 
         @Override

@@ -74,8 +74,16 @@ class CredentialPolicyTest {
     }
 
     @Test
-    void storedServiceAccountLoginWorksOnlyWithItsAddress() {
-        Map<String, Object> login = auth("kubernetes", Map.of("role", "r"));
+    void serverWithoutAnAddressAllowsItsDirectoriesForAnyVault(@TempDir Path allowed) throws IOException {
+        String token = Files.createFile(allowed.resolve("token")).toString();
+        CAConfiguration config = config(VAULT, auth("kubernetes", Map.of("token_path", token)));
+        policy(Map.of(), allowed.toString()).check(config, null);
+        assertThatThrownBy(() -> policy(Map.of()).check(config, null)).hasMessageContaining(BAD_FILE);
+    }
+
+    @Test
+    void storedFileWorksOnlyWithItsAddress() {
+        Map<String, Object> login = jwt("stored.jwt");
         CAConfiguration stored = config(VAULT, login);
         policy(Map.of()).check(stored, stored);
         assertThatThrownBy(() -> policy(Map.of()).check(config(OTHER, login), stored))

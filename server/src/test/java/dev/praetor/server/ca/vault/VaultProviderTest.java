@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.model.connect.CARoot;
@@ -114,7 +115,8 @@ class VaultProviderTest {
                         "root-b",
                         "signing",
                         Map.of("Token", ROOT_TOKEN, "PrivateKeyType", "rsa", "PrivateKeyBits", 2048L)));
-        assertThat(vault("GET", "signing/keys?list=true", "")).containsOnlyOnce("is_default");
+        await().untilAsserted(() ->
+                assertThat(vault("GET", "signing/keys?list=true", "")).containsOnlyOnce("is_default"));
         assertRotates("consul", Map.of());
         await().until(() -> !vault("GET", "sys/mounts", "").contains("\"signing/\""));
         assertThat(vault("GET", "sys/mounts", "")).contains("\"root-a/\"", "\"root-b/\"");
@@ -183,6 +185,18 @@ class VaultProviderTest {
 
         vault("DELETE", "sys/mounts/signing-f", "");
         assertThat(CaClient.trusts(activeRoot(), leaf())).isTrue();
+    }
+
+    @Test
+    void failedRotationKeepsThePublishedIntermediate() throws Exception {
+        configure("vault", settings("root-h", "signing-h", Map.of("Token", ROOT_TOKEN)));
+        String published =
+                Certificate.parse(vault("GET", "signing-h/ca/pem", "")).serialText();
+        vault("DELETE", "sys/mounts/root-h", "");
+
+        assertThatThrownBy(() -> configure("vault", settings("root-i", "signing-h", Map.of("Token", ROOT_TOKEN))))
+                .hasMessageContaining("cross-sign");
+        assertThat(vault("GET", "signing-h/issuers?list=true", "")).contains(published);
     }
 
     @Test
