@@ -21,6 +21,7 @@ import dev.praetor.server.backup.BackupModule;
 import dev.praetor.server.backup.BackupPlan;
 import dev.praetor.server.ca.CaTools;
 import dev.praetor.server.ca.MeshCa;
+import dev.praetor.server.clock.ClockModule;
 import dev.praetor.server.cluster.Pools;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.dispatch.AclChanges;
@@ -159,7 +160,13 @@ public final class ServerNode implements AutoCloseable {
         routing = new RequestRouting(settings, tools, consensus, replication);
         aclChanges.attach(routing.guard());
         meshCa = new MeshCa(new CaTools(
-                settings, consensus, replication.primary(), tools.clock(), tools.timers(), tools.readExecutor()));
+                settings,
+                consensus,
+                replication.primary(),
+                tools.clock(),
+                tools.expiry(),
+                tools.timers(),
+                tools.readExecutor()));
         ServerContext context = new ServerContext(
                 settings,
                 tools,
@@ -200,6 +207,7 @@ public final class ServerNode implements AutoCloseable {
     private List<ServerModule> modules(ServerSettings settings, ServerTools tools, HistoryModule history) {
         GatewayModule gateways = new GatewayModule();
         return List.of(
+                new ClockModule(tools.expiry()),
                 new EventModule(),
                 new SnapshotModule(),
                 new AclModule(),

@@ -25,17 +25,6 @@ public record CaTools(
         Timers timers,
         Executor executor) {
 
-    /** Starts a new expiry clock. */
-    public CaTools(
-            ServerSettings settings,
-            Consensus consensus,
-            Primary primary,
-            Clock clock,
-            Timers timers,
-            Executor executor) {
-        this(settings, consensus, primary, clock, new ExpiryClock(clock), timers, executor);
-    }
-
     boolean isPrimary() {
         return settings.primary().isPrimary();
     }

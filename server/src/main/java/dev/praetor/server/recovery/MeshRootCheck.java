@@ -1,6 +1,7 @@
 package dev.praetor.server.recovery;
 
 import dev.praetor.base.pki.Certificate;
+import dev.praetor.base.pki.PkiException;
 import dev.praetor.model.connect.CARoot;
 import dev.praetor.model.doctor.Finding;
 import java.time.Instant;
@@ -17,6 +18,17 @@ final class MeshRootCheck {
         if (root == null) {
             return Optional.empty();
         }
+        try {
+            return checkChain(root, now);
+        } catch (PkiException damaged) {
+            return Optional.of(Finding.fail(
+                    "certificates",
+                    "The mesh CA has a damaged certificate: " + damaged.getMessage(),
+                    "Rotate the CA with: praetor connect ca set-config"));
+        }
+    }
+
+    private static Optional<Finding> checkChain(CARoot root, Instant now) {
         return check("root", Certificate.parse(root.rootCert()), now)
                 .or(() -> root.intermediates().reversed().stream()
                         .map(Certificate::parse)

@@ -13,6 +13,7 @@ import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
 import dev.praetor.state.backup.BackupTable;
+import dev.praetor.state.connect.CaTables;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,14 +88,17 @@ public final class RecoveryModule implements ServerModule {
 
     private static List<Finding> diagnose(ServerContext context, StatusClient servers) throws InterruptedException {
         StatusSurvey survey = servers.survey(DOCTOR_TIMEOUT);
+        Instant now = Instant.ofEpochMilli(context.clock().wallMillis());
         List<Finding> findings = new ArrayList<>(new ServerChecks(
                         servers.position(),
                         survey,
                         BackupTable.list(context.consensus().snapshot()),
                         servers::name,
-                        Instant.ofEpochMilli(context.clock().wallMillis()))
+                        now)
                 .findings());
         findings.add(context.quota().usage().finding());
+        MeshRootCheck.of(CaTables.activeRoot(context.consensus().snapshot()), now)
+                .ifPresent(findings::add);
         return findings;
     }
 }

@@ -9,6 +9,7 @@ import dev.praetor.base.pki.SigningKey;
 import dev.praetor.base.pki.SigningRequest;
 import dev.praetor.base.pki.SubjectNames;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.model.connect.CAConfiguration;
 import dev.praetor.model.connect.CARoot;
 import dev.praetor.model.connect.CARootBuilder;
@@ -280,6 +281,7 @@ class MeshCaTest {
                 server.node.consensus(),
                 this::noPrimary,
                 server.clock,
+                new ExpiryClock(server.clock),
                 server.timers,
                 Runnable::run);
     }

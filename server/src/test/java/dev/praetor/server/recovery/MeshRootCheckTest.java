@@ -37,4 +37,12 @@ class MeshRootCheckTest {
                 .asString()
                 .contains("fail", "not valid until " + START);
     }
+
+    @Test
+    void reportsADamagedRoot() {
+        assertThat(MeshRootCheck.of(new CARootBuilder().rootCert("x").build(), START))
+                .get()
+                .asString()
+                .contains("fail", "damaged");
+    }
 }

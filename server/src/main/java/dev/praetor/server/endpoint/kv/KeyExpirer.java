@@ -1,6 +1,7 @@
 package dev.praetor.server.endpoint.kv;
 
 import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
@@ -10,17 +11,16 @@ import dev.praetor.model.kv.ExpireKeys;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.command.Command;
+import dev.praetor.state.command.Stamp;
 import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.kv.Deadline;
 import dev.praetor.state.kv.Deadlines;
 import dev.praetor.state.kv.KeyTtlCommands;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.TreeSet;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,19 +32,20 @@ final class KeyExpirer implements LeaderTask {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
 
-    /** Timers follow the monotonic clock and deadlines the wall clock, which may jump. */
+    /** Timers follow the monotonic clock and inherited deadlines the wall clock, which may jump. */
     private static final long MAX_SLEEP_MILLIS = 500;
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+    private static final long MAX_COMMIT_MILLIS = 5000;
     private static final int MAX_BATCH_KEYS = 4096;
     private static final int MAX_BATCH_BYTES = 256 << 10;
 
     private final Consensus consensus;
     private final Clock clock;
+    private final ExpiryClock expiry;
     private final Timers timers;
     private final Executor executor;
-    private final NavigableSet<Deadline> queue =
-            new TreeSet<>(Comparator.comparingLong(Deadline::millis).thenComparing(Deadline::key));
+    private DeadlineQueue queue = new DeadlineQueue();
 
     /** Also read by the apply thread. */
     private volatile boolean leading;
@@ -59,9 +60,10 @@ final class KeyExpirer implements LeaderTask {
 
     private boolean failing;
 
-    KeyExpirer(Consensus consensus, Clock clock, Timers timers, Executor executor) {
+    KeyExpirer(Consensus consensus, Clock clock, ExpiryClock expiry, Timers timers, Executor executor) {
         this.consensus = consensus;
         this.clock = clock;
+        this.expiry = expiry;
         this.timers = timers;
         this.executor = executor;
     }
@@ -71,7 +73,7 @@ final class KeyExpirer implements LeaderTask {
         term = newTerm;
         run++;
         leading = true;
-        queue.addAll(Deadlines.all(consensus.snapshot()));
+        queue.inherit(Deadlines.all(consensus.snapshot()));
         check();
     }
 
@@ -80,7 +82,7 @@ final class KeyExpirer implements LeaderTask {
         leading = false;
         run++;
         busy = false;
-        queue.clear();
+        queue = new DeadlineQueue();
     }
 
     /** Called on the apply thread. */
@@ -89,10 +91,10 @@ final class KeyExpirer implements LeaderTask {
             return;
         }
         List<Runnable> updates = new ArrayList<>();
-        Deadlines.forEachChange(
-                changes,
-                removed -> updates.add(() -> queue.remove(removed)),
-                added -> updates.add(() -> queue.add(added)));
+        Deadlines.forEachChange(changes, removed -> updates.add(() -> queue.remove(removed)), added -> {
+            long dueNanos = TimeUnit.MILLISECONDS.toNanos(added.millis() - writtenAt(changes)) + clock.nanoTime();
+            updates.add(() -> queue.add(added, dueNanos));
+        });
         if (!updates.isEmpty()) {
             executor.execute(() -> {
                 if (leading) {
@@ -103,17 +105,24 @@ final class KeyExpirer implements LeaderTask {
         }
     }
 
+    /** Returns the current time, or that of the proposal if the clock seems to have been set since. */
+    private long writtenAt(ChangeSet changes) {
+        long now = clock.wallMillis();
+        Stamp stamp = changes.commands().getFirst().command().stamp();
+        return stamp != null && Math.abs(now - stamp.millis()) > MAX_COMMIT_MILLIS ? stamp.millis() : now;
+    }
+
     private void check() {
         if (busy || queue.isEmpty()) {
             return;
         }
-        long now = clock.wallMillis();
-        long next = queue.first().millis();
+        long now = expiry.now().toEpochMilli();
+        long wait = queue.millisUntilDue(now, clock.nanoTime());
         // Restored deadlines need the feature in use at once, so that a write without a TTL removes them.
-        if (next <= now || !UsedFeatures.contains(consensus.snapshot(), Feature.TTL)) {
+        if (wait <= 0 || !UsedFeatures.contains(consensus.snapshot(), Feature.TTL)) {
             expire(now);
         } else {
-            sleep(Duration.ofMillis(Math.min(next - now, MAX_SLEEP_MILLIS)));
+            sleep(Duration.ofMillis(Math.min(wait, MAX_SLEEP_MILLIS)));
         }
     }
 
@@ -135,8 +144,8 @@ final class KeyExpirer implements LeaderTask {
     private void expire(long now) {
         List<Deadline> batch = new ArrayList<>();
         long bytes = 0;
-        for (Deadline deadline : queue) {
-            if (deadline.millis() > now || batch.size() == MAX_BATCH_KEYS || bytes > MAX_BATCH_BYTES) {
+        for (Deadline deadline : queue.due(now, clock.nanoTime(), MAX_BATCH_KEYS)) {
+            if (bytes > MAX_BATCH_BYTES) {
                 break;
             }
             batch.add(deadline);
@@ -144,7 +153,8 @@ final class KeyExpirer implements LeaderTask {
         }
         busy = true;
         int started = run;
-        ExpireKeys request = new ExpireKeys(batch.stream().map(Deadline::key).toList(), now);
+        long latest = batch.stream().mapToLong(Deadline::millis).max().orElse(now);
+        ExpireKeys request = new ExpireKeys(batch.stream().map(Deadline::key).toList(), latest);
         consensus
                 .apply(new Command(KeyTtlCommands.EXPIRE_KEYS, request).by(Author.TTL), term)
                 .whenDone(outcome -> resume(started, () -> expired(batch, Submission.error(outcome))));

@@ -60,7 +60,9 @@ public final class KvModule implements ServerModule {
         registry.method(KvMethods.LIST, new KvsList(consensus, watches, keyList));
         registry.method(KvMethods.LIST_KEYS, new KvsListKeys(consensus, watches, keyList));
         expirer = registry.leaderTask(
-                "key_expirer", executor -> new KeyExpirer(consensus, context.clock(), context.timers(), executor));
+                "key_expirer",
+                executor -> new KeyExpirer(
+                        consensus, context.clock(), context.tools().expiry(), context.timers(), executor));
         registry.leaderTask(
                 "tombstone_reaper",
                 executor -> new TombstoneReaper(

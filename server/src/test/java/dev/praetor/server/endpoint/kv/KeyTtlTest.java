@@ -32,6 +32,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyTtlTest {
 
@@ -173,5 +175,22 @@ class KeyTtlTest {
         assertThat(timedOut.error()).startsWith(AppliedIndex.NOT_APPLIED + index);
         cluster.resume(2);
         assertThat(waiting.value().entries()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {8, -8})
+    void clockJumpDoesNotChangeHowLongKeysLive(int hours) {
+        put("inherited", "v", false);
+        TestRestores.restoreCurrentState(server);
+        put("before", "v", false);
+        cluster.clock.stepWall(Duration.ofHours(hours));
+        put("during", "v", false);
+        server.advance(Duration.ofSeconds(10));
+        cluster.clock.stepWall(Duration.ofHours(-hours));
+        server.advance(Duration.ofSeconds(19));
+        List<String> keys = List.of("inherited", "before", "during");
+        assertThat(keys).allSatisfy(key -> assertThat(server.get(key).entries()).hasSize(1));
+        server.advance(Duration.ofSeconds(2));
+        assertThat(keys).allSatisfy(key -> assertThat(server.get(key).entries()).isNullOrEmpty());
     }
 }
