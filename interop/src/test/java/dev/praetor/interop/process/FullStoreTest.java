@@ -3,13 +3,9 @@ package dev.praetor.interop.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.TestAgent;
-import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +24,7 @@ final class FullStoreTest {
     private Path directory;
 
     @Test
-    void rejectsGrowthKeepsServingAndRecovers() throws IOException {
+    void rejectsGrowthKeepsServingAndRecovers() {
         try (TestAgent server = start()) {
             server.put("/v1/agent/service/register", SERVICE.formatted("web", "v1"));
             server.put("/v1/agent/service/register", SERVICE.formatted("db", "v1"));
@@ -71,16 +67,8 @@ final class FullStoreTest {
         assertThat(keys).isBetween(125, 129);
     }
 
-    private TestAgent start() throws IOException {
-        Path script = directory.resolve("praetor");
-        Files.writeString(
-                script,
-                "#!/bin/sh\nPRAETOR_JAVA_OPTIONS=\"$PRAETOR_JAVA_OPTIONS -Xmx128m\" exec " + Executable.path()
-                        + " \"$@\"\n");
-        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
-        return TestAgent.start(
-                script.toString(),
-                directory,
-                List.of("-server", "-bootstrap", "-data-dir=" + directory.resolve("data")));
+    private TestAgent start() {
+        return TestAgent.withHeap(
+                "128m", directory, List.of("-server", "-bootstrap", "-data-dir=" + directory.resolve("data")));
     }
 }
