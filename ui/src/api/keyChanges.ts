@@ -1,5 +1,5 @@
 import { fromBase64 } from '../text/bytes';
-import { type Change, type Step, stepsFor, transactionErrorText } from '../text/keyTransactions';
+import { type Change, isDenied, type Step, stepsFor, transactionErrorText } from '../text/keyTransactions';
 import { ApiError, request, withQuery } from './client';
 import { pathOfKey } from './keyPaths';
 
@@ -25,8 +25,7 @@ export async function applyStep({ body, changes }: Step, datacenter: string): Pr
         await request(withQuery('/v1/txn', { dc: datacenter }), { method: 'PUT', body });
     } catch (error) {
         if (error instanceof ApiError && error.status === 409) {
-            const text = transactionErrorText(error.message);
-            throw new ApiError(text.includes('Permission denied') ? 403 : 409, text);
+            throw new ApiError(isDenied(error.message) ? 403 : 409, transactionErrorText(error.message));
         }
         throw error;
     }

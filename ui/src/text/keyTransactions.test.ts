@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { KeyPair } from '../api/records';
 import { bytesOf } from './bytes';
-import { type Change, compare, readsFor, stepsFor, transactionErrorText } from './keyTransactions';
+import { type Change, compare, isDenied, readsFor, stepsFor, transactionErrorText } from './keyTransactions';
 import { seededRandom } from './seededRandom';
 
 const MAX_BYTES = 524_288;
@@ -119,6 +119,12 @@ describe('a failed transaction', () => {
         expect(transactionErrorText(JSON.stringify({ Results: null, Errors }))).toBe(
             '"a" was changed by someone else.\n"b" was changed by someone else.\nPermission denied: no',
         );
+    });
+
+    it('does not mistake a key name for a denial', () => {
+        const stale = { What: 'failed to set key "Permission denied", index is stale' };
+        expect(isDenied(JSON.stringify({ Errors: [stale] }))).toBe(false);
+        expect(isDenied(JSON.stringify({ Errors: [stale, { What: 'Permission denied: no' }] }))).toBe(true);
     });
 
     it('passes other errors through unchanged', () => {

@@ -146,15 +146,23 @@ interface TransactionErrors {
     readonly Errors: readonly { readonly OpIndex: number; readonly What: string }[] | null;
 }
 
+function operationErrors(body: string): string[] {
+    try {
+        return ((JSON.parse(body) as TransactionErrors).Errors ?? []).map(({ What }) => String(What));
+    } catch {
+        return [];
+    }
+}
+
+/** Whether ACLs rejected a failed transaction. Errors quote keys, so only their start is matched. */
+export function isDenied(body: string): boolean {
+    return operationErrors(body).some((error) => error.startsWith('Permission denied'));
+}
+
 /** Returns the per-key errors of a failed transaction, or the body unchanged if it has another format. */
 export function transactionErrorText(body: string): string {
-    try {
-        const { Errors } = JSON.parse(body) as TransactionErrors;
-        const texts = (Errors ?? []).map(({ What }) =>
-            What.replace(/^failed to (?:set|delete) key (".*"), index is stale$/s, '$1 was changed by someone else.'),
-        );
-        return [...new Set(texts)].join('\n') || body;
-    } catch {
-        return body;
-    }
+    const texts = operationErrors(body).map((error) =>
+        error.replace(/^failed to (?:set|delete) key (".*"), index is stale$/s, '$1 was changed by someone else.'),
+    );
+    return [...new Set(texts)].join('\n') || body;
 }
