@@ -1,12 +1,13 @@
 package dev.praetor.server.route;
 
+import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Leadership;
-import dev.praetor.consensus.NotLeaderException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -17,17 +18,20 @@ import java.util.function.Supplier;
 public final class ForwardedReads {
 
     private final Executor executor;
-    private final Map<Object, Read> pending = new ConcurrentHashMap<>();
+
+    /** Maps the signal that reroutes each read to the leader that the read was sent to. */
+    private final Map<PendingReply<Boolean>, String> pending = new ConcurrentHashMap<>();
 
     private volatile String leaderId = "";
 
-    /** @param executor runs the reads that an election interrupts */
+    /** @param executor runs the reads that are rerouted */
     public ForwardedReads(Executor executor) {
         this.executor = executor;
     }
 
     /**
-     * Forwards a read.
+     * Forwards a read. The first attempt stays open after an election: a former leader that is still running ends its
+     * blocking queries at once, while a rerouted query starts its wait over and may outlast the caller's timeout.
      *
      * @param send sends it to the current leader
      * @param reroute starts it over
@@ -35,41 +39,41 @@ public final class ForwardedReads {
     <T> Reply<T> forward(Supplier<Reply<T>> send, Supplier<Reply<T>> reroute) {
         String sentTo = leaderId;
         Reply<T> sent = send.get();
-        Object key = new Object();
-        PendingReply<T> result = new PendingReply<>(() -> {
-            pending.remove(key);
+        PendingReply<Boolean> elected = new PendingReply<>();
+        Reply<T> rerouted = elected.then(_ -> reroute.get());
+        Runnable stop = () -> {
+            pending.remove(elected);
             sent.cancel();
-        });
-        Read read = new Read(sentTo, result);
-        pending.put(key, read);
-        sent.whenDone(outcome -> {
-            pending.remove(key);
+            rerouted.cancel();
+        };
+        PendingReply<T> result = new PendingReply<>(stop);
+        Consumer<Outcome<T>> finish = outcome -> {
             result.complete(outcome);
-        });
-        interruptIfOutdated(key, read);
-        return result.otherwise(cause -> {
-            if (!(cause instanceof NotLeaderException)) {
-                return Reply.failed(cause);
+            stop.run();
+        };
+        pending.put(elected, sentTo);
+        rerouted.whenDone(finish);
+        sent.whenDone(outcome -> {
+            boolean onlyAttempt = pending.remove(elected) != null;
+            if (onlyAttempt || outcome instanceof Outcome.Success<T>) {
+                finish.accept(outcome);
             }
-            sent.cancel();
-            return reroute.get();
         });
+        rerouteIfOutdated(elected, sentTo);
+        return result;
     }
 
     /** Called when leadership changes. Reads keep waiting during an election, because their leader may win it. */
     public void leadership(Leadership leadership) {
         if (!leadership.leaderId().isEmpty()) {
             leaderId = leadership.leaderId();
-            pending.forEach(this::interruptIfOutdated);
+            pending.forEach(this::rerouteIfOutdated);
         }
     }
 
-    private void interruptIfOutdated(Object key, Read read) {
-        if (!read.leaderId().equals(leaderId) && pending.remove(key) != null) {
-            executor.execute(() -> read.result().fail(new NotLeaderException("the leader has changed")));
+    private void rerouteIfOutdated(PendingReply<Boolean> elected, String sentTo) {
+        if (!sentTo.equals(leaderId) && pending.remove(elected) != null) {
+            executor.execute(() -> elected.succeed(true));
         }
     }
-
-    /** A read in flight, with the leader at the time it was sent. */
-    private record Read(String leaderId, PendingReply<?> result) {}
 }

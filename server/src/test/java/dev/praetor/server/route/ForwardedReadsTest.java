@@ -3,15 +3,23 @@ package dev.praetor.server.route;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.consensus.Leadership;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.IndexedDirEntries;
 import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.protocol.KvMethods;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ForwardedReadsTest {
 
@@ -41,5 +49,23 @@ class ForwardedReadsTest {
             assertThat(write.isDone()).isFalse();
             assertThat(followers.getFirst().get("unsent").entries()).isNullOrEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, former", "false, next"})
+    void formerLeaderCanStillAnswerAReadButNotFailIt(boolean answers, String expected) {
+        ForwardedReads reads = new ForwardedReads(Runnable::run);
+        AtomicBoolean cancelled = new AtomicBoolean();
+        PendingReply<String> former = new PendingReply<>();
+        PendingReply<String> next = new PendingReply<>(() -> cancelled.set(true));
+        List<Outcome<String>> outcomes = new ArrayList<>();
+        reads.forward(() -> former, () -> next).whenDone(outcomes::add);
+
+        reads.leadership(new Leadership(2, "next", false));
+        former.complete(answers ? new Outcome.Success<>("former") : new Outcome.Failure<>(new RpcException("EOF")));
+        next.succeed("next");
+
+        assertThat(outcomes).containsExactly(new Outcome.Success<>(expected));
+        assertThat(cancelled.get()).isEqualTo(answers);
     }
 }
