@@ -29,6 +29,7 @@ public final class DurableFile implements Closeable {
     public static final String TEMPORARY_SUFFIX = ".tmp";
 
     private static final String OWNER_ONLY = "rw-------";
+    private static final Set<String> SYNC_UNSUPPORTED = Set.of("Invalid argument", "Operation not supported");
 
     private final Path target;
     private final Path temporary;
@@ -130,7 +131,24 @@ public final class DurableFile implements Closeable {
             entries.force(true);
         } catch (AccessDeniedException unreadable) {
             // A write-only directory cannot be opened, so there is no way to sync it.
+        } catch (IOException failure) {
+            // Some network and shared file systems cannot sync directories. Java reports errno only as text.
+            if (!SYNC_UNSUPPORTED.contains(String.valueOf(failure.getMessage()))) {
+                throw failure;
+            }
         }
+    }
+
+    /** Returns whether a path must not be replaced: it is not a regular file, or it names a file descriptor. */
+    public static boolean isSpecial(Path file) throws IOException {
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            return true;
+        }
+        Path directory = file.toAbsolutePath().getParent();
+        return (Files.isSymbolicLink(file) && Files.readSymbolicLink(file).startsWith("/proc"))
+                || (directory != null
+                        && Files.exists(directory)
+                        && directory.toRealPath().startsWith("/proc"));
     }
 
     private static void syncParent(Path file) throws IOException {

@@ -1,10 +1,12 @@
 package dev.praetor.base.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
@@ -12,6 +14,8 @@ import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class DurableFileTest {
@@ -72,5 +76,13 @@ class DurableFileTest {
         assertThatThrownBy(() -> DurableFile.replace(occupied, "new")).isInstanceOf(IOException.class);
 
         assertThat(directory.toFile().list()).containsExactly("occupied");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void toleratesAFileSystemThatCannotSyncDirectoriesButNotOtherErrors() {
+        assertThatCode(() -> DurableFile.syncDirectory(Path.of("/proc/self"))).doesNotThrowAnyException();
+        assertThatThrownBy(() -> DurableFile.syncDirectory(directory.resolve("missing")))
+                .isInstanceOf(NoSuchFileException.class);
     }
 }

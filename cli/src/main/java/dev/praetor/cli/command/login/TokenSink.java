@@ -41,7 +41,7 @@ final class TokenSink implements AutoCloseable {
             throw new IOException("open " + name + ": is a directory");
         }
         try {
-            if (isDevice(file)) {
+            if (DurableFile.isSpecial(file)) {
                 return new TokenSink(file, Files.newOutputStream(file, StandardOpenOption.WRITE), null);
             }
             if (file.getParent() != null) {
@@ -53,21 +53,6 @@ final class TokenSink implements AutoCloseable {
         } catch (IOException e) {
             throw new IOException("open " + name + ": " + FileErrors.reason(e), e);
         }
-    }
-
-    /**
-     * Whether the path is a special file, or a link such as {@code /dev/stdout} to one of this process's file
-     * descriptors.
-     */
-    private static boolean isDevice(Path file) throws IOException {
-        if (Files.exists(file) && !Files.isRegularFile(file)) {
-            return true;
-        }
-        Path directory = file.toAbsolutePath().getParent();
-        return (Files.isSymbolicLink(file) && Files.readSymbolicLink(file).startsWith("/proc"))
-                || (directory != null
-                        && Files.exists(directory)
-                        && directory.toRealPath().startsWith("/proc"));
     }
 
     /**

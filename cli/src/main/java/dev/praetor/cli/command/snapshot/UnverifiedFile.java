@@ -92,6 +92,9 @@ final class UnverifiedFile extends OutputStream {
             throw new IOException(prefix + "file exists");
         }
         try {
+            if (DurableFile.isSpecial(file)) {
+                throw new IOException(prefix + "not a regular file");
+            }
             ensureOpen().commit();
         } catch (FileSystemException cause) {
             throw new IOException(prefix + FileErrors.reason(cause), cause);
