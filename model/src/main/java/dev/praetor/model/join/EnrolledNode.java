@@ -1,9 +1,12 @@
 package dev.praetor.model.join;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
 import dev.praetor.model.wire.Unsigned;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +24,9 @@ public record EnrolledNode(
         @Key("HTTPSPort") int httpsPort,
         @Unsigned long modifyIndex) {
 
+    /** The offset of the last group of a UUID. */
+    private static final int CHECKSUM_START = 24;
+
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,252}");
 
     /** Returns why a node with this name cannot be enrolled, or null. Names appear in certificates and ACL rules. */
@@ -29,5 +35,23 @@ public record EnrolledNode(
                 ? null
                 : "node name " + GoQuote.quote(name)
                         + " must start with a letter or digit and have at most 253 letters, digits, '.', '-' and '_'";
+    }
+
+    /** Returns a random ID that ends in a checksum, so that {@link #isIdOf} recognizes it without any stored state. */
+    public static String newId(String name, UUID random) {
+        return withChecksum(name, random.toString());
+    }
+
+    /** Returns whether {@link #newId} created an ID for this node name. This is a label and authenticates nothing. */
+    public static boolean isIdOf(String name, String id) {
+        return id.length() > CHECKSUM_START && id.equals(withChecksum(name, id));
+    }
+
+    private static String withChecksum(String name, String id) {
+        String random = id.substring(0, CHECKSUM_START);
+        return random
+                + UUID.nameUUIDFromBytes((random + name).getBytes(UTF_8))
+                        .toString()
+                        .substring(CHECKSUM_START);
     }
 }

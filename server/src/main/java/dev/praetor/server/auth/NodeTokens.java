@@ -21,20 +21,16 @@ public final class NodeTokens {
         return ContentHash.with(new ACLTokenBuilder()
                 .accessorId(node.id())
                 .secretId(UUID.randomUUID().toString())
-                .description(description(node.name()))
+                .description("Agent token for node " + GoQuote.quote(node.name()))
                 .nodeIdentities(List.of(new ACLNodeIdentity(node.name(), datacenter)))
                 .local(true)
                 .createTime(now)
                 .build());
     }
 
-    private static String description(String node) {
-        return "Agent token for node " + GoQuote.quote(node);
-    }
-
     /**
      * Returns whether a restore has brought back the token of a node that was removed or replaced. Snapshots contain
-     * tokens but not enrollments, so such a token is recognized by its description and node identity.
+     * tokens but not enrollments, so such a token is recognized by its accessor ID, which a clone does not share.
      */
     public static boolean isOrphaned(StateSnapshot state, ACLToken token) {
         List<ACLNodeIdentity> identities = token.nodeIdentities();
@@ -42,11 +38,10 @@ public final class NodeTokens {
             return false;
         }
         for (ACLNodeIdentity identity : identities) {
-            if (token.description().equals(description(identity.nodeName()))) {
-                EnrolledNode node = JoinTables.node(state, identity.nodeName());
-                ACLToken current = node == null ? null : JoinTables.aclToken(state, node);
-                // A snapshot with the node's current token has no earlier one, so any other match is a clone.
-                return current == null || !isRestored(state, current);
+            EnrolledNode node = JoinTables.node(state, identity.nodeName());
+            boolean current = node != null && node.id().equals(token.accessorId());
+            if (!current && EnrolledNode.isIdOf(identity.nodeName(), token.accessorId())) {
+                return true;
             }
         }
         return false;

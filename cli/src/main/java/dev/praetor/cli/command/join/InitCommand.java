@@ -48,7 +48,11 @@ public final class InitCommand implements Command {
                 config.settings().duration("enrollment.cert_ttl", ClusterAuthority.DEFAULT_CERT_TTL),
                 now);
         EnrolledNode node = new EnrolledNode(
-                config.node().name(), UUID.randomUUID().toString(), true, ClusterSettings.httpsPort(config), 0);
+                config.node().name(),
+                EnrolledNode.newId(config.node().name(), UUID.randomUUID()),
+                true,
+                ClusterSettings.httpsPort(config),
+                0);
         SigningKey key = SigningKey.generate(KeySpec.DEFAULT);
         String chain = NodeCertificates.issue(authority, node, key.publicKey(), CredentialFiles.addresses(config), now);
         ClusterSeed seed = new ClusterSeed(authority, node, UUID.randomUUID().toString());

@@ -59,8 +59,8 @@ record Enrollments(ServerContext context) {
             throw new RpcException(JoinErrors.BAD_TOKEN);
         }
         validate(request, token.server());
-        EnrolledNode node =
-                new EnrolledNode(request.node(), UUID.randomUUID().toString(), token.server(), request.httpsPort(), 0);
+        String id = EnrolledNode.newId(request.node(), UUID.randomUUID());
+        EnrolledNode node = new EnrolledNode(request.node(), id, token.server(), request.httpsPort(), 0);
         // Sign first, so that an invalid request does not use up the token.
         return offload(() -> sign(state, node, request.csr()))
                 .then(certificate -> propose(EnrollmentCommand.join(node, newToken(node), token.id()))

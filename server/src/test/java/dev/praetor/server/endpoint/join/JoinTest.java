@@ -15,6 +15,7 @@ import dev.praetor.gossip.Member;
 import dev.praetor.model.acl.ACLNodeIdentity;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBatchSetRequest;
+import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.join.ClusterAuthority;
 import dev.praetor.model.join.EnrolledNode;
 import dev.praetor.model.join.EnrollmentCommand;
@@ -360,8 +361,11 @@ class JoinTest {
         JoinResponse replaced = join("replaced");
         JoinResponse kept = join("kept");
         ACLToken clone =
-                NodeTokens.create(new EnrolledNode("kept", UUID.randomUUID().toString(), false, 0, 0), "dc1", now());
-        ACLTokenBatchSetRequest write = new ACLTokenBatchSetRequest(List.of(clone), false, false, false, false);
+                NodeTokens.create(new EnrolledNode("removed", UUID.randomUUID().toString(), false, 0, 0), "dc1", now());
+        ACLToken edited = ACLTokenBuilder.from(JoinTables.aclToken(state(), JoinTables.node(state(), "removed")))
+                .description("edited")
+                .build();
+        ACLTokenBatchSetRequest write = new ACLTokenBatchSetRequest(List.of(clone, edited), false, false, false, false);
         server.node.consensus().apply(new Command(MessageType.ACL_TOKEN_SET, write), Consensus.ANY_TERM);
         byte[] snapshot = save();
         server.call(CatalogMethods.REMOVE, new RemoveRequest("", "removed", "", false, TestServer.NO_TOKEN));
