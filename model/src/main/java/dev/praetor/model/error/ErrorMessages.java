@@ -45,7 +45,7 @@ public final class ErrorMessages {
     }
 
     /** Recognizes the two messages of Consul that start with unquoted input, and so could imitate any other. */
-    static boolean startsWithInput(String message) {
+    public static boolean startsWithInput(String message) {
         return message.endsWith(PeeringErrors.INVALID_ADDRESS) || message.endsWith(PeeringErrors.INVALID_NAME);
     }
 }

@@ -1,6 +1,7 @@
 package dev.praetor.model.history;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.model.error.ErrorMessages;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +13,6 @@ public final class HistoryException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private static final String MARK = "history error ";
-    private static final String FORWARDED = "rpc error making call: ";
 
     private final int status;
     private final long oldest;
@@ -53,10 +53,10 @@ public final class HistoryException extends RuntimeException {
     /** Returns the exception that an RPC error message stands for, or null if it is another error. */
     public static @Nullable HistoryException parse(String message) {
         int start = 0;
-        while (message.startsWith(FORWARDED, start)) {
-            start += FORWARDED.length();
+        while (message.startsWith(ErrorMessages.FORWARDED, start)) {
+            start += ErrorMessages.FORWARDED.length();
         }
-        if (!message.startsWith(MARK, start)) {
+        if (!message.startsWith(MARK, start) || ErrorMessages.startsWithInput(message)) {
             return null;
         }
         String[] parts = message.substring(start + MARK.length()).split(" ", 3);

@@ -1,5 +1,7 @@
 package dev.praetor.model.peering;
 
+import dev.praetor.base.text.Excerpt;
+
 /** The peering errors that determine an HTTP or gRPC status. The messages are Consul's. */
 public final class PeeringErrors {
 
@@ -17,5 +19,16 @@ public final class PeeringErrors {
             " is not a valid peer name: a valid peering name must consist of lower case"
                     + " alphanumeric characters or '-', and must start and end with an alphanumeric character";
 
+    /** Keeps RPC from truncating the errors that are recognized by their ending. */
+    private static final int MAX_INPUT_LENGTH = 1024;
+
     private PeeringErrors() {}
+
+    public static String invalidAddress(String address) {
+        return Excerpt.of(address, MAX_INPUT_LENGTH) + INVALID_ADDRESS;
+    }
+
+    public static String invalidName(String name) {
+        return Excerpt.of(name, MAX_INPUT_LENGTH) + INVALID_NAME;
+    }
 }

@@ -3,6 +3,7 @@ package dev.praetor.model.error;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.go.GoErrors;
+import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.peering.PeeringErrors;
 import java.io.IOException;
 import java.util.List;
@@ -55,5 +56,13 @@ class ErrorCodeTest {
     @Test
     void operatingSystemErrorsHaveNoCode() {
         assertThat(ErrorCode.of(new IOException("Permission denied"))).isEqualTo(ErrorCode.OTHER);
+    }
+
+    @Test
+    void peerNameCannotImitateAHistoryError() {
+        String message = HistoryException.unavailable("busy").getMessage();
+
+        assertThat(HistoryException.parse(message).status()).isEqualTo(503);
+        assertThat(HistoryException.parse(PeeringErrors.invalidName(message))).isNull();
     }
 }

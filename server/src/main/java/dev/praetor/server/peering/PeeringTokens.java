@@ -5,6 +5,7 @@ import dev.praetor.base.go.GoHostPort;
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.pki.PkiException;
+import dev.praetor.model.peering.PeeringErrors;
 import dev.praetor.model.peering.PeeringToken;
 import dev.praetor.model.peering.PeeringTokenCodec;
 import dev.praetor.model.wire.JsonException;
@@ -63,7 +64,7 @@ public final class PeeringTokens {
                 .flatMap(List::stream)
                 .toList();
         require(!addresses.isEmpty(), "peering token server addresses value is empty");
-        addresses.forEach(address -> require(isAddress(address), address + " is not a valid peering server address"));
+        addresses.forEach(address -> require(isAddress(address), PeeringErrors.invalidAddress(address)));
         require(roots.isEmpty() || !token.serverName().isEmpty(), "peering token server name value is empty");
         require(!token.peerId().isEmpty(), "peering token peer ID value is empty");
         require(!roots.isEmpty(), "peering token CA value is empty; peering requires TLS");

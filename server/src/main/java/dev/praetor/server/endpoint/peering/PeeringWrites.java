@@ -4,7 +4,6 @@ import dev.praetor.base.go.GoHostPort;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.base.text.Excerpt;
 import dev.praetor.model.connect.CARoot;
 import dev.praetor.model.connect.IndexedCARoots;
 import dev.praetor.model.peering.Peering;
@@ -42,16 +41,13 @@ import java.util.regex.Pattern;
 /** The peering RPC methods that write. They run on the leader. Thread-safe. */
 record PeeringWrites(ServerContext context, PeeringLeader leader) {
 
-    /** Keeps RPC from truncating the errors that are recognized by their ending. */
-    private static final int MAX_QUOTED_LENGTH = 1024;
-
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
 
     Reply<RpcResponse<String>> generateToken(PeeringRequest request, Permissions permissions) {
         validate(request);
         for (String address : Objects.requireNonNullElse(request.serverExternalAddresses(), List.<String>of())) {
             if (!PeeringTokens.isAddress(address)) {
-                throw new RpcException(Excerpt.of(address, MAX_QUOTED_LENGTH) + PeeringErrors.INVALID_ADDRESS);
+                throw new RpcException(PeeringErrors.invalidAddress(address));
             }
         }
         if (context.settings().grpcTlsPort() <= 0) {
@@ -179,7 +175,7 @@ record PeeringWrites(ServerContext context, PeeringLeader leader) {
 
     private static void validate(PeeringRequest request) {
         if (!NAME.matcher(request.peerName()).matches()) {
-            throw new RpcException(Excerpt.of(request.peerName(), MAX_QUOTED_LENGTH) + PeeringErrors.INVALID_NAME);
+            throw new RpcException(PeeringErrors.invalidName(request.peerName()));
         }
         String problem = MetaLimits.problem(request.meta(), true);
         if (problem != null) {
