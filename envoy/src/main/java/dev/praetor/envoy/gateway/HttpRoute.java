@@ -52,7 +52,8 @@ record HttpRoute(String name, String datacenter) implements Derived<HttpRoute.Va
         List<String> problems = new ArrayList<>();
         List<HTTPRouteRule> definitions =
                 entry(reader).map(HTTPRouteConfigEntry::rules).orElse(List.of());
-        for (int index = 0; index < definitions.size(); index++) {
+        awaitChains(reader, definitions);
+for (int index = 0; index < definitions.size(); index++) {
             HTTPRouteRule rule = definitions.get(index);
             Message action = Routes.unavailable(Routes.MATCH_ALL);
             try {
@@ -81,7 +82,24 @@ record HttpRoute(String name, String datacenter) implements Derived<HttpRoute.Va
         return new Value(List.copyOf(rules), List.copyOf(problems));
     }
 
-    private Optional<HTTPRouteConfigEntry> entry(Reader reader) {
+    /** Requests all chains at once. Waiting for one after another would build the earlier rules again for each. */
+private void awaitChains(Reader reader, List<HTTPRouteRule> rules) {
+UnavailableException waiting = null;
+for (HTTPRouteRule rule : rules) {
+for (HTTPService service : Lists.orEmpty(rule.services())) {
+try {
+reader.get(Gateway.chain(service.name(), datacenter));
+} catch (UnavailableException e) {
+waiting = e.waiting() ? e : waiting;
+}
+}
+}
+if (waiting != null) {
+throw waiting;
+}
+}
+
+private Optional<HTTPRouteConfigEntry> entry(Reader reader) {
         return Gateway.entry(reader, HTTPRouteConfigEntry.KIND, name, HTTPRouteConfigEntry.class);
     }
 

@@ -150,7 +150,7 @@ record InputQueries(Environment agent) {
                 NO_PATIENCE);
     }
 
-    InputQuery<?, List<IntentionRule>> intentions(Input.Intentions input) {
+    InputQuery<?, List<IntentionRule>> intentions(Input.Intentions input, WildcardRules wildcards) {
         IntentionQueryMatch match = new IntentionQueryMatch(
                 "destination", List.of(new IntentionMatchEntry("", "default", input.service())), false);
         return blocking(
@@ -160,7 +160,7 @@ record InputQueries(Environment agent) {
                 response -> Stream.ofNullable(response.matches())
                         .flatMap(List::stream)
                         .flatMap(intentions -> orEmpty(intentions).stream())
-                        .map(IntentionRule::of)
+                        .map(IntentionRule::of).map(wildcards::share)
                         .toList(),
                 UNLIMITED_PATIENCE);
     }

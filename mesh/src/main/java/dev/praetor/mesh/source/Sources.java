@@ -19,6 +19,7 @@ final class Sources implements Inputs {
     private final InputQueries queries;
     private final GatewayQueries gateways;
     private final PeerQueries peers;
+private final WildcardRules wildcards = new WildcardRules();
     private final InputWatch.Context context;
     private final InputWatch.Context leafContext;
 
@@ -50,7 +51,7 @@ final class Sources implements Inputs {
             case Input.FederatedGateways input -> query(input, gateways.federatedGateways(), sink);
             case Input.Servers input -> query(input, gateways.servers(), sink);
             case Input.DnsDomains input -> constant(input, agent.dnsDomains(), sink);
-            case Input.Intentions input -> query(input, queries.intentions(input), sink);
+            case Input.Intentions input -> query(input, queries.intentions(input, wildcards), sink);
             case Input.IntentionUpstreams input ->
                 query(input, queries.allowedServices(SidecarMethods.INTENTION_UPSTREAMS, input.service()), sink);
             case Input.IntentionDestinations input ->

@@ -32,7 +32,8 @@ public final class Intentions {
                 : entry.sources().stream().map(source -> of(entry, source)).toList();
     }
 
-    private static Intention of(ServiceIntentionsConfigEntry entry, SourceIntention source) {
+    /** Returns the intention for one of an entry's sources. */
+public static Intention of(ServiceIntentionsConfigEntry entry, SourceIntention source) {
         boolean named = source.legacyId().isEmpty();
         Intention intention = new IntentionBuilder()
                 .id(source.legacyId())

@@ -1,5 +1,6 @@
 package dev.praetor.state.config;
 
+import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionCodec;
 import dev.praetor.model.intention.Intentions;
@@ -41,7 +42,8 @@ public record MatchIntentions(boolean bySource, List<String> services) implement
                 bySource ? FindIntentions.bySource(snapshot, groupNames()) : new HashMap<>();
         Set<String> listed = new HashSet<>();
         Map<String, Long> sizes = new HashMap<>();
-        long repeated = 0;
+        ServiceIntentionsConfigEntry wildcard = bySource ? null : FindIntentions.entry(snapshot, Intentions.ALL);
+long repeated = 0;
         List<List<Intention>> lists = new ArrayList<>();
         for (String service : services) {
             List<Intention> list = new ArrayList<>();
@@ -56,8 +58,7 @@ public record MatchIntentions(boolean bySource, List<String> services) implement
                 }
                 list.addAll(group);
             }
-            list.sort(Intentions.ORDER);
-            lists.add(Collections.unmodifiableList(list));
+            lists.add(wildcard == null ? list.stream().sorted(Intentions.ORDER).toList() : new DestinationIntentions(list, wildcard));
         }
         return new Matches(Collections.unmodifiableList(lists), false);
     }
