@@ -53,7 +53,7 @@ record HttpRoute(String name, String datacenter) implements Derived<HttpRoute.Va
         List<HTTPRouteRule> definitions =
                 entry(reader).map(HTTPRouteConfigEntry::rules).orElse(List.of());
         awaitChains(reader, definitions);
-for (int index = 0; index < definitions.size(); index++) {
+        for (int index = 0; index < definitions.size(); index++) {
             HTTPRouteRule rule = definitions.get(index);
             Message action = Routes.unavailable(Routes.MATCH_ALL);
             try {
@@ -83,23 +83,23 @@ for (int index = 0; index < definitions.size(); index++) {
     }
 
     /** Requests all chains at once. Waiting for one after another would build the earlier rules again for each. */
-private void awaitChains(Reader reader, List<HTTPRouteRule> rules) {
-UnavailableException waiting = null;
-for (HTTPRouteRule rule : rules) {
-for (HTTPService service : Lists.orEmpty(rule.services())) {
-try {
-reader.get(Gateway.chain(service.name(), datacenter));
-} catch (UnavailableException e) {
-waiting = e.waiting() ? e : waiting;
-}
-}
-}
-if (waiting != null) {
-throw waiting;
-}
-}
+    private void awaitChains(Reader reader, List<HTTPRouteRule> rules) {
+        UnavailableException waiting = null;
+        for (HTTPRouteRule rule : rules) {
+            for (HTTPService service : Lists.orEmpty(rule.services())) {
+                try {
+                    reader.get(Gateway.chain(service.name(), datacenter));
+                } catch (UnavailableException e) {
+                    waiting = e.waiting() ? e : waiting;
+                }
+            }
+        }
+        if (waiting != null) {
+            throw waiting;
+        }
+    }
 
-private Optional<HTTPRouteConfigEntry> entry(Reader reader) {
+    private Optional<HTTPRouteConfigEntry> entry(Reader reader) {
         return Gateway.entry(reader, HTTPRouteConfigEntry.KIND, name, HTTPRouteConfigEntry.class);
     }
 

@@ -72,9 +72,13 @@ public final class RawCall extends ClientCall.Listener<byte[]> implements AutoCl
     }
 
     /** Waits for the call to end, and returns its code and message. */
-    String end() {
+    public String end() {
         Status ended = status.orTimeout(60, TimeUnit.SECONDS).join();
         return ended.getCode() + ": " + ended.getDescription();
+    }
+
+    public boolean hasEnded() {
+        return status.isDone();
     }
 
     public boolean hasMessage() {

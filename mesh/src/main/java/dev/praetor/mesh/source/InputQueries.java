@@ -160,7 +160,8 @@ record InputQueries(Environment agent) {
                 response -> Stream.ofNullable(response.matches())
                         .flatMap(List::stream)
                         .flatMap(intentions -> orEmpty(intentions).stream())
-                        .map(IntentionRule::of).map(wildcards::share)
+                        .map(IntentionRule::of)
+                        .map(wildcards::share)
                         .toList(),
                 UNLIMITED_PATIENCE);
     }

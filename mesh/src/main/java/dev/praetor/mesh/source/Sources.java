@@ -19,7 +19,7 @@ final class Sources implements Inputs {
     private final InputQueries queries;
     private final GatewayQueries gateways;
     private final PeerQueries peers;
-private final WildcardRules wildcards = new WildcardRules();
+    private final WildcardRules wildcards = new WildcardRules();
     private final InputWatch.Context context;
     private final InputWatch.Context leafContext;
 

@@ -9,9 +9,12 @@ import java.util.WeakHashMap;
 /** Lets all services share one copy of each intention with a wildcard destination, while it is in use. Thread-safe. */
 final class WildcardRules {
 
-private final Map<IntentionRule, WeakReference<IntentionRule>> rules = new WeakHashMap<>();
+    private final Map<IntentionRule, WeakReference<IntentionRule>> rules = new WeakHashMap<>();
 
-synchronized IntentionRule share(IntentionRule rule) {
-return rule.destination().equals("*") ? Objects.requireNonNullElse(rules.computeIfAbsent(rule, WeakReference::new).get(), rule) : rule;
-}
+    synchronized IntentionRule share(IntentionRule rule) {
+        return rule.destination().equals("*")
+                ? Objects.requireNonNullElse(
+                        rules.computeIfAbsent(rule, WeakReference::new).get(), rule)
+                : rule;
+    }
 }

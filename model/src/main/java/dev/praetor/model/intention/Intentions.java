@@ -33,7 +33,7 @@ public final class Intentions {
     }
 
     /** Returns the intention for one of an entry's sources. */
-public static Intention of(ServiceIntentionsConfigEntry entry, SourceIntention source) {
+    public static Intention of(ServiceIntentionsConfigEntry entry, SourceIntention source) {
         boolean named = source.legacyId().isEmpty();
         Intention intention = new IntentionBuilder()
                 .id(source.legacyId())

@@ -17,27 +17,31 @@ import java.util.stream.IntStream;
  */
 final class DestinationIntentions extends AbstractList<Intention> implements RandomAccess {
 
-private final List<Intention> own;
-private final ServiceIntentionsConfigEntry wildcard;
-private final List<SourceIntention> sources;
-private final int[] order;
+    private final List<Intention> own;
+    private final ServiceIntentionsConfigEntry wildcard;
+    private final List<SourceIntention> sources;
+    private final int[] order;
 
     /** @param all the service's intentions followed by the wildcard's, both in stored order */
-DestinationIntentions(List<Intention> all, ServiceIntentionsConfigEntry wildcard) {
-this.wildcard = wildcard;
-this.sources = Objects.requireNonNullElse(wildcard.sources(), List.of());
-this.own = List.copyOf(all.subList(0, all.size() - sources.size()));
-this.order = IntStream.range(0, all.size()).boxed().sorted(Comparator.comparing(all::get, Intentions.ORDER)).mapToInt(Integer::intValue).toArray();
-}
+    DestinationIntentions(List<Intention> all, ServiceIntentionsConfigEntry wildcard) {
+        this.wildcard = wildcard;
+        this.sources = Objects.requireNonNullElse(wildcard.sources(), List.of());
+        this.own = List.copyOf(all.subList(0, all.size() - sources.size()));
+        this.order = IntStream.range(0, all.size())
+                .boxed()
+                .sorted(Comparator.comparing(all::get, Intentions.ORDER))
+                .mapToInt(Integer::intValue)
+                .toArray();
+    }
 
-@Override
-public Intention get(int index) {
-int position = order[index];
-return position < own.size() ? own.get(position) : Intentions.of(wildcard, sources.get(position - own.size()));
-}
+    @Override
+    public Intention get(int index) {
+        int position = order[index];
+        return position < own.size() ? own.get(position) : Intentions.of(wildcard, sources.get(position - own.size()));
+    }
 
-@Override
-public int size() {
-return order.length;
-}
+    @Override
+    public int size() {
+        return order.length;
+    }
 }

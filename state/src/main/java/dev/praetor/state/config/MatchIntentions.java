@@ -43,7 +43,7 @@ public record MatchIntentions(boolean bySource, List<String> services) implement
         Set<String> listed = new HashSet<>();
         Map<String, Long> sizes = new HashMap<>();
         ServiceIntentionsConfigEntry wildcard = bySource ? null : FindIntentions.entry(snapshot, Intentions.ALL);
-long repeated = 0;
+        long repeated = 0;
         List<List<Intention>> lists = new ArrayList<>();
         for (String service : services) {
             List<Intention> list = new ArrayList<>();
@@ -58,7 +58,10 @@ long repeated = 0;
                 }
                 list.addAll(group);
             }
-            lists.add(wildcard == null ? list.stream().sorted(Intentions.ORDER).toList() : new DestinationIntentions(list, wildcard));
+            lists.add(
+                    wildcard == null
+                            ? list.stream().sorted(Intentions.ORDER).toList()
+                            : new DestinationIntentions(list, wildcard));
         }
         return new Matches(Collections.unmodifiableList(lists), false);
     }

@@ -7,7 +7,7 @@ import dev.praetor.model.chain.ChainCompiler;
 import dev.praetor.model.config.chain.ServiceResolverConfigEntry;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.gateway.TerminatingGatewayConfigEntry;
-import dev.praetor.server.endpoint.gateway.BoundGateways;
+import dev.praetor.server.endpoint.binding.BoundGateways;
 import dev.praetor.state.mesh.GatewayVirtualIps;
 import dev.praetor.state.table.StateReader;
 

@@ -2,6 +2,7 @@ package dev.praetor.server.endpoint.gateway;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.protocol.GatewayMethods;
+import dev.praetor.server.endpoint.binding.ApiGatewayController;
 import dev.praetor.server.module.CommitListeners;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;

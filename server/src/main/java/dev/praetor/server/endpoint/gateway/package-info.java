@@ -1,4 +1,4 @@
-/** The RPC methods of gateways, and the API gateway controller. */
+/** The RPC methods of gateways. */
 @NullMarked
 package dev.praetor.server.endpoint.gateway;
 

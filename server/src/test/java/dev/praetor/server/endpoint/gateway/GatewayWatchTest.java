@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -94,7 +95,8 @@ class GatewayWatchTest {
         assertThat(blocked.isDone()).isFalse();
         change.run();
         assertThat(blocked.value().meta().index()).isGreaterThan(index);
-        return Route.orEmpty(blocked.value().nodes()).stream()
+        return Stream.ofNullable(blocked.value().nodes())
+                .flatMap(List::stream)
                 .map(instance -> Objects.requireNonNull(instance.service()).service())
                 .toList();
     }

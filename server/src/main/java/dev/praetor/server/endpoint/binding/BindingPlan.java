@@ -1,4 +1,4 @@
-package dev.praetor.server.endpoint.gateway;
+package dev.praetor.server.endpoint.binding;
 
 import dev.praetor.base.memory.Budget;
 import dev.praetor.base.memory.MemoryLimitException;
@@ -14,7 +14,7 @@ import dev.praetor.model.config.entry.ControlledEntry;
 import dev.praetor.model.config.entry.ResourceReference;
 import dev.praetor.model.config.gateway.APIGatewayConfigEntry;
 import dev.praetor.model.config.gateway.BoundAPIGatewayConfigEntry;
-import dev.praetor.server.endpoint.gateway.GatewayBinding.Attachment;
+import dev.praetor.server.endpoint.binding.GatewayBinding.Attachment;
 import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.config.FindEntries;
 import dev.praetor.state.table.Names;

@@ -1,4 +1,4 @@
-package dev.praetor.server.endpoint.gateway;
+package dev.praetor.server.endpoint.binding;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * Applies the {@link BindingPlan} whenever config entries change. One round runs at a time, and a write that fails does
  * not hold up the others. State is owned by the leader's executor.
  */
-final class ApiGatewayController implements LeaderTask {
+public final class ApiGatewayController implements LeaderTask {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
     private static final Duration RETRY = Duration.ofSeconds(5);
@@ -70,7 +70,7 @@ final class ApiGatewayController implements LeaderTask {
     private Iterator<BindingPlan.Write> pending = Collections.emptyIterator();
     private Timers.@Nullable Timeout retry;
 
-    ApiGatewayController(ServerContext context, Executor executor) {
+    public ApiGatewayController(ServerContext context, Executor executor) {
         this.context = context;
         this.log = new LeaderWrites(context.consensus());
         this.executor = executor;
@@ -78,7 +78,7 @@ final class ApiGatewayController implements LeaderTask {
     }
 
     /** Thread-safe. */
-    void entryChanged(ConfigEntry entry) {
+    public void entryChanged(ConfigEntry entry) {
         if (running) {
             changedEntries.add(BindingPlan.id(entry.kind(), entry.name()));
             requestRound();
@@ -86,7 +86,7 @@ final class ApiGatewayController implements LeaderTask {
     }
 
     /** Completes once a round has handled all changes so far, or this server stops leading. Thread-safe. */
-    Reply<Void> caughtUp() {
+    public Reply<Void> caughtUp() {
         // A round clears `changed` only while `idle` is false, so the order of these reads matters.
         if (!running || (!changed && idle.get())) {
             return Reply.done();

@@ -1,4 +1,4 @@
-package dev.praetor.server.endpoint.gateway;
+package dev.praetor.server.endpoint.binding;
 
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.memory.Budget;

@@ -1,4 +1,4 @@
-package dev.praetor.server.endpoint.gateway;
+package dev.praetor.server.endpoint.binding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package dev.praetor.server.endpoint.gateway;
+package dev.praetor.server.endpoint.binding;
 
 import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.model.config.entry.Condition;

@@ -1,4 +1,4 @@
-package dev.praetor.server.endpoint.gateway;
+package dev.praetor.server.endpoint.binding;
 
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ControlledEntry;
