@@ -20,8 +20,9 @@ public final class EnvoyRegexp {
      * @throws GoParseException if the expression is invalid or too large
      */
     public static long check(String text) {
-        long instructions =
-                (long) GoRegexp.compile(text).size() * INSTRUCTIONS_PER_STATE + RegexpBounds.classInstructions(text);
+        long states = GoRegexp.compileWithin(text, MAX_INSTRUCTIONS / INSTRUCTIONS_PER_STATE)
+                .size();
+        long instructions = states * INSTRUCTIONS_PER_STATE + RegexpBounds.classInstructions(text);
         if (instructions > MAX_INSTRUCTIONS) {
             throw new GoParseException("error parsing regexp: expression too large for Envoy: about " + instructions
                     + " instructions, at most " + MAX_INSTRUCTIONS);

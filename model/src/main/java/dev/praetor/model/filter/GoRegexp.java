@@ -55,7 +55,12 @@ public final class GoRegexp {
      * @throws GoParseException {@code error parsing regexp: …}
      */
     public static GoRegexp compile(String text) {
-        long added = RegexpBounds.check(text);
+        return compileWithin(text, RegexpBounds.MAX_ADDED);
+    }
+
+    /** Compiles a pattern whose repetitions and named classes may add up to {@code maxAdded} states. */
+    static GoRegexp compileWithin(String text, int maxAdded) {
+        long added = RegexpBounds.check(text, maxAdded);
         try {
             return text.length() + added > SHALLOW_SIZE
                     ? DeepStack.call(() -> compile(text, added))

@@ -21,7 +21,7 @@ final class RegexpBounds {
 
     private static final int MAX_REPEAT = 1000;
     private static final int MAX_NESTING = 1000;
-    private static final int MAX_ADDED = 4000;
+    static final int MAX_ADDED = 4000;
     /** The memory of a class such as {@code \pL}, expressed in states. */
     private static final int NAMED_CLASS_STATES = 50;
 
@@ -49,6 +49,7 @@ final class RegexpBounds {
     private static final int UNICODE_RANGE_INSTRUCTIONS = 40;
 
     private final String text;
+    private final int maxAdded;
 
     /** RE2's instructions for all character classes so far, and for those before the last atom. */
     private long classInstructions;
@@ -77,7 +78,8 @@ final class RegexpBounds {
 
     private record Group(long repeated, long states, boolean ignoresCase, long classInstructions) {}
 
-    private RegexpBounds(String text) {
+    private RegexpBounds(String text, int maxAdded) {
+        this.maxAdded = maxAdded;
         this.text = text;
     }
 
@@ -88,11 +90,15 @@ final class RegexpBounds {
      * @throws GoParseException when the expression exceeds a bound
      */
     static long check(String text) {
+        return check(text, MAX_ADDED);
+    }
+
+    static long check(String text, int maxAdded) {
         if (text.length() > MAX_LENGTH) {
             throw new GoParseException("error parsing regexp: expression too long: " + text.length()
                     + " characters, at most " + MAX_LENGTH);
         }
-        RegexpBounds bounds = new RegexpBounds(text);
+        RegexpBounds bounds = new RegexpBounds(text, maxAdded);
         bounds.check();
         return bounds.added + bounds.folded / FOLDED_PER_STATE;
     }
@@ -102,7 +108,7 @@ final class RegexpBounds {
      * expands each class into byte ranges, again for each repetition.
      */
     static long classInstructions(String text) {
-        RegexpBounds bounds = new RegexpBounds(text);
+        RegexpBounds bounds = new RegexpBounds(text, Integer.MAX_VALUE);
         bounds.check();
         return bounds.classInstructions;
     }
@@ -111,7 +117,7 @@ final class RegexpBounds {
      * Rewrites every capturing group of a valid expression as a non-capturing group, which matches the same strings.
      */
     static String withoutCaptures(String text) {
-        RegexpBounds bounds = new RegexpBounds(text);
+        RegexpBounds bounds = new RegexpBounds(text, Integer.MAX_VALUE);
         bounds.check();
         StringBuilder rewritten = new StringBuilder();
         int copied = 0;
@@ -149,7 +155,7 @@ final class RegexpBounds {
         states += more;
         lastStates += more;
         added += more;
-        if (added > MAX_ADDED) {
+        if (added > maxAdded) {
             throw tooLarge();
         }
     }
