@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
@@ -74,9 +75,14 @@ final class SidecarTrafficTest {
     void losesNoRequestWhileTheLeaderDiesAnAgentRestartsAndTheRootRotates() throws IOException {
         String envoy = EnvoyBinary.path();
         List<Node> servers = startServers();
-        Node leader = servers.stream()
-                .filter(SidecarTrafficTest::isLeader)
-                .findFirst()
+        Node leader = Awaitility.await()
+                .atMost(Duration.ofMinutes(2))
+                .ignoreExceptions()
+                .until(
+                        () -> servers.stream()
+                                .filter(SidecarTrafficTest::isLeader)
+                                .findFirst(),
+                        Optional::isPresent)
                 .orElseThrow();
         Node backend = servers.stream()
                 .filter(server -> !server.equals(leader))

@@ -160,6 +160,18 @@ class BatchWriteTest {
     }
 
     @Test
+    void warnsAboutAZeroWeight() throws IOException {
+        String route =
+                "Kind='http-route' Name='canary' Rules=[{Services=[{Name='v1' Weight=1}, {Name='v2' Weight=0}]}]";
+        for (String flag : List.of("-dry-run", "-atomic", "-atomic=false")) {
+            Run run = write(flag, route);
+
+            assertThat(run.error()).as(flag).contains("Rules[0]: service \"v2\" gets traffic");
+            assertThat(run.code()).isZero();
+        }
+    }
+
+    @Test
     void followingTheWarningsSilencesThem() throws IOException {
         Run run = write(
                 "-dry-run",
