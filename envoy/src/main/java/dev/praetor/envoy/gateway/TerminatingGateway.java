@@ -40,15 +40,13 @@ public final class TerminatingGateway {
     }
 
     /** Returns the version of the intentions of all linked services; empty while some are loading. */
-    public static String policy(Reader reader, Proxy proxy) {
-        String version = reader.get(new Policy(new Links(proxy.service())));
+    public static String policy(Reader reader, String gateway) {
+        String version = reader.get(new Policy(new Links(gateway)));
         return version.equals(Policy.LOADING) ? "" : version;
     }
 
-    public static List<String> services(Reader reader, Proxy proxy) {
-        return reader.get(new Links(proxy.service())).stream()
-                .map(LinkedService::name)
-                .toList();
+    public static List<String> services(Reader reader, String gateway) {
+        return reader.get(new Links(gateway)).stream().map(LinkedService::name).toList();
     }
 
     private static void add(Gateway gateway) {

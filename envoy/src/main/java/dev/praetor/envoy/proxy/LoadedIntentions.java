@@ -1,9 +1,7 @@
 package dev.praetor.envoy.proxy;
 
-import dev.praetor.envoy.gateway.TerminatingGateway;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.IntentionRule;
-import dev.praetor.envoy.input.Proxy;
 import dev.praetor.envoy.resource.Derived;
 import dev.praetor.envoy.resource.Reader;
 import dev.praetor.envoy.resource.UnavailableException;
@@ -16,7 +14,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * The intentions that a proxy enforces. Unlike {@link ProxyKey#policy}, they depend on no other input, so they reveal a
+ * The intentions that a proxy enforces. Unlike {@link ProxyIdentity#policy}, they depend on no other input, so they reveal a
  * change while trust bundles, JWT providers or another service's intentions are unavailable.
  *
  * @param services the services that the proxy protects; empty if they are unknown
@@ -26,25 +24,17 @@ public record LoadedIntentions(Set<String> services, Map<String, List<IntentionR
     public static final LoadedIntentions NONE = new LoadedIntentions(Set.of(), Map.of());
 
     /** The key of a proxy's intentions. It never fails. */
-    public record Of(ProxyKey key) implements Derived<LoadedIntentions> {
+    public record Of(ProxyIdentity proxy) implements Derived<LoadedIntentions> {
         @Override
         public LoadedIntentions compute(Reader reader) {
-            List<String> services = ifAvailable(() -> services(reader)).orElse(List.of());
+            List<String> services =
+                    ifAvailable(() -> proxy.protectedServices(reader)).orElse(List.of());
             Map<String, List<IntentionRule>> rules = new HashMap<>();
             for (String service : services) {
                 ifAvailable(() -> reader.get(new Input.Intentions(service)))
                         .ifPresent(found -> rules.put(service, found));
             }
             return new LoadedIntentions(new HashSet<>(services), rules);
-        }
-
-        private List<String> services(Reader reader) {
-            Proxy proxy = reader.get(new Input.Registration(key.node(), key.proxyId()));
-            return switch (proxy.kind()) {
-                case Proxy.SIDECAR -> List.of(proxy.service());
-                case Proxy.TERMINATING_GATEWAY -> TerminatingGateway.services(reader, proxy);
-                default -> List.of();
-            };
         }
 
         private static <T> Optional<T> ifAvailable(Supplier<T> read) {
@@ -54,6 +44,20 @@ public record LoadedIntentions(Set<String> services, Map<String, List<IntentionR
                 return Optional.empty(); // The listener reports the cause.
             }
         }
+    }
+
+    /** Fills in the parts that have not loaded from an earlier value. */
+    public LoadedIntentions orElse(LoadedIntentions earlier) {
+        if (services.isEmpty()) {
+            return earlier;
+        }
+        if (rules.size() == services.size()) {
+            return this;
+        }
+        Map<String, List<IntentionRule>> known = new HashMap<>(earlier.rules);
+        known.keySet().retainAll(services);
+        known.putAll(rules);
+        return new LoadedIntentions(services, known);
     }
 
     /** Returns whether a service has been removed since an earlier value, or is known to have other intentions. */

@@ -8,7 +8,6 @@ import dev.praetor.envoy.gateway.MeshGateway;
 import dev.praetor.envoy.gateway.TerminatingGateway;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.Proxy;
-import dev.praetor.envoy.rbac.PolicyVersion;
 import dev.praetor.envoy.resource.Derived;
 import dev.praetor.envoy.resource.Manifest;
 import dev.praetor.envoy.resource.Reader;
@@ -30,22 +29,5 @@ public record ProxyKey(String node, String proxyId) implements Derived<Manifest>
                 throw UnavailableException.failed("service " + GoQuote.quote(proxyId) + " has the kind "
                         + GoQuote.quote(proxy.kind()) + ", so it is neither a sidecar proxy nor a gateway");
         };
-    }
-
-    /**
-     * Returns the version of the intentions that the proxy must enforce; empty if it enforces none or they are unknown.
-     */
-    public String policy(Reader reader) {
-        Proxy proxy = reader.get(new Input.Registration(node, proxyId));
-        try {
-            return switch (proxy.kind()) {
-                case Proxy.SIDECAR -> reader.get(new PolicyVersion(proxy.service()));
-                case Proxy.TERMINATING_GATEWAY -> TerminatingGateway.policy(reader, proxy);
-                default -> "";
-            };
-        } catch (UnavailableException e) {
-            // The listener reports the cause. Intentions that are too large must not leave older ones in force.
-            return e.isOversized() ? "oversized" : "";
-        }
     }
 }

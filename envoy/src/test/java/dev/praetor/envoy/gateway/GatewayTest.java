@@ -11,7 +11,7 @@ import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.Instance;
 import dev.praetor.envoy.input.IntentionRule;
 import dev.praetor.envoy.input.LeafCertificate;
-import dev.praetor.envoy.proxy.ProxyKey;
+import dev.praetor.envoy.proxy.ProxyIdentity;
 import dev.praetor.envoy.resource.Resource;
 import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.testing.ProxyResources;
@@ -202,15 +202,15 @@ class GatewayTest {
     @Test
     void theVersionOfATerminatingListenerNamesItsIntentions() {
         Scenario scenario = Scenario.load("terminating-plain");
-        ProxyKey key = new ProxyKey(Scenario.NODE, "tgw");
-        String before = key.policy(scenario.evaluator());
+        ProxyIdentity identity = new ProxyIdentity("terminating-gateway", "tgw");
+        String before = identity.policy(scenario.evaluator());
         scenario.then(json("{'config': {'Kind': 'service-intentions', 'Name': 'files', 'Sources': [{'Name': 'web',"
                 + " 'Action': 'deny'}]}}"));
 
         assertThat(Resource.policyOf(new ProxyResources(scenario, "tgw")
                         .resource(LISTENER, "default")
                         .version()))
-                .isEqualTo(key.policy(scenario.evaluator()))
+                .isEqualTo(identity.policy(scenario.evaluator()))
                 .isNotEqualTo(before);
     }
 

@@ -96,10 +96,14 @@ final class XdsTest {
     }
 
     private void registerInCatalog(String service) {
+        registerInCatalog(service, 21000);
+    }
+
+    private void registerInCatalog(String service, int port) {
         put("/v1/catalog/register", ROOT, """
             {"Node": "remote", "Address": "127.0.0.2", "Service": {"Kind": "connect-proxy", "Service": "%s-sidecar-proxy",
-             "Port": 21000, "Proxy": {"DestinationServiceName": "%s", "Config": {"own_key": "own_value"}}}}
-            """.formatted(service, service));
+             "Port": %d, "Proxy": {"DestinationServiceName": "%s", "Config": {"own_key": "own_value"}}}}
+            """.formatted(service, port, service));
     }
 
     private void deny(String source, String destination) {
@@ -168,7 +172,7 @@ final class XdsTest {
     }
 
     @Test
-    void limitsTheRateOfUpdatesButNotOfNewStreams() throws IOException, InterruptedException {
+    void limitsTheRateOfUpdatesButNotOfNewStreamsOrIntentions() throws IOException, InterruptedException {
         registerInCatalog("limited");
         try (RawCall first = subscribe("remote", "limited", ROOT, LISTENER);
                 RawCall second = subscribe("remote", "limited", ROOT, LISTENER)) {
@@ -176,19 +180,46 @@ final class XdsTest {
             nextListeners(second, null);
             eventually(() -> assertThat(statuses("limited", ROOT)).doesNotContain("syncing", "waiting"));
             reload("xds { update_max_per_second = 0.0001 }");
-            deny("mallory", "limited");
+            registerInCatalog("limited", 21001);
             eventually(
                     () -> assertThat(first.hasMessage() || second.hasMessage()).isTrue());
             try (RawCall third = subscribe("remote", "limited", ROOT, LISTENER)) {
-                assertThat(nextListeners(third, null)).contains("svc/mallory");
+                assertThat(nextListeners(third, null)).contains(":21001");
             }
             assertThat(first.hasMessage()).isNotEqualTo(second.hasMessage());
 
-            reload("");
+            nextListeners(first.hasMessage() ? first : second, null);
+            deny("mallory", "limited");
             assertThat(nextListeners(first, null)).contains("svc/mallory");
             assertThat(nextListeners(second, null)).contains("svc/mallory");
+
+            eventually(() -> assertThat(statuses("limited", ROOT)).doesNotContain("syncing"));
+            registerInCatalog("limited", 21002);
+            eventually(() -> assertThat(statuses("limited", ROOT)).contains("syncing"));
+            reload("");
+            assertThat(nextListeners(first, null)).contains(":21002");
+            assertThat(nextListeners(second, null)).contains(":21002");
         } finally {
             reload("");
+        }
+    }
+
+    @Test
+    void closesADeregisteredProxyWhenItsIntentionsChange() throws InterruptedException {
+        registerInCatalog("gone");
+        try (RawCall call = subscribe("remote", "gone", tokenFor("gone"), LISTENER)) {
+            nextListeners(call, null);
+            put("/v1/catalog/deregister", ROOT, "{\"Node\": \"remote\", \"ServiceID\": \"gone-sidecar-proxy\"}");
+            eventually(() -> assertThat(statuses("gone", ROOT)).contains("waiting for the registration"));
+            assertThat(call.hasMessage()).isFalse();
+
+            deny("mallory", "gone");
+            assertThat(nextListeners(call, null))
+                    .as("a removal")
+                    .contains("public_listener:")
+                    .doesNotContain("tcp_proxy");
+            registerInCatalog("gone");
+            assertThat(nextListeners(call, null)).contains("svc/mallory");
         }
     }
 

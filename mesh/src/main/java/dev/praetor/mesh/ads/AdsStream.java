@@ -157,7 +157,7 @@ final class AdsStream implements ProxyFeed.Listener, NameBudget.Holder {
         }
         warnOfNew(failures(), failedBefore);
         ProxyConfig applied = delta.config();
-        if (latest == null || applied == null || lastAcceptedAt == null) {
+        if (latest == null || applied == null || lastAcceptedAt == null || (throttled && intentionsChanged())) {
             applyLatest();
             return;
         }
@@ -179,8 +179,14 @@ final class AdsStream implements ProxyFeed.Listener, NameBudget.Holder {
         }
     }
 
+    /** Such an update is exempt from the rate limit, so that a deny does not queue behind other proxies. */
+    private boolean intentionsChanged() {
+        ProxyConfig applied = delta.config();
+        return latest != null && applied != null && !latest.hasSameIntentions(applied);
+    }
+
     private void applyWhenPermitted() {
-        if (!throttled && context.updates().acquire(onPermit)) {
+        if (intentionsChanged() || (!throttled && context.updates().acquire(onPermit))) {
             applyLatest();
         } else {
             throttled = true;

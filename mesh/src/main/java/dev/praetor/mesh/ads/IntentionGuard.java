@@ -36,7 +36,7 @@ final class IntentionGuard {
     private String policy = "";
 
     void configure(ProxyConfig config) {
-        LoadedIntentions next = config.intentions().rules().isEmpty() ? intentions : config.intentions();
+        LoadedIntentions next = config.intentions().orElse(intentions);
         if (!config.policy().isEmpty()) {
             policy = config.policy();
         } else if (next.supersedes(intentions)) {

@@ -1,7 +1,9 @@
 package dev.praetor.mesh.ads;
 
 import dev.praetor.envoy.input.Input;
+import dev.praetor.envoy.input.Proxy;
 import dev.praetor.envoy.proxy.LoadedIntentions;
+import dev.praetor.envoy.proxy.ProxyIdentity;
 import dev.praetor.envoy.proxy.ProxyKey;
 import dev.praetor.envoy.resource.Derived;
 import dev.praetor.envoy.resource.Manifest;
@@ -19,7 +21,7 @@ import java.util.Set;
  * Everything that a proxy should have.
  *
  * @param service the service whose private key the resources may contain
- * @param policy see {@link ProxyKey#policy}
+ * @param policy see {@link ProxyIdentity#policy}
  * @param sets has every type
  */
 record ProxyConfig(
@@ -31,16 +33,21 @@ record ProxyConfig(
 
     private static final int MAX_PROBLEMS = 20;
 
-    /** The key of a proxy's configuration. */
-    record Of(ProxyKey proxy) implements Derived<ProxyConfig> {
+    /**
+     * The key of a proxy's configuration.
+     *
+     * @param lastIdentity applies while the proxy is not registered, because its Envoy keeps serving
+     */
+    record Of(ProxyKey proxy, ProxyIdentity lastIdentity) implements Derived<ProxyConfig> {
 
         @Override
         public ProxyConfig compute(Reader reader) {
-            String service = reader.get(new Input.Registration(proxy.node(), proxy.proxyId()))
-                    .service();
+            ProxyIdentity identity = lastIdentity;
             Set<Manifest.Problem> problems = new LinkedHashSet<>();
             boolean listed = true;
             try {
+                Proxy registered = reader.get(new Input.Registration(proxy.node(), proxy.proxyId()));
+                identity = new ProxyIdentity(registered.kind(), registered.service());
                 problems.addAll(reader.get(proxy).problems());
             } catch (UnavailableException e) {
                 // The proxy keeps its resources, but the policy still decides whether they are outdated.
@@ -54,9 +61,9 @@ record ProxyConfig(
                 problems.addAll(set.unavailable().values());
             }
             return new ProxyConfig(
-                    service,
-                    proxy.policy(reader),
-                    reader.get(new LoadedIntentions.Of(proxy)),
+                    identity.service(),
+                    identity.policy(reader),
+                    reader.get(new LoadedIntentions.Of(identity)),
                     sets,
                     problems.isEmpty()
                             ? List.of()
@@ -75,6 +82,10 @@ record ProxyConfig(
                 return false;
             }
         }
+        return hasSameIntentions(other);
+    }
+
+    boolean hasSameIntentions(ProxyConfig other) {
         return policy.equals(other.policy) && Objects.equals(intentions, other.intentions);
     }
 }

@@ -2,6 +2,7 @@ package dev.praetor.mesh.ads;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.envoy.proxy.ProxyIdentity;
 import dev.praetor.envoy.proxy.ProxyKey;
 import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.Status;
@@ -63,14 +64,16 @@ final class ProxyFeed {
     private final class Observation {
 
         private final Tokens grants;
+        private final ProxyConfig.Of key;
         private final Watch watch;
 
-        Observation(Tokens grants, ProxyKey observed) {
+        Observation(Tokens grants, ProxyConfig.Of key) {
+            this.key = key;
             this.grants = grants;
             this.watch = graphs.observe(
                     grants.reader(),
                     grants.stream(),
-                    new ProxyConfig.Of(observed),
+                    key,
                     result -> loop.execute(() -> computed(this, result)),
                     () -> loop.execute(ProxyFeed.this::authorize));
         }
@@ -178,8 +181,10 @@ final class ProxyFeed {
         Observation previous = observation;
         Result<ProxyConfig> result = undelivered;
         undelivered = null;
-        if (previous == null || !previous.grants.equals(resolved)) {
-            observation = new Observation(resolved, proxy);
+        ProxyConfig.Of key =
+                new ProxyConfig.Of(proxy, new ProxyIdentity(current.service().kind(), current.identity()));
+        if (previous == null || !previous.grants.equals(resolved) || !previous.key.equals(key)) {
+            observation = new Observation(resolved, key);
             if (previous != null) {
                 previous.watch.close();
             } else {

@@ -7,15 +7,23 @@ import static dev.praetor.envoy.resource.ResourceType.ROUTE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.envoy.common.ListenerOptions;
+import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.IntentionRule;
+import dev.praetor.envoy.input.Proxy;
 import dev.praetor.envoy.proxy.LoadedIntentions;
+import dev.praetor.envoy.proxy.ProxyIdentity;
+import dev.praetor.envoy.proxy.ProxyKey;
 import dev.praetor.envoy.resource.Evaluator;
+import dev.praetor.envoy.resource.Key;
 import dev.praetor.envoy.resource.Manifest;
 import dev.praetor.envoy.resource.Reader;
 import dev.praetor.envoy.resource.Resource;
 import dev.praetor.envoy.resource.ResourceKey;
 import dev.praetor.envoy.resource.ResourceType;
+import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.Message;
+import dev.praetor.model.catalog.ConnectProxyConfigBuilder;
+import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.intention.IntentionBuilder;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -33,6 +41,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Subscriptions, send order, acknowledgements and reconnects of the delta xDS protocol. */
 final class DeltaStateTest {
+
+    private static final IntentionRule DENY = IntentionRule.of(
+            new IntentionBuilder().sourceName("mallory").action("deny").build());
 
     private final DeltaState state = new DeltaState();
     private final Map<ResourceType, Map<String, Resource>> available = new EnumMap<>(ResourceType.class);
@@ -335,6 +346,57 @@ final class DeltaStateTest {
         assertThat(publish()).containsExactly("LISTENER -custom");
     }
 
+    @Test
+    void remembersTheIntentionsOfAServiceWhileTheyLoadAgain() {
+        Set<String> services = Set.of("a", "b", "c");
+        loaded = new LoadedIntentions(services, Map.of("a", List.of(), "b", List.of(), "c", List.of()));
+        startWithPublicListener();
+        lose(LISTENER, "public", true);
+        policy = "";
+        loaded = new LoadedIntentions(services, Map.of("a", List.of()));
+        assertThat(publish()).isEmpty();
+        loaded = new LoadedIntentions(services, Map.of("a", List.of(), "b", List.of(DENY)));
+        assertThat(publish()).containsExactly("LISTENER -public");
+    }
+
+    @Test
+    void aFailedManifestKeepsEverythingUntilTheIntentionsChange() {
+        loaded = new LoadedIntentions(Set.of("web"), Map.of("web", List.of()));
+        startWithPublicListener();
+        assertThat(publishFailedManifest(List.of())).isEmpty();
+        assertThat(publishFailedManifest(List.of(DENY))).containsExactly("LISTENER -public");
+        assertThat(ack(LISTENER)).isEmpty();
+    }
+
+    private List<String> publishFailedManifest(List<IntentionRule> intentions) {
+        Proxy registered = Proxy.of(
+                new NodeServiceBuilder()
+                        .kind(Proxy.SIDECAR)
+                        .proxy(new ConnectProxyConfigBuilder()
+                                .destinationServiceName("web")
+                                .build())
+                        .build(),
+                "dc1");
+        Evaluator inputs = new Evaluator(key -> switch (key) {
+            case Input.Registration _ -> registered;
+            case Input.Intentions _ -> intentions;
+            default -> null;
+        });
+        ProxyConfig config = new ProxyConfig.Of(new ProxyKey("n1", "proxy"), new ProxyIdentity(Proxy.SIDECAR, "old"))
+                .compute(new Reader() {
+                    @Override
+                    public <T> T get(Key<T> key) {
+                        if (key instanceof ProxyKey) {
+                            throw UnavailableException.oversized("too large");
+                        }
+                        return inputs.get(key);
+                    }
+                });
+        assertThat(config.problems()).containsExactly(new Manifest.Problem("too large", false));
+        state.configure(config);
+        return poll();
+    }
+
     private void addWarmingCluster() {
         put(CLUSTER, "remote", 1);
         lose(ENDPOINTS, "remote", true);
@@ -417,9 +479,7 @@ final class DeltaStateTest {
         policy = "";
         assertThat(publish()).isEmpty();
 
-        IntentionRule deny = IntentionRule.of(
-                new IntentionBuilder().sourceName("mallory").action("deny").build());
-        loaded = new LoadedIntentions(Set.of("web", "unloaded"), Map.of("web", List.of(deny)));
+        loaded = new LoadedIntentions(Set.of("web", "unloaded"), Map.of("web", List.of(DENY)));
         assertThat(publish()).containsExactly(buildable ? "LISTENER +public" : "LISTENER -public");
         assertThat(ack(LISTENER)).isEmpty();
     }
