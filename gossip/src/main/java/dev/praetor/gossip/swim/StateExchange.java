@@ -63,9 +63,11 @@ final class StateExchange {
      */
     void exchange(String member, InetSocketAddress address, boolean join, Consumer<@Nullable String> done) {
         PushPull local = merge.local(join);
+        // Gossip can cause the refutation before the response arrives.
+        long incarnation = context.self().incarnation();
         streams.call(member, address, local, context.settings.timings().streamTimeout(), response -> {
             if (response.message() instanceof PushPull remote) {
-                done.accept(mergeResponse(remote, member, address, join));
+                done.accept(mergeResponse(remote, member, address, join, incarnation));
                 return;
             }
             done.accept(
@@ -81,10 +83,10 @@ final class StateExchange {
      * too old to change that. The peer gets the refutation at once instead of by gossip: until it arrives the node is
      * usable but unmonitored, and if it crashed it would never be marked as failed.
      */
-    private @Nullable String mergeResponse(PushPull remote, String member, InetSocketAddress peer, boolean join) {
-        long incarnation = context.self().incarnation();
+    private @Nullable String mergeResponse(
+            PushPull remote, String member, InetSocketAddress peer, boolean join, long sentIncarnation) {
         String failure = merge.merge(remote, join ? peer : null);
-        if (context.self().incarnation() != incarnation) {
+        if (context.self().incarnation() != sentIncarnation) {
             sendAlive.accept(member, peer);
         }
         return failure;

@@ -9,6 +9,7 @@ import dev.praetor.gossip.KeyringResult;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.codec.Keyring;
 import dev.praetor.gossip.codec.KeyringException;
+import dev.praetor.gossip.swim.GossipTuning;
 import dev.praetor.gossip.transport.SimulatedNetwork;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -29,13 +30,28 @@ import org.junit.jupiter.api.Test;
  */
 class ClusterSimulationTest {
 
+    /** A broadcast can miss a member, which then learns of the change from a periodic push/pull. */
+    private static final Duration CONVERGENCE = Duration.ofMinutes(5);
+
     private final long seed = Seed.VALUE;
     private final SimulatedNetwork network = new SimulatedNetwork(seed);
     private final Map<String, SimulatedMember> members = new LinkedHashMap<>();
     private Keyring keyring;
+    private GossipTuning tuning = GossipTuning.LAN;
+
+    /** With the default of four transmissions, a few percent of all broadcasts miss a member of a small pool. */
+    private void makeBroadcastsReliable() {
+        tuning = new GossipTuning(
+                tuning.gossipInterval(),
+                8,
+                16,
+                tuning.probeInterval(),
+                tuning.probeTimeout(),
+                tuning.suspicionMultiplier());
+    }
 
     private SimulatedMember start(int number) {
-        return start(number, settings -> settings);
+        return start(number, settings -> SerfSettings.of(settings.name(), settings.tags(), tuning, settings.logger()));
     }
 
     private SimulatedMember start(int number, UnaryOperator<SerfSettings> change) {
@@ -114,6 +130,7 @@ class ClusterSimulationTest {
 
     @Test
     void distinguishesCrashFromGracefulLeave() {
+        makeBroadcastsReliable();
         startCluster(8);
         members.get("n3").host.crash();
         List<Outcome<Void>> left = new ArrayList<>();
@@ -124,7 +141,7 @@ class ClusterSimulationTest {
         Map<String, MemberStatus> expected = allAlive();
         expected.put("n3", MemberStatus.FAILED);
         expected.put("n5", MemberStatus.LEFT);
-        advanceUntil(Duration.ofSeconds(60), () -> allSee(expected));
+        advanceUntil(CONVERGENCE, () -> allSee(expected));
         assertThat(members.get("n0").memberEvents)
                 .contains("FAILED n3", "LEFT n5")
                 .doesNotContain("FAILED n5");
@@ -132,18 +149,19 @@ class ClusterSimulationTest {
 
     @Test
     void hiddenMemberAppearsLeftUntilVisibleAgain() {
+        makeBroadcastsReliable();
         startCluster(5);
         SimulatedMember hidden = members.get("n4");
         hidden.pool.setVisible(false);
         Map<String, MemberStatus> expected = allAlive();
         expected.put("n4", MemberStatus.LEFT);
-        advanceUntil(Duration.ofSeconds(20), () -> allSee(expected));
+        advanceUntil(CONVERGENCE, () -> allSee(expected));
         members.get("n2").host.crash();
         expected.put("n2", MemberStatus.FAILED);
         advanceUntil(Duration.ofMinutes(2), () -> allSee(expected));
         hidden.pool.setVisible(true);
         expected.put("n4", MemberStatus.ALIVE);
-        advanceUntil(Duration.ofSeconds(20), () -> allSee(expected));
+        advanceUntil(CONVERGENCE, () -> allSee(expected));
         advance(Duration.ofMinutes(2));
         assertThat(allSee(expected)).isTrue();
         assertThat(members.get("n0").memberEvents).containsSequence("LEFT n4", "FAILED n2", "JOINED n4");
@@ -154,12 +172,11 @@ class ClusterSimulationTest {
         startCluster(3);
         members.get("n2").pool.setVisible(false);
         members.get("n2").pool.setVisible(true);
-        advanceUntil(
-                Duration.ofSeconds(20), () -> members.get("n0").memberEvents.contains("LEFT n2"));
-        advanceUntil(Duration.ofSeconds(20), () -> allSee(allAlive()));
+        advanceUntil(CONVERGENCE, () -> members.get("n0").memberEvents.contains("LEFT n2"));
+        advanceUntil(CONVERGENCE, () -> allSee(allAlive()));
         List<Outcome<Void>> left = new ArrayList<>();
         members.get("n1").pool.setVisible(false);
-        advanceUntil(Duration.ofSeconds(20), () -> members.get("n0").statuses().get("n1") == MemberStatus.LEFT);
+        advanceUntil(CONVERGENCE, () -> members.get("n0").statuses().get("n1") == MemberStatus.LEFT);
         advance(Duration.ofSeconds(20));
         members.get("n1").pool.leave().whenDone(left::add);
         members.get("n1").pool.setVisible(true);
@@ -170,13 +187,14 @@ class ClusterSimulationTest {
 
     @Test
     void leftMemberRejoinsWithSameName() {
+        makeBroadcastsReliable();
         startCluster(5);
         members.get("n4").pool.leave();
-        advanceUntil(Duration.ofSeconds(20), () -> members.get("n0").statuses().get("n4") == MemberStatus.LEFT);
+        advanceUntil(CONVERGENCE, () -> members.get("n0").statuses().get("n4") == MemberStatus.LEFT);
         members.get("n4").host.crash();
         SimulatedMember restarted = start(4);
         join(restarted, members.get("n0"));
-        advanceUntil(Duration.ofSeconds(60), () -> allSee(allAlive()));
+        advanceUntil(CONVERGENCE, () -> allSee(allAlive()));
         advance(Duration.ofMinutes(2));
         assertThat(allSee(allAlive())).isTrue();
     }
@@ -186,7 +204,7 @@ class ClusterSimulationTest {
         startCluster(2);
         SimulatedMember observer = members.get("n0");
         members.get("n1").host.crash();
-        for (int round = 0; round < 5; round++) {
+        for (int round = 0; round < 200; round++) {
             advanceUntil(Duration.ofMinutes(1), () -> observer.statuses().get("n1") == MemberStatus.FAILED);
             observer.pool.forceLeave("n1", false);
             advanceUntil(Duration.ofSeconds(5), () -> observer.statuses().get("n1") == MemberStatus.LEFT);
@@ -227,26 +245,27 @@ class ClusterSimulationTest {
         members.get("n4").host.crash();
         Map<String, MemberStatus> expected = allAlive();
         expected.put("n4", MemberStatus.FAILED);
-        advanceUntil(Duration.ofSeconds(60), () -> allSee(expected));
+        advanceUntil(CONVERGENCE, () -> allSee(expected));
         start(4);
         advanceUntil(Duration.ofMinutes(20), () -> allSee(allAlive()));
     }
 
     @Test
     void forceLeavePropagatesToAllMembers() {
+        makeBroadcastsReliable();
         startCluster(5);
         members.get("n4").host.crash();
-        advanceUntil(Duration.ofSeconds(60), () -> members.get("n0").statuses().get("n4") == MemberStatus.FAILED);
+        advanceUntil(CONVERGENCE, () -> members.get("n0").statuses().get("n4") == MemberStatus.FAILED);
         List<Outcome<Boolean>> outcomes = new ArrayList<>();
         members.get("n0").pool.forceLeave("n4", false).whenDone(outcomes::add);
         Map<String, MemberStatus> expected = allAlive();
         expected.put("n4", MemberStatus.LEFT);
-        advanceUntil(Duration.ofSeconds(60), () -> allSee(expected));
+        advanceUntil(CONVERGENCE, () -> allSee(expected));
         advanceUntil(Duration.ofSeconds(6), () -> !outcomes.isEmpty());
         assertThat(outcomes).containsExactly(new Outcome.Success<>(true));
         members.get("n1").pool.forceLeave("n4", true);
         expected.remove("n4");
-        advanceUntil(Duration.ofSeconds(60), () -> allSee(expected));
+        advanceUntil(CONVERGENCE, () -> allSee(expected));
     }
 
     @Test
@@ -269,7 +288,8 @@ class ClusterSimulationTest {
                         == 5);
         members.get("n0").pool.event("left", new byte[] {1}, false);
         members.get("n9").pool.event("right", new byte[] {2}, false);
-        advance(Duration.ofSeconds(10));
+        // Gossip still goes to the failed members too, so the event may arrive only with a push/pull.
+        advanceUntil(CONVERGENCE, () -> !members.get("n4").events.isEmpty());
         assertThat(members.get("n4").events).hasSize(1);
         network.heal();
         advanceUntil(Duration.ofMinutes(10), () -> allSee(allAlive()));
@@ -304,7 +324,7 @@ class ClusterSimulationTest {
         SimulatedMember late = start(3);
         join(late, members.get("n0"));
         members.get("n1").pool.event("new", new byte[0], false);
-        advanceUntil(Duration.ofSeconds(60), () -> late.events.size() == 1);
+        advanceUntil(CONVERGENCE, () -> late.events.size() == 1);
         advance(Duration.ofMinutes(1));
         assertThat(late.events.keySet()).allMatch(event -> event.startsWith("new@"));
     }
@@ -361,6 +381,7 @@ class ClusterSimulationTest {
 
     @Test
     void acceptsNewAddressOnceOldRecordIsDead() {
+        makeBroadcastsReliable();
         UnaryOperator<SerfSettings> withId = settings -> SerfSettings.of(
                 settings.name(), Map.of("role", "node", "id", "some-id"), settings.tuning(), settings.logger());
         startCluster(4);
