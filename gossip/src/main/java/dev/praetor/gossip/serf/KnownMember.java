@@ -18,6 +18,9 @@ final class KnownMember {
     /** When the member failed or left, in nanoseconds on the pool's clock. Meaningless while it is alive. */
     long departedNanos;
 
+    /** Whether the member last became alive after it had left. */
+    boolean rejoined;
+
     KnownMember(Member member, @Unsigned long statusTime) {
         this.member = member;
         this.statusTime = statusTime;

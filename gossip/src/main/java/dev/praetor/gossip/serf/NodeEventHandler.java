@@ -36,6 +36,7 @@ final class NodeEventHandler {
             if (flapping) {
                 core.metrics.flapped();
             }
+            known.rejoined = known.status() == MemberStatus.LEFT;
             core.members.update(known, member(node, MemberStatus.ALIVE));
         }
         core.metrics.joined();

@@ -77,6 +77,11 @@ final class StateExchange {
     private void mergeMembers(SharedState remote) {
         Set<String> left = new HashSet<>(remote.leftMembers());
         for (String name : left) {
+            KnownMember known = core.members.get(name);
+            if (known != null && known.rejoined && known.status() == MemberStatus.ALIVE) {
+                // The peer has not seen the rejoin yet. No one would refute this leave, because it is not broadcast.
+                continue;
+            }
             long time = remote.statusLTimes().getOrDefault(name, 0L);
             intents.leave(new LeaveIntent(time + 1, name, false));
         }

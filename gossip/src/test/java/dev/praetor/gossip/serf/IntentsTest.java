@@ -263,6 +263,22 @@ class IntentsTest {
     }
 
     @Test
+    void outdatedStateDoesNotUndoARejoin() {
+        me.join("a", 7001);
+        me.leaveIntent("a", 5, false);
+        me.lose("a");
+        me.join("a", 7001);
+        byte[] state = new SharedState(9, Map.of("a", 7L), List.of("a"), 1, List.of(), 1).encode();
+
+        me.delegate.remoteState(state, false);
+        assertThat(me.status("a")).isEqualTo(MemberStatus.ALIVE);
+
+        me.lose("a");
+        me.delegate.remoteState(state, false);
+        assertThat(me.status("a")).isEqualTo(MemberStatus.LEFT);
+    }
+
+    @Test
     void stateWithItsOwnLeaveIsRefuted() {
         SharedState state = new SharedState(9, Map.of("me", 7L), List.of("me"), 1, List.of(), 1);
         me.delegate.remoteState(state.encode(), true);
