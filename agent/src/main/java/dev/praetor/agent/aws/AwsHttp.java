@@ -1,5 +1,6 @@
 package dev.praetor.agent.aws;
 
+import dev.praetor.base.go.GoHosts;
 import dev.praetor.base.proxy.ProxyAddress;
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.tls.SystemCas;
@@ -8,7 +9,6 @@ import dev.praetor.base.tls.TlsException;
 import java.io.IOException;
 import java.net.Authenticator;
 import java.net.HttpURLConnection;
-import java.net.InetSocketAddress;
 import java.net.PasswordAuthentication;
 import java.net.Proxy;
 import java.net.URL;
@@ -90,8 +90,8 @@ public final class AwsHttp implements SdkHttpService, SdkHttpClient.Builder<AwsH
                     + " for AWS; use an http proxy or a socks5 proxy without a password, or add " + url.getHost()
                     + " to NO_PROXY");
         }
-        HttpURLConnection connection = (HttpURLConnection) url.openConnection(new Proxy(
-                socks ? Proxy.Type.SOCKS : Proxy.Type.HTTP, new InetSocketAddress(proxy.host(), proxy.port())));
+        HttpURLConnection connection = (HttpURLConnection) url.openConnection(
+                new Proxy(socks ? Proxy.Type.SOCKS : Proxy.Type.HTTP, GoHosts.lookup(proxy.host(), proxy.port())));
         if (proxy.credentials().isEmpty()) {
             return connection;
         }
