@@ -52,7 +52,10 @@ public final class StateSnapshot implements StateReader {
 
     /** Returns the restore in progress, usually null. Queries do not see it. */
     public @Nullable Staging staging() {
-        return staging;
+        Staging current = staging;
+        // A discarded state must not look as if it had no restore in progress.
+        var _ = tables();
+        return current;
     }
 
     /** Returns the client-visible index of the last applied command. */
