@@ -14,7 +14,6 @@ import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.model.txn.TxnCheckOp;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnRequest;
-import dev.praetor.server.members.CapacityTag;
 import dev.praetor.state.Staging;
 import dev.praetor.state.catalog.CatalogLimits;
 import dev.praetor.state.command.Command;
@@ -92,9 +91,8 @@ public final class QuotaConsensus extends ForwardingConsensus {
         if (staging == null || !staging.id().equals(step.id()) || step.op().equals(RestoreRequest.ABORT)) {
             return true;
         }
-        // The restore watches this server's free heap, which says nothing about a smaller voter.
-        long room =
-                usage.quota() < CapacityTag.LOCAL ? usage.quota() + usage.quota() / 2 - usage.bytes() : Long.MAX_VALUE;
+        // The restore itself watches only this server's free heap.
+        long room = quota.votersRestoreAlike() ? Long.MAX_VALUE : usage.quota() + usage.quota() / 2 - usage.bytes();
         // A snapshot of a full store includes what was written to the reserve.
         long reserve = usage.quota() / RESERVE_DIVISOR;
         return TableVersion.heapBytes(staging.tables()) <= Math.clamp(room, reserve, usage.quota() + reserve);

@@ -5,6 +5,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.Pool;
 import dev.praetor.server.members.CapacityTag;
+import dev.praetor.server.members.ServerMember;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class StoreQuota {
 
     private static final long REFRESH_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /** The default heaps of equal machines differ slightly, and a restore leaves an eighth of the heap free. */
+    private static final int SIMILAR_DIVISOR = 32;
 
     private final Consensus raft;
     private final Pool lan;
@@ -39,6 +43,20 @@ public final class StoreQuota {
             cached = smallest;
         }
         return new StoreUsage(raft.snapshot().heapBytes(), smallest.capacity(), smallest.server());
+    }
+
+    /**
+     * Whether a restore that fits in this server's heap also fits on the other voters. It may not on a smaller one, or
+     * on an earlier release, which reports no capacity and copies even the unchanged rows.
+     */
+    boolean votersRestoreAlike() {
+        long similar = CapacityTag.LOCAL - CapacityTag.LOCAL / SIMILAR_DIVISOR;
+        return lan.members().stream()
+                .filter(member -> ServerMember.ofPeer(member) != null
+                        && !member.name().equals(nodeName)
+                        && isVoter(member.tag("id")))
+                .mapToLong(CapacityTag::of)
+                .allMatch(capacity -> capacity >= similar && capacity != Long.MAX_VALUE);
     }
 
     private Smallest findSmallest(long now) {
