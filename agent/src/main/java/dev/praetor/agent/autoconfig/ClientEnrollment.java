@@ -39,6 +39,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -106,14 +107,16 @@ public final class ClientEnrollment implements AutoCloseable {
     /** Loads or requests the first certificate. Blocks until a server issues one. */
     public void enroll() throws InterruptedException, TlsException {
         AutoConfigResponse stored = file.read();
-        if (stored != null && isValid(stored.certificates())) {
+        BooleanSupplier needed = () -> stored == null || !isValid(stored.certificates());
+        if (needed.getAsBoolean()) {
+            AgentTokens tokens = new AgentTokens(config.node().dataDirectory());
+            tokens.load(config.acl());
+            request(tokens::ofAgent, needed);
+        }
+        if (stored != null && response == null) {
             log.info("Using the persisted auto-config settings");
             response = stored;
             use(stored.certificates());
-        } else {
-            AgentTokens tokens = new AgentTokens(config.node().dataDirectory());
-            tokens.load(config.acl());
-            request(tokens::ofAgent);
         }
         if (response != null) {
             configFile = response.configFile();
@@ -125,20 +128,28 @@ public final class ClientEnrollment implements AutoCloseable {
         return configFile.clone();
     }
 
-    private void request(Supplier<String> token) throws InterruptedException, TlsException {
+    /** Gives up if a corrected clock makes the old certificate valid, because the intro token may have expired. */
+    private void request(Supplier<String> token, BooleanSupplier needed) throws InterruptedException, TlsException {
         if (current.issuedCert().certPem().isEmpty() && tls.internalCas().isEmpty()) {
             log.warn("No ca_file or ca_path is set, so the server that issues the first certificate is not verified");
         }
         LeafRequest leaf = LeafRequest.generate(key.id(SpiffeId.Agent.UNKNOWN_HOST), key.dnsNames(), key.addresses());
         SignedResponse signed;
         if (autoConfig) {
-            Bytes encoded = client.call(EnrollmentMethods.AUTO_CONFIG, () -> autoConfigRequest(leaf));
+            Bytes encoded = client.call(EnrollmentMethods.AUTO_CONFIG, () -> autoConfigRequest(leaf), needed);
+            if (encoded == null) {
+                return;
+            }
             response = AutoConfigProto.decode(AutoConfigProto.RESPONSE, encoded);
             signed = response.certificates();
         } else {
             signed = client.call(
                     EnrollmentMethods.AUTO_ENCRYPT,
-                    () -> new CASignRequest(key.datacenter(), leaf.csrPem(), new WriteRequest(token.get())));
+                    () -> new CASignRequest(key.datacenter(), leaf.csrPem(), new WriteRequest(token.get())),
+                    needed);
+            if (signed == null) {
+                return;
+            }
         }
         use(with(
                 signed,
@@ -239,7 +250,7 @@ public final class ClientEnrollment implements AutoCloseable {
         submit(() -> {
             try {
                 log.warn("The agent certificate has expired or is not valid yet; requesting a new one without it");
-                request(token);
+                request(token, () -> !isValid(current));
                 leaves.adopt(key, current.issuedCert(), current.connectCaRoots());
             } catch (TlsException e) {
                 log.atError().addKeyValue("error", e.getMessage()).log("Failed to replace the agent certificate");

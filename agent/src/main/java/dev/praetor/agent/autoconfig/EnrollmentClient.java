@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,19 +55,23 @@ final class EnrollmentClient {
         this.servers = servers;
     }
 
-    /** Retries with backoff until there is a response or the thread is interrupted. */
-    <Q, R> R call(Method<Q, R> method, RequestFactory<Q> requests) throws InterruptedException {
+    /** Retries with backoff until there is a response or the thread is interrupted. Returns null once none is needed. */
+    <Q, R> @Nullable R call(Method<Q, R> method, RequestFactory<Q> requests, BooleanSupplier needed)
+            throws InterruptedException {
         Loops loops = Loops.create(1);
         Dialer dialer =
                 new Dialer(loops, security, GoAddress.of(config.network().bind()));
         try (ConnectionPool pool = new ConnectionPool(dialer, PoolSettings.CLIENT)) {
-            for (long delay = FIRST_RETRY_MILLIS; ; delay = Math.min(2 * delay, MAX_RETRY_MILLIS)) {
+            for (long delay = FIRST_RETRY_MILLIS;
+                    needed.getAsBoolean();
+                    delay = Math.min(2 * delay, MAX_RETRY_MILLIS)) {
                 R response = callEach(pool, method, requests);
                 if (response != null) {
                     return response;
                 }
                 Thread.sleep(delay + ThreadLocalRandom.current().nextLong(delay / 2));
             }
+            return null;
         } finally {
             loops.close();
         }

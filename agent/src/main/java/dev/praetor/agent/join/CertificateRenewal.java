@@ -21,7 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces the agent's key and certificate at half-life, when it is not valid yet, and when its address has changed. Owned by one thread.
+ * Replaces the agent's key and certificate at half-life, when it is not valid yet, and when its address has changed.
+ * Owned by one thread.
  */
 final class CertificateRenewal implements Routine {
 

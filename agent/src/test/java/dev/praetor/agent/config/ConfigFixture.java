@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Configurations for tests, loaded on a machine with one private address. */
-final class ConfigFixture {
+public final class ConfigFixture {
 
     static final HostAddresses HOST = host("lo 127.0.0.1", "eth0 10.1.2.3");
 
@@ -41,7 +41,7 @@ final class ConfigFixture {
     }
 
     /** Loads a dev agent's configuration from fragments. */
-    static RuntimeConfig dev(String... fragments) throws ConfigException {
+    public static RuntimeConfig dev(String... fragments) throws ConfigException {
         return ConfigLoader.load(sources(true, List.of(), fragments), HOST);
     }
 
