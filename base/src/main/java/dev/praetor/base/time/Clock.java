@@ -9,6 +9,14 @@ public interface Clock {
     /** Monotonic time in nanoseconds from an arbitrary origin; compare by subtraction. */
     long nanoTime();
 
+    /**
+     * Returns a counter of the milliseconds for which the machine was suspended, which the monotonic time omits. It is
+     * constant where that is unknown. Much slower than the other methods.
+     */
+    default long suspendedMillis() {
+        return 0;
+    }
+
     Clock SYSTEM = new Clock() {
         @Override
         public long wallMillis() {
@@ -18,6 +26,11 @@ public interface Clock {
         @Override
         public long nanoTime() {
             return System.nanoTime();
+        }
+
+        @Override
+        public long suspendedMillis() {
+            return Uptime.suspendedMillis();
         }
     };
 }

@@ -44,6 +44,14 @@ public final class ExpiryClock {
         stepped += step;
     }
 
+    /** Returns a monotonic time that also runs while the machine is suspended, where that can be detected. */
+    public synchronized long elapsedNanos() {
+        observe();
+        return clock.nanoTime()
+                - startedNanos
+                + Duration.ofMillis(steps.suspendedMillis()).toNanos();
+    }
+
     /** Sets how far the wall clock is ahead of the other servers; {@link Long#MAX_VALUE} stops all expiry. */
     public synchronized void setLead(long millis) {
         leadMillis = millis;

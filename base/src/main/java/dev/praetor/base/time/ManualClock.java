@@ -7,6 +7,7 @@ public final class ManualClock implements Clock {
 
     private long wallOriginMillis;
     private long nanos;
+    private long suspendedMillis;
 
     /** Starts at the given wall time, with the monotonic time 0. */
     public ManualClock(long wallOriginMillis) {
@@ -39,5 +40,16 @@ public final class ManualClock implements Clock {
     /** Sets the wall clock forward or back, as an operator or NTP would. The monotonic time stays. */
     public synchronized void stepWall(Duration step) {
         wallOriginMillis += step.toMillis();
+    }
+
+    /** Lets time pass as on a suspended machine, whose monotonic time stands still. */
+    public synchronized void suspend(Duration time) {
+        stepWall(time);
+        suspendedMillis += time.toMillis();
+    }
+
+    @Override
+    public synchronized long suspendedMillis() {
+        return suspendedMillis;
     }
 }

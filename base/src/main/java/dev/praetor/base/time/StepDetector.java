@@ -15,9 +15,12 @@ public final class StepDetector {
     private long minOffset;
 
     private long maxOffset;
+    private long suspendCounter;
+    private long suspendedMillis;
 
     public StepDetector(Clock clock) {
         this.clock = clock;
+        suspendCounter = clock.suspendedMillis();
         read();
     }
 
@@ -27,12 +30,26 @@ public final class StepDetector {
         long previousMax = maxOffset;
         read();
         long step = Math.clamp(0, minOffset - previousMax, maxOffset - previousMin);
+        if (step > TOLERANCE_MILLIS) {
+            long previousCounter = suspendCounter;
+            suspendCounter = clock.suspendedMillis();
+            long suspended = Math.clamp(suspendCounter - previousCounter, 0, step);
+            if (suspended > TOLERANCE_MILLIS) {
+                suspendedMillis += suspended;
+                step -= suspended;
+            }
+        }
         return Math.abs(step) > TOLERANCE_MILLIS ? step : 0;
     }
 
     /** Returns the wall time of the last reading. */
     public long wallMillis() {
         return wallMillis;
+    }
+
+    /** Returns how long the machine was suspended between the first and the last reading. That time is no step. */
+    long suspendedMillis() {
+        return suspendedMillis;
     }
 
     private void read() {

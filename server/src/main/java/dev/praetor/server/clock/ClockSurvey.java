@@ -26,6 +26,9 @@ final class ClockSurvey implements LeaderTask {
 
     private static final Duration INTERVAL = Duration.ofMinutes(1);
 
+    /** After the clock is corrected, expiry lags until the next comparison. */
+    private static final Duration INTERVAL_WHILE_AHEAD = Duration.ofSeconds(2);
+
     private final Supplier<List<Reply<Long>>> peerTimes;
     private final Clock clock;
     private final ExpiryClock expiry;
@@ -87,6 +90,9 @@ final class ClockSurvey implements LeaderTask {
         if (majorityAgrees || outcomes.size() == peers) {
             Collections.sort(leads);
             finish(leads.size() == 1 ? lead : leads.get(leads.size() / 2));
+        } else if (leads.size() > (peers + 1) / 2) {
+            // The remaining servers may be down, and cannot raise the median above this.
+            expiry.setLead(Collections.max(leads));
         }
     }
 
@@ -99,7 +105,8 @@ final class ClockSurvey implements LeaderTask {
         lead = newLead;
         expiry.setLead(newLead);
         int number = ++round;
-        cancelTimer = timers.schedule(INTERVAL, () -> inRound(number, this::survey))::cancel;
+        cancelTimer = timers.schedule(
+                newLead > 0 ? INTERVAL_WHILE_AHEAD : INTERVAL, () -> inRound(number, this::survey))::cancel;
     }
 
     private void inRound(int number, Runnable step) {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -24,11 +25,23 @@ final class ClockSteps {
     /** Times before a step may be wrong by its size. That is negligible at this many times the distance. */
     private static final int PRECISION = 100;
 
+    /** Skew between servers and routine NTP corrections stay within this many milliseconds. */
+    private static final long MINOR_MILLIS = 10_000;
+
     /** After the command with this index, the time changed from one value to another, in epoch milliseconds. */
     record Step(@Unsigned long index, long from, long to) {
 
         boolean undoes(Step earlier) {
             return Math.abs(to - from + earlier.to - earlier.from) <= StepDetector.TOLERANCE_MILLIS;
+        }
+
+        boolean isMinor() {
+            return Math.abs(to - from) <= MINOR_MILLIS;
+        }
+
+        /** A minor step matters only to a point so recent that the error could be most of its age. */
+        boolean isNegligibleAt(long age) {
+            return isMinor() && age >= 2 * Math.abs(to - from);
         }
 
         boolean distorts(long millis) {
@@ -64,6 +77,19 @@ final class ClockSteps {
         steps.add(step);
         steps.sort(Comparator.comparingLong(Step::index));
         if (steps.size() > MAX_STEPS) {
+            evict();
+        }
+    }
+
+    /** Merging two steps rejects all times between them, so those that cannot make an old time ambiguous go first. */
+    private void evict() {
+        Optional<Step> harmless = steps.stream()
+                .filter(Step::isMinor)
+                .findFirst()
+                .or(() -> steps.stream().filter(step -> step.to() > step.from()).findFirst());
+        if (harmless.isPresent()) {
+            steps.remove(harmless.get());
+        } else {
             Step first = steps.removeFirst();
             Step second = steps.getFirst();
             steps.set(
@@ -92,13 +118,14 @@ final class ClockSteps {
     /**
      * Returns where to look for a time.
      *
-     * @param relative whether the time was computed from {@code now}
+     * @param distrustNow whether to reject a time before a recent forward step, which may also have been a suspension
      * @param unreliable creates the error for a step that makes the time ambiguous
      */
-    Bounds bounds(long millis, long now, boolean relative, Function<Step, HistoryException> unreliable) {
+    Bounds bounds(long millis, long now, boolean distrustNow, Function<Step, HistoryException> unreliable) {
         @Unsigned long low = 0;
         @Unsigned long high = Long.MAX_VALUE;
         Deque<Step> remaining = new ArrayDeque<>(steps);
+        remaining.removeIf(step -> step.isNegligibleAt(now - millis));
         while (!remaining.isEmpty()) {
             Step step = remaining.removeFirst();
             if (!remaining.isEmpty() && remaining.getFirst().undoes(step) && step.from() <= now) {
@@ -118,7 +145,7 @@ final class ClockSteps {
                     throw unreliable.apply(step);
                 }
                 low = millis >= step.to() ? step.index() : low;
-            } else if (relative
+            } else if (distrustNow
                     && step.distorts(millis)
                     && now >= step.to()
                     && now - step.to() < ExpiryClock.PROBATION.toMillis()) {

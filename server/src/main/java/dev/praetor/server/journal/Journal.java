@@ -15,6 +15,7 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.Stamp;
 import dev.praetor.state.modules.StateModules;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -37,6 +38,9 @@ import org.slf4j.LoggerFactory;
 public final class Journal implements CommitListener {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.history");
+
+    /** How long missing records count as delayed while none arrive. Copying continues afterward. */
+    private static final Duration COPY_PATIENCE = Duration.ofMinutes(5);
 
     private final HistorySettings settings;
     private final @Nullable JournalDirectory directory;
@@ -61,6 +65,9 @@ public final class Journal implements CommitListener {
     /** Counts erasures and gaps, either of which invalidates records that are being copied from a peer. */
     private long epoch;
 
+    /** When the journal was last complete, lost records or received some. */
+    private volatile long progressNanos;
+
     private boolean closed;
 
     /** Opens the journal, in memory if the directory is null. Never fails. */
@@ -69,6 +76,7 @@ public final class Journal implements CommitListener {
         this.directory = directory;
         this.clock = clock;
         clockSteps = new StepDetector(clock);
+        progressNanos = clock.nanoTime();
         writer = open();
         writer.manifest.steps.addIfFell(
                 writer.lastRecord, writer.manifest.millis, Long.MAX_VALUE, clockSteps.wallMillis());
@@ -159,6 +167,7 @@ public final class Journal implements CommitListener {
 
     private void restart(@Unsigned long index) {
         epoch++;
+        noteProgress();
         writer.restart(index, clock.wallMillis());
     }
 
@@ -342,6 +351,9 @@ public final class Journal implements CommitListener {
      */
     public synchronized JournalView view() {
         observeClock();
+        if (Section.ALL.stream().noneMatch(this::isIncomplete)) {
+            noteProgress();
+        }
         Manifest manifest = writer.manifest.copy();
         if (!settings.enabled()) {
             manifest.restart(state.index(), Long.MAX_VALUE);
@@ -356,7 +368,9 @@ public final class Journal implements CommitListener {
 
                     @Override
                     public boolean expectsCopy(Section section) {
-                        return (manifest.section(section).incomplete || isIncomplete(section)) && !alone.getAsBoolean();
+                        return (manifest.section(section).incomplete || isIncomplete(section))
+                                && !alone.getAsBoolean()
+                                && clock.nanoTime() - progressNanos < COPY_PATIENCE.toNanos();
                     }
 
                     @Override
@@ -373,6 +387,10 @@ public final class Journal implements CommitListener {
     private synchronized boolean isIncomplete(Section section) {
         return writer.manifest.section(section).incomplete
                 || (directory != null && writer.store instanceof MemoryStore);
+    }
+
+    void noteProgress() {
+        progressNanos = clock.nanoTime();
     }
 
     /** Whether the disk has room for more of a section's older records. */

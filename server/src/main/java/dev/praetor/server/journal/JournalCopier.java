@@ -169,7 +169,10 @@ public final class JournalCopier {
             switch (outcome) {
                 case Outcome.Success<JournalCopy>(JournalCopy page) -> {
                     update(section, writer -> writer.prepend(section, page));
-                    copied += page.records() == null ? 0 : page.records().size();
+                    if (page.records() != null && !page.records().isEmpty()) {
+                        copied += page.records().size();
+                        journal.noteProgress();
+                    }
                     peer += page.next().isEmpty() ? 1 : 0;
                 }
                 case Outcome.Failure<JournalCopy>(Throwable cause) -> {

@@ -95,6 +95,10 @@ public final class JournalView {
      *     ambiguous, 410 if records are missing
      */
     public @Unsigned long resolve(String parameter, String text, List<Section> sections) {
+        return resolve(parameter, text, sections, false);
+    }
+
+    private @Unsigned long resolve(String parameter, String text, List<Section> sections, boolean strict) {
         long millis;
         Point point = Point.parse(parameter, text);
         switch (point) {
@@ -121,7 +125,8 @@ public final class JournalView {
                 "Cannot resolve " + parameter + " " + GoQuote.quote(text) + " reliably: after index " + step.index()
                         + ", the servers' time changed from " + Instant.ofEpochMilli(step.from()) + " to "
                         + Instant.ofEpochMilli(step.to()) + ". Check their clocks, and use an index instead");
-        ClockSteps.Bounds bounds = manifest.steps.bounds(millis, nowMillis, point instanceof Point.Ago, unreliable);
+        ClockSteps.Bounds bounds =
+                manifest.steps.bounds(millis, nowMillis, strict && point instanceof Point.Ago, unreliable);
         requireNoFutureRecords(millis, bounds, unreliable);
         @Unsigned long index = bounds.low();
         for (Section section : Section.ALL) {
@@ -139,6 +144,11 @@ public final class JournalView {
         return Math.min(index, index());
     }
 
+    /** Resolves the target of a rollback, which unlike a read may not count back across a recent forward step. */
+    public @Unsigned long resolveTarget(String text, List<Section> sections) {
+        return resolve("to", text, sections, true);
+    }
+
     /** A record from the future shows that the leader's clock or this server's is wrong, before any step is known. */
     private void requireNoFutureRecords(
             long millis, ClockSteps.Bounds bounds, Function<ClockSteps.Step, HistoryException> unreliable) {
@@ -148,6 +158,7 @@ public final class JournalView {
                 if (step.index() > bounds.low()
                         && step.index() <= bounds.high()
                         && ClockSteps.isFall(step.from(), nowMillis)
+                        && !step.isNegligibleAt(nowMillis - millis)
                         && step.distorts(Math.min(millis, nowMillis - 1))) {
                     throw unreliable.apply(step);
                 }

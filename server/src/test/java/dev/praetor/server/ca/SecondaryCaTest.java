@@ -3,6 +3,7 @@ package dev.praetor.server.ca;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.pki.SigningKey;
 import dev.praetor.base.pki.SigningRequest;
 import dev.praetor.base.pki.SubjectNames;
@@ -108,6 +109,19 @@ class SecondaryCaTest {
         passHours(7);
         assertThat(activeRoot().intermediates()).as("without the expired ones").hasSize(2);
         assertThat(CaClient.trusts(primaryCa.activeRoot(), leaf())).isTrue();
+    }
+
+    @Test
+    void replacesAnIntermediateThatWasSignedWhileTheClocksWereAhead() throws GeneralSecurityException {
+        CARoot root = primaryCa.activeRoot();
+        List.of(primary, secondary).forEach(server -> server.clock.stepWall(Duration.ofDays(60)));
+        leaf();
+        List.of(primary, secondary).forEach(server -> server.clock.stepWall(Duration.ofDays(-60)));
+        assertThat(CaClient.trusts(root, leaf())).isTrue();
+        assertThat(activeRoot().intermediates())
+                .singleElement()
+                .satisfies(pem -> assertThat(Certificate.parse(pem).notBefore().toEpochMilli())
+                        .isLessThan(secondary.clock.wallMillis()));
     }
 
     @Test

@@ -44,4 +44,11 @@ class ClockSurveyTest {
         second.fail(new IllegalStateException("unreachable"));
         assertThat(expiry.now()).isEqualTo(earlier);
     }
+
+    @Test
+    void aSkewDoesNotMakeExpiryWaitForASilentServer() {
+        survey.start(1);
+        first.succeed(now.minusSeconds(2).toEpochMilli());
+        assertThat(expiry.now()).isEqualTo(now.minusSeconds(2));
+    }
 }

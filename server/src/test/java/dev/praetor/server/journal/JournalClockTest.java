@@ -51,7 +51,7 @@ class JournalClockTest {
             String during = Instant.parse(before).plusSeconds(10).toString();
             fixture.clock.stepWall(Duration.ofSeconds(seconds));
             fixture.put("k", "misdated");
-            assertStatus(409, () -> fixture.valueAt("2s", "k"));
+            assertStatus(409, () -> fixture.view().resolveTarget("2s", Section.ALL));
             fixture.clock.advance(Duration.ofMinutes(1));
             fixture.clock.stepWall(Duration.ofSeconds(-seconds));
             assertRecentPointsResolve(fixture);
@@ -134,5 +134,49 @@ class JournalClockTest {
         // The last time and the number of steps are zero, and take one byte each.
         assertThat(Manifest.decode(Arrays.copyOf(encoded, encoded.length - 2)).millis)
                 .isEqualTo(77);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, -3})
+    void minorSkewAndStepsLeaveRecentPointsUsable(int seconds) {
+        try (JournalFixture fixture = new JournalFixture(SMALL_SEGMENTS, null)) {
+            long old = fixture.put("k", "old");
+            fixture.clock.advance(Duration.ofMinutes(1));
+            fixture.put("k", "new");
+            fixture.leaderSkew = Duration.ofSeconds(seconds);
+            fixture.put("k", "skewed");
+            assertThat(fixture.view().resolveTarget("30s", Section.ALL)).isEqualTo(old);
+            fixture.clock.stepWall(Duration.ofSeconds(seconds));
+            fixture.put("k", "stepped");
+            assertThat(fixture.view().resolveTarget("30s", Section.ALL)).isEqualTo(old);
+            assertStatus(409, () -> fixture.view().resolveTarget("2s", Section.ALL));
+        }
+    }
+
+    @Test
+    void aSuspensionIsNoStep() {
+        try (JournalFixture fixture = new JournalFixture(SMALL_SEGMENTS, null)) {
+            long old = fixture.put("k", "old");
+            fixture.clock.suspend(ERROR);
+            fixture.put("k", "new");
+            assertThat(fixture.view().resolveTarget("10m", Section.ALL)).isEqualTo(old);
+        }
+    }
+
+    /** A virtual machine sees a forward step whenever its host has slept. */
+    @ParameterizedTest
+    @ValueSource(ints = {600, -2})
+    void manyRoutineStepsLeaveAllPointsReadable(int seconds) {
+        try (JournalFixture fixture = new JournalFixture(SMALL_SEGMENTS, null)) {
+            fixture.put("k", "first");
+            String start = timeOf(fixture);
+            for (int round = 0; round < 100; round++) {
+                fixture.clock.advance(Duration.ofMinutes(1));
+                fixture.clock.stepWall(Duration.ofSeconds(seconds));
+                fixture.put("k", "v" + round);
+            }
+            assertThat(fixture.valueAt(start, "k")).isEqualTo("first");
+            assertThat(fixture.valueAt("30s", "k")).isEqualTo("v98");
+        }
     }
 }

@@ -126,7 +126,7 @@ class JournalLimitsTest {
     }
 
     @Test
-    void missingRecordsAreGoneOnlyOnceNoPeerCanHaveThem() {
+    void missingRecordsAreGoneOnlyIfNoPeerSuppliesThem() {
         try (JournalFixture leader = new JournalFixture(limitedTo(1 << 20), null);
                 JournalFixture follower = new JournalFixture(ROOMY, null)) {
             long full = fill(leader, 15, VALUE);
@@ -134,6 +134,10 @@ class JournalLimitsTest {
             follower.peerIsDown = true;
             follower.installSnapshot(leader);
             assertStatus(503, () -> follower.valueAt(full, "k/0"));
+            follower.timers.advance(Duration.ofSeconds(299));
+            assertStatus(503, () -> follower.valueAt(full, "k/0"));
+            follower.maintain();
+            assertStatus(410, () -> follower.valueAt(full, "k/0"));
             follower.peerIsDown = false;
             follower.maintain();
             assertThat(follower.valueAt(full, "k/0")).isEqualTo(VALUE);

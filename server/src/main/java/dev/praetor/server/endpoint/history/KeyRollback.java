@@ -42,7 +42,7 @@ record KeyRollback(JournalView view, RollbackRequest request, Permissions permis
         NameFilter keys = request.names();
         requireSomeAccess(keys);
         Selection selection = Selection.of(keys, HistoryKind.KEY);
-        @Unsigned long to = view.resolve("to", request.to(), selection.sections());
+        @Unsigned long to = view.resolveTarget(request.to(), selection.sections());
         view.requireNoRestore(to);
         if (!keys.prefix()) {
             view.requireIncluded(keys.name(), to);

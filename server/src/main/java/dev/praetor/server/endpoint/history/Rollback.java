@@ -114,7 +114,7 @@ final class Rollback implements ServiceMethod<RollbackRequest, RollbackResponse>
         }
         EntryRevisions.requireWrite(permissions, kind, parts[1]);
         Selection selection = Selection.of(request.names(), HistoryKind.CONFIG);
-        @Unsigned long to = view.resolve("to", request.to(), selection.sections());
+        @Unsigned long to = view.resolveTarget(request.to(), selection.sections());
         view.requireNoRestore(to);
         RollbackGuard.requireUnchanged(view, request, selection, _ -> true);
         RollbackPlan nothing = new RollbackPlan(view.index(), 0, null);

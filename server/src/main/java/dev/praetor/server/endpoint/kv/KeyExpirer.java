@@ -92,7 +92,7 @@ final class KeyExpirer implements LeaderTask {
         }
         List<Runnable> updates = new ArrayList<>();
         Deadlines.forEachChange(changes, removed -> updates.add(() -> queue.remove(removed)), added -> {
-            long dueNanos = TimeUnit.MILLISECONDS.toNanos(added.millis() - writtenAt(changes)) + clock.nanoTime();
+            long dueNanos = TimeUnit.MILLISECONDS.toNanos(added.millis() - writtenAt(changes)) + expiry.elapsedNanos();
             updates.add(() -> queue.add(added, dueNanos));
         });
         if (!updates.isEmpty()) {
@@ -117,7 +117,7 @@ final class KeyExpirer implements LeaderTask {
             return;
         }
         long now = expiry.now().toEpochMilli();
-        long wait = queue.millisUntilDue(now, clock.nanoTime());
+        long wait = queue.millisUntilDue(now, expiry.elapsedNanos());
         // Restored deadlines need the feature in use at once, so that a write without a TTL removes them.
         if (wait <= 0 || !UsedFeatures.contains(consensus.snapshot(), Feature.TTL)) {
             expire(now);
@@ -144,7 +144,7 @@ final class KeyExpirer implements LeaderTask {
     private void expire(long now) {
         List<Deadline> batch = new ArrayList<>();
         long bytes = 0;
-        for (Deadline deadline : queue.due(now, clock.nanoTime(), MAX_BATCH_KEYS)) {
+        for (Deadline deadline : queue.due(now, expiry.elapsedNanos(), MAX_BATCH_KEYS)) {
             if (bytes > MAX_BATCH_BYTES) {
                 break;
             }

@@ -228,6 +228,16 @@ class JoinTest {
     }
 
     @Test
+    void aClockJumpDeletesNoToken() {
+        JoinToken token = token(false, 1);
+        cluster.clock.stepWall(Duration.ofHours(8));
+        join("during");
+        cluster.clock.stepWall(Duration.ofHours(-8));
+        server.call(JoinMethods.ENROLL, request(token, "after"));
+        assertThat(JoinTables.node(state(), "after")).isNotNull();
+    }
+
+    @Test
     void limitsTokensAndDeletesExpiredOnes() {
         JoinTokenRequest request = tokenRequest("", false, Duration.ofMinutes(1), 1);
         for (int count = 0; count < 1_000; count++) {

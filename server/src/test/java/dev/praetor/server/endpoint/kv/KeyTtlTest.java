@@ -193,4 +193,17 @@ class KeyTtlTest {
         server.advance(Duration.ofSeconds(2));
         assertThat(keys).allSatisfy(key -> assertThat(server.get(key).entries()).isNullOrEmpty());
     }
+
+    @Test
+    void keysAgeWhileTheMachineIsSuspended() {
+        put("inherited", "v", false);
+        TestRestores.restoreCurrentState(server);
+        put("new", "v", false);
+        cluster.clock.suspend(Duration.ofSeconds(27));
+        server.advance(Duration.ofSeconds(2));
+        List<String> keys = List.of("inherited", "new");
+        assertThat(keys).allSatisfy(key -> assertThat(server.get(key).entries()).hasSize(1));
+        server.advance(Duration.ofSeconds(2));
+        assertThat(keys).allSatisfy(key -> assertThat(server.get(key).entries()).isNullOrEmpty());
+    }
 }
