@@ -1,5 +1,6 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.state.table.HeapSize;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,12 +13,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalSnapshot {
 
-    public static final LocalSnapshot EMPTY = new LocalSnapshot(IdMap.empty(), IdMap.empty(), IdMap.empty(), null);
+    public static final LocalSnapshot EMPTY = new LocalSnapshot(IdMap.empty(), IdMap.empty(), IdMap.empty(), 0, null);
 
     private final IdMap<LocalService> services;
     private final IdMap<LocalCheck> checks;
     /** The checks by service ID and check ID. */
     private final IdMap<IdMap<LocalCheck>> checksByService;
+
+    private final long heapBytes;
+
     /** The edits since the last published snapshot, newest first. */
     private final @Nullable Edit edits;
 
@@ -29,11 +33,18 @@ public final class LocalSnapshot {
             IdMap<LocalService> services,
             IdMap<LocalCheck> checks,
             IdMap<IdMap<LocalCheck>> checksByService,
+            long heapBytes,
             @Nullable Edit edits) {
+        this.heapBytes = heapBytes;
         this.services = services;
         this.checks = checks;
         this.checksByService = checksByService;
         this.edits = edits;
+    }
+
+    /** The estimated memory of all services and checks. */
+    long heapBytes() {
+        return heapBytes;
     }
 
     /** All services by ID. */
@@ -62,12 +73,21 @@ public final class LocalSnapshot {
 
     public LocalSnapshot with(LocalService service) {
         return new LocalSnapshot(
-                services.with(service.id(), service), checks, checksByService, new Edit(true, service.id(), edits));
+                services.with(service.id(), service),
+                checks,
+                checksByService,
+                heapBytes + HeapSize.growth(service(service.id()), service),
+                new Edit(true, service.id(), edits));
     }
 
     public LocalSnapshot withoutService(String id) {
         return services.containsKey(id)
-                ? new LocalSnapshot(services.without(id), checks, checksByService, new Edit(true, id, edits))
+                ? new LocalSnapshot(
+                        services.without(id),
+                        checks,
+                        checksByService,
+                        heapBytes - HeapSize.of(service(id)),
+                        new Edit(true, id, edits))
                 : this;
     }
 
@@ -79,12 +99,18 @@ public final class LocalSnapshot {
                 services,
                 checks.with(check.id(), check),
                 others.with(service, (siblings == null ? IdMap.<LocalCheck>empty() : siblings).with(check.id(), check)),
+                heapBytes + HeapSize.growth(check(check.id()), check),
                 new Edit(false, check.id(), edits));
     }
 
     public LocalSnapshot withoutCheck(String id) {
         return checks.containsKey(id)
-                ? new LocalSnapshot(services, checks.without(id), othersByService(id), new Edit(false, id, edits))
+                ? new LocalSnapshot(
+                        services,
+                        checks.without(id),
+                        othersByService(id),
+                        heapBytes - HeapSize.of(check(id)),
+                        new Edit(false, id, edits))
                 : this;
     }
 
@@ -104,7 +130,7 @@ public final class LocalSnapshot {
 
     /** Returns a copy with an empty edit log, for publishing. */
     LocalSnapshot published() {
-        return new LocalSnapshot(services, checks, checksByService, null);
+        return new LocalSnapshot(services, checks, checksByService, heapBytes, null);
     }
 
     /** Returns the changes since the last published snapshot. */

@@ -54,7 +54,7 @@ public final class Registrar {
      * its status and output (semantics.md 5.10).
      *
      * @param replaceExistingChecks whether to remove the service's checks that are not in the definition
-     * @throws DefinitionRejectedException if this agent cannot run one of the checks or has no port for the sidecar
+     * @throws DefinitionRejectedException if this agent cannot run one of the checks or has no room or sidecar port
      */
     public Reply<Done> registerService(
             ServiceDefinition definition, String token, Origin origin, boolean replaceExistingChecks) {
@@ -62,6 +62,9 @@ public final class Registrar {
         synchronized (this) {
             List<Registration> registrations = convert(
                     definition, token, origin, id -> ports(List.of(definition)).assign(id));
+            if (origin == Origin.API) {
+                LocalQuota.PROCESS.requireRoom(state.snapshot(), registrations);
+            }
             registrations.forEach(registration -> add(registration, replaceExistingChecks, changes));
         }
         return finish(changes);
@@ -158,6 +161,9 @@ public final class Registrar {
             reject(runners.rejection(type, origin));
             HealthCheck check = Conversions.check(node.name(), definition, service, origin);
             LocalCheck local = new LocalCheck(check, type, token, origin, null);
+            if (origin == Origin.API) {
+                LocalQuota.PROCESS.requireRoom(before, local);
+            }
             state.update(snapshot -> withPreviousResult(snapshot, local));
             start(local.id(), changes);
         }

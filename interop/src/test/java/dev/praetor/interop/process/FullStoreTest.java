@@ -42,6 +42,7 @@ final class FullStoreTest {
                         server.get("/v1/health/checks/" + service).body().contains("critical"));
             }
             assertThat(server.get("/v1/catalog/service/web").body()).contains("\"v1\"");
+            fillLocalState(server);
             server.kill();
         }
         try (TestAgent server = start()) {
@@ -65,6 +66,27 @@ final class FullStoreTest {
         assertThat(response.statusCode()).isEqualTo(507);
         assertThat(response.body()).contains("State store quota exceeded", "quota of 49 MiB", "-Xmx");
         assertThat(keys).isBetween(125, 129);
+    }
+
+    private static void fillLocalState(TestAgent server) {
+        String check = "{\"Name\": \"c%d\", \"TTL\": \"1h\", \"Notes\": \"%s\"}";
+        int checks = 0;
+        while (server.put("/v1/agent/check/register", check.formatted(checks, LARGE))
+                        .statusCode()
+                == 200) {
+            checks++;
+        }
+        assertThat(server.put("/v1/agent/service/register", SERVICE.formatted("new", LARGE))
+                        .body())
+                .contains("services and checks would exceed the limit");
+        assertThat(server.put("/v1/agent/service/register", SERVICE.formatted("web", LARGE))
+                        .statusCode())
+                .isEqualTo(200);
+
+        server.put("/v1/agent/check/deregister/c0", "");
+        assertThat(server.put("/v1/agent/check/register", check.formatted(checks, LARGE))
+                        .statusCode())
+                .isEqualTo(200);
     }
 
     private TestAgent start() {

@@ -69,22 +69,25 @@ final class JavaOptionsTest {
                 script,
                 "#!/bin/sh\nPRAETOR_JAVA_OPTIONS='-Xmx40m -XX:+UseG1GC' exec " + Executable.path() + " \"$@\"\n");
         Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
-        try (TestAgent agent = TestAgent.start(script.toString(), directory, List.of("-dev", "-log-level", "info"))) {
-            String value = "x".repeat(50_000);
-            for (int key = 0; key < 1_000 && agent.process().isAlive(); key++) {
-                put(agent, key, value);
+        Path config = Files.createDirectory(directory.resolve("checks"));
+        try (TestAgent agent = TestAgent.start(
+                script.toString(), directory, List.of("-dev", "-log-level", "info", "-config-dir=" + config))) {
+            // Unlike the API, configuration files are not subject to a quota.
+            for (int id = 0; id < 150; id++) {
+                Files.writeString(
+                        config.resolve(id + ".json"),
+                        "{\"check\": {\"name\": \"c%d\", \"ttl\": \"1h\", \"notes\": \"%s\"}}"
+                                .formatted(id, "x".repeat(400_000)));
             }
+            reload(agent);
             assertThat(agent.awaitExit()).isEqualTo(3);
             assertThat(agent.log()).contains("its heap is full").contains("PRAETOR_JAVA_OPTIONS=-Xmx");
         }
     }
 
-    private static void put(TestAgent agent, int key, String value) {
+    private static void reload(TestAgent agent) {
         try {
-            // The agent's own definitions are not subject to the state store's quota.
-            agent.put(
-                    "/v1/agent/check/register",
-                    "{\"Name\":\"c" + key + "\",\"TTL\":\"1h\",\"Body\":\"" + value + "\"}");
+            agent.put("/v1/agent/reload", "");
         } catch (UncheckedIOException agentExited) {
             // The agent exits in the middle of a request.
         }

@@ -1,9 +1,9 @@
 package dev.praetor.server.admission;
 
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
-import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.ForwardingConsensus;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.NotLeaderException;
@@ -27,9 +27,12 @@ import java.util.function.Supplier;
  */
 public final class CheckedConsensus extends ForwardingConsensus {
 
+    private static final long MAX_WAITING_BYTES = Math.min(HeapShare.of(16), 64L << 20);
     private static final String OVERLOADED =
-            "Raft is overloaded: " + WriteScheduler.MAX_WAITING + " writes are waiting for conflicting writes";
+            "Raft is overloaded: the writes that wait for conflicting writes exceed the limit of " + MAX_WAITING_BYTES
+                    + " bytes";
 
+    private final QuotaConsensus raft;
     private final WriteScheduler scheduler;
 
     /** Proposes commands. */
@@ -39,16 +42,20 @@ public final class CheckedConsensus extends ForwardingConsensus {
     }
 
     /** @param executor starts the writes that had to wait */
-    public CheckedConsensus(Consensus raft, Executor executor) {
+    public CheckedConsensus(QuotaConsensus raft, Executor executor) {
         super(raft);
-        scheduler = new WriteScheduler(raft::snapshot, executor);
+        this.raft = raft;
+        scheduler = new WriteScheduler(raft::snapshot, executor, MAX_WAITING_BYTES);
     }
 
     @Override
     public Reply<Submission> apply(Command command, long expectedTerm) {
         PendingReply<Submission> reply = new PendingReply<>();
         boolean accepted = scheduler.submit(new WriteScheduler.Write(
-                null, () -> Effects.of(command), write -> run(write, () -> super.apply(command, expectedTerm), reply)));
+                command.request(),
+                null,
+                () -> Effects.of(command),
+                write -> run(write, () -> super.apply(command, expectedTerm), reply)));
         return accepted ? reply : Reply.of(new Submission.NotAccepted(OVERLOADED));
     }
 
@@ -56,17 +63,18 @@ public final class CheckedConsensus extends ForwardingConsensus {
      * Runs a write while no other command can change the facts that it relies on. Canceling the reply skips a write that
      * has not started.
      *
+     * @param request the data that the write keeps in memory while it waits
      * @param body checks or plans on the latest state and proposes only through its argument. Its reply must not
      *     complete before those proposals, and must not wait for other writes
      * @return fails with {@link NotLeaderException} if the check must be repeated by the current leader
      */
-    public <T> Reply<T> holding(Precondition precondition, Function<Proposer, Reply<T>> body) {
+    public <T> Reply<T> holding(Precondition precondition, Object request, Function<Proposer, Reply<T>> body) {
         AtomicBoolean canceled = new AtomicBoolean();
         PendingReply<T> reply = new PendingReply<>(() -> canceled.set(true));
         Supplier<Reply<T>> start =
                 () -> canceled.get() ? Reply.failed(new CancellationException()) : body.apply(inCurrentTerm());
         boolean accepted = scheduler.submit(new WriteScheduler.Write(
-                precondition.reliesOn(), precondition::effects, write -> run(write, start, reply)));
+                request, precondition.reliesOn(), precondition::effects, write -> run(write, start, reply)));
         return accepted ? reply : Reply.failed(new RpcException(OVERLOADED));
     }
 
@@ -76,7 +84,7 @@ public final class CheckedConsensus extends ForwardingConsensus {
         if (!checked.leading()) {
             throw new NotLeaderException("node is not the leader");
         }
-        return command -> super.apply(command, checked.term()).map(submission -> {
+        return command -> raft.applyChecked(command, checked.term()).map(submission -> {
             if (submission instanceof Submission.NotAccepted rejected
                     && leadership().term() != checked.term()) {
                 throw new NotLeaderException(rejected.reason());

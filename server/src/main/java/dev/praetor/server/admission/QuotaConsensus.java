@@ -9,7 +9,6 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.model.txn.TxnCheckOp;
 import dev.praetor.model.txn.TxnOp;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Rejects a command before it enters the log if it would grow the state beyond the {@link StoreQuota}, counting the
  * commands in flight. A command is measured only if a rough bound does not show that it fits.
  *
- * <p>A reserve of an eighth of the quota is open to health updates, leader tasks, joining nodes and commands that will
+ * <p>A reserve of an eighth of the quota is open to health updates, leader tasks, sessions, locks and commands that will
  * probably fail. Thread-safe.
  */
 public final class QuotaConsensus extends ForwardingConsensus {
@@ -42,6 +41,9 @@ public final class QuotaConsensus extends ForwardingConsensus {
     /** The growth that a health update with short output is always allowed. */
     private static final int SHORT_UPDATE_BYTES = 2_048;
 
+    /** The largest session or lock that may use the reserve. */
+    private static final int MAX_LOCK_BYTES = 4_096;
+
     private final Schema schema;
     private final StoreQuota quota;
 
@@ -56,7 +58,15 @@ public final class QuotaConsensus extends ForwardingConsensus {
 
     @Override
     public Reply<Submission> apply(Command command, long expectedTerm) {
-        boolean byLeader = expectedTerm != ANY_TERM;
+        return admit(command, expectedTerm, expectedTerm != ANY_TERM);
+    }
+
+    /** Proposes a client's command, which names its term like a leader task but has none of a task's exemptions. */
+    Reply<Submission> applyChecked(Command command, long term) {
+        return admit(command, term, false);
+    }
+
+    private Reply<Submission> admit(Command command, long expectedTerm, boolean byLeader) {
         if (QuotaExemptions.covers(command, byLeader)) {
             return super.apply(command, expectedTerm);
         }
@@ -74,7 +84,7 @@ public final class QuotaConsensus extends ForwardingConsensus {
         }
         boolean usesReserve = byLeader
                 || growth.kind() != Growth.Kind.DATA
-                || command.type().feature().equals(Feature.JOIN);
+                || (growth.bytes() <= MAX_LOCK_BYTES && QuotaExemptions.isLocking(command));
         if (claim(growth.bytes(), usage.quota() + (usesReserve ? usage.quota() / RESERVE_DIVISOR : 0), 1)) {
             return applyClaimed(command, expectedTerm, growth.bytes());
         }

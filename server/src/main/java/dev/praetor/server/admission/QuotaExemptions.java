@@ -11,6 +11,7 @@ import dev.praetor.state.backup.BackupStateModule;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.connect.CaStateModule;
+import dev.praetor.state.join.JoinStateModule;
 import dev.praetor.state.kv.KeyTtlCommands;
 import dev.praetor.state.mesh.VirtualIpStateModule;
 import dev.praetor.state.modules.MessageType;
@@ -34,6 +35,10 @@ final class QuotaExemptions {
             CaStateModule.CONNECT_CA_LEAF,
             BackupStateModule.REPORT_BACKUPS,
             VirtualIpStateModule.ENABLE_VIRTUAL_IPS,
+            // Joining a larger server is a way out of a full store.
+            JoinStateModule.JOIN_TOKEN,
+            JoinStateModule.ENROLLMENT,
+            PeeringStateModule.TRUST_BUNDLE,
             PeeringStateModule.DELETE,
             PeeringStateModule.TERMINATE,
             PeeringStateModule.SECRETS);
@@ -53,6 +58,13 @@ final class QuotaExemptions {
             case RegisterRequest _ -> byLeader;
             default -> TYPES.contains(command.type());
         };
+    }
+
+    /** Whether applications need a command to elect a leader. */
+    static boolean isLocking(Command command) {
+        return command.request() instanceof SessionRequest
+                || (command.request() instanceof KVSRequest write
+                        && (write.op().equals("lock") || write.op().equals("unlock")));
     }
 
     private static boolean addsNothing(TxnOp operation) {

@@ -2,6 +2,7 @@ package dev.praetor.server.admission;
 
 import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.state.precondition.Fact;
+import dev.praetor.state.table.HeapSize;
 import dev.praetor.state.table.StateReader;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -26,10 +27,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class WriteScheduler {
 
-    static final int MAX_WAITING = 16_384;
+    /** The memory of a waiting write besides its request: its call, replies and facts. */
+    private static final int WRITE_BYTES = 4_096;
 
     private final Supplier<? extends StateReader> state;
     private final Executor executor;
+    private final long maxWaitingBytes;
     private final FactIndex<Write> reliedOn = new FactIndex<>();
     private final FactIndex<Write> established = new FactIndex<>();
 
@@ -37,10 +40,11 @@ final class WriteScheduler {
     private final Set<Write> unindexed = new LinkedHashSet<>();
 
     private long arrivals;
-    private int waiting;
+    private long waitingBytes;
 
     /** One write, from its arrival until {@link #finish}. */
     static final class Write {
+        private final Object request;
         private final @Nullable Function<StateReader, List<Fact>> reliesOn;
         private final Supplier<List<Fact>> deriveEffects;
         private final Consumer<Write> action;
@@ -48,6 +52,7 @@ final class WriteScheduler {
         private Collection<Fact> facts = List.of();
         private List<Fact> effects = List.of();
         private long arrival;
+        private long waitingBytes;
         private boolean started;
 
         /**
@@ -55,9 +60,11 @@ final class WriteScheduler {
          * @param action starts the write; must not throw, and must lead to a call of {@link #finish}
          */
         Write(
+                Object request,
                 @Nullable Function<StateReader, List<Fact>> reliesOn,
                 Supplier<List<Fact>> effects,
                 Consumer<Write> action) {
+            this.request = request;
             this.reliesOn = reliesOn;
             this.deriveEffects = effects;
             this.action = action;
@@ -65,28 +72,26 @@ final class WriteScheduler {
     }
 
     /** @param executor starts the writes that had to wait */
-    WriteScheduler(Supplier<? extends StateReader> state, Executor executor) {
+    WriteScheduler(Supplier<? extends StateReader> state, Executor executor, long maxWaitingBytes) {
+        this.maxWaitingBytes = maxWaitingBytes;
         this.state = state;
         this.executor = executor;
     }
 
-    /** Starts a write now or later. Returns false, and drops the write, if too many are waiting. */
+    /** Starts a write now or later. Returns false, and drops the write, if it must wait and there is no room. */
     boolean submit(Write write) {
         synchronized (this) {
-            if (write.reliesOn == null && waiting == 0 && reliedOn.isEmpty()) {
+            if (write.reliesOn == null && waitingBytes == 0 && reliedOn.isEmpty()) {
                 write.started = true;
                 unindexed.add(write);
             } else {
-                if (waiting >= MAX_WAITING) {
-                    return false;
-                }
                 unindexed.forEach(this::indexEffects);
                 unindexed.clear();
                 indexEffects(write);
                 write.arrival = ++arrivals;
-                waiting++;
-                if (!tryStart(write)) {
-                    return true;
+                Write blocker = startOrFindBlocker(write);
+                if (blocker != null) {
+                    return enqueue(write, blocker);
                 }
             }
         }
@@ -94,17 +99,32 @@ final class WriteScheduler {
         return true;
     }
 
+    private boolean enqueue(Write write, Write blocker) {
+        if (waitingBytes >= maxWaitingBytes) {
+            forget(write);
+            return false;
+        }
+        write.waitingBytes = WRITE_BYTES + HeapSize.of(write.request);
+        waitingBytes += write.waitingBytes;
+        blocker.waiters.add(write);
+        return true;
+    }
+
     /** Ends a started write. Its commands must be in the published state, or unable to commit in this term. */
     void finish(Write write) {
         synchronized (this) {
-            unindexed.remove(write);
-            reliedOn.remove(write.facts, write);
-            established.remove(write.effects, write);
+            forget(write);
             if (write.waiters.isEmpty()) {
                 return;
             }
         }
         executor.execute(() -> startWaiters(write).forEach(next -> next.action.accept(next)));
+    }
+
+    private void forget(Write write) {
+        unindexed.remove(write);
+        reliedOn.remove(write.facts, write);
+        established.remove(write.effects, write);
     }
 
     private void indexEffects(Write write) {
@@ -117,7 +137,11 @@ final class WriteScheduler {
         Queue<Write> candidates = new ArrayDeque<>(finished.waiters);
         finished.waiters.clear();
         for (Write next = candidates.poll(); next != null; next = candidates.poll()) {
-            if (tryStart(next)) {
+            Write blocker = startOrFindBlocker(next);
+            if (blocker != null) {
+                blocker.waiters.add(next);
+            } else {
+                waitingBytes -= next.waitingBytes;
                 started.add(next);
                 // These may have waited for a fact that it no longer relies on.
                 candidates.addAll(next.waiters);
@@ -127,7 +151,7 @@ final class WriteScheduler {
         return started;
     }
 
-    private boolean tryStart(Write write) {
+    private @Nullable Write startOrFindBlocker(Write write) {
         Set<Fact> facts = new LinkedHashSet<>();
         if (write.reliesOn != null) {
             facts.addAll(currentFacts(write.reliesOn));
@@ -141,15 +165,13 @@ final class WriteScheduler {
         if (blocker == null) {
             reliedOn.remove(write.facts, write);
             write.started = true;
-            waiting--;
         } else {
             // Keeping the outdated facts stops writes with alternating values from overtaking this one forever.
             facts.addAll(write.facts);
-            blocker.waiters.add(write);
         }
         write.facts = facts;
         reliedOn.add(facts, write);
-        return write.started;
+        return blocker;
     }
 
     private List<Fact> currentFacts(Function<StateReader, List<Fact>> reliesOn) {

@@ -55,8 +55,8 @@ public final class Proposals {
      *
      * @param write must propose only through its argument, and must not call this method again
      */
-    public <T> Reply<T> holding(Precondition precondition, Function<Proposals, Reply<T>> write) {
-        return consensus.holding(precondition, held -> write.apply(new Proposals(consensus, held, author)));
+    public <T> Reply<T> holding(Precondition precondition, Object request, Function<Proposals, Reply<T>> write) {
+        return consensus.holding(precondition, request, held -> write.apply(new Proposals(consensus, held, author)));
     }
 
     /**
@@ -73,7 +73,7 @@ public final class Proposals {
             return by(caller).propose(command, "");
         }
         requireWithinLimits(command);
-        return by(caller).holding(Precondition.onCatalog(command), held -> {
+        return by(caller).holding(Precondition.onCatalog(command), command.request(), held -> {
             if (state().index() != checked.index()) {
                 check.accept(state());
             }

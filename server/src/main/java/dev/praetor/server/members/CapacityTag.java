@@ -15,14 +15,19 @@ public final class CapacityTag {
     private static final long BASELINE = 48L << 20;
 
     /** The capacity of this process in bytes. */
-    public static final long LOCAL = capacity(HeapShare.of(1));
+    public static final long LOCAL =
+            capacity(HeapShare.of(1), System.getProperty("java.vm.compressedOopsMode") != null);
 
     private CapacityTag() {}
 
-    /** Leaves at least half of the heap for requests, caches, old row versions and garbage. */
-    private static long capacity(long heap) {
+    /**
+     * Leaves at least half of the heap for requests, caches, old row versions and garbage.
+     *
+     * @param compressedReferences false with ZGC and from 32 GB, where rows are up to half as large again as estimated
+     */
+    static long capacity(long heap, boolean compressedReferences) {
         long bytes = Math.clamp((heap - BASELINE) / 3 * 2, heap / 8, heap / 2);
-        return Math.max(1, bytes >> 20) << 20;
+        return Math.max(1, (compressedReferences ? bytes : bytes / 3 * 2) >> 20) << 20;
     }
 
     public static Map<String, String> addTo(Map<String, String> tags) {

@@ -1,12 +1,17 @@
 package dev.praetor.server.admission;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.acl.ACLPolicy;
+import dev.praetor.model.acl.ACLPolicyBuilder;
+import dev.praetor.model.acl.ACLPolicySetRequest;
+import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
+import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.KvMethods;
 import dev.praetor.protocol.Method;
@@ -17,6 +22,8 @@ import dev.praetor.state.StateSnapshot;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Three in-memory servers that deny by default, with requests written as JSON members in single quotes. */
 final class AdmissionCluster implements AutoCloseable {
@@ -59,6 +66,17 @@ final class AdmissionCluster implements AutoCloseable {
         DirEntry entry =
                 new DirEntryBuilder().key(Bytes.of(key)).value(Bytes.of(value)).build();
         return leader.start(KvMethods.APPLY, new KVSRequest("", operation, entry, new WriteRequest(ROOT)));
+    }
+
+    /** Creates a token that may write only what is named {@code web}. */
+    ACLToken limitedToken() {
+        String rules = Stream.of("service", "node", "session", "query")
+                .map(resource -> resource + " \"web\" { policy = \"write\" }\n")
+                .collect(Collectors.joining());
+        ACLPolicy policy = new ACLPolicyBuilder().name("web").rules(rules).build();
+        leader.call(AclMethods.POLICY_SET, new ACLPolicySetRequest(policy, "", new WriteRequest(ROOT)));
+        return start(AclMethods.TOKEN_SET, ROOT, "'ACLToken': {'Policies': [{'Name': 'web'}]}")
+                .value();
     }
 
     StateSnapshot state() {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.KvMethods;
+import dev.praetor.protocol.SessionMethods;
 import dev.praetor.protocol.TxnMethods;
 import dev.praetor.server.FakeGossip;
 import dev.praetor.server.TestRestores;
@@ -82,6 +84,30 @@ class QuotaTest {
         assertThat(cluster.key("cas", "data/0", "stale").value()).isFalse();
         cluster.key("delete", "data/0", "").value();
         assertThat(add("v").failed()).isFalse();
+    }
+
+    @Test
+    void appliesToWritesWithAPrecondition() {
+        String web = cluster.limitedToken().secretId();
+        updateCheck("passing", "");
+        fill(LARGE, "");
+
+        assertThat(cluster.register(web, "'Service': {'Service': 'web'}").error())
+                .contains(FULL);
+    }
+
+    @Test
+    void sessionsAndSmallLocksUseTheReserve() {
+        updateCheck("passing", "");
+        fill(LARGE, "");
+        String session = cluster.start(SessionMethods.APPLY, ROOT, "'Op': 'create', 'Session': {'Node': 'n'}")
+                .value();
+        String lock = "'Op': 'lock', 'DirEnt': {'Key': 'leader', 'Session': '" + session + "', 'Value': '";
+
+        assertThat(cluster.start(KvMethods.APPLY, ROOT, lock + LARGE + "'}").error())
+                .contains(FULL);
+        assertThat(cluster.start(KvMethods.APPLY, ROOT, lock + "bm9kZQ=='}").value())
+                .isTrue();
     }
 
     @Test

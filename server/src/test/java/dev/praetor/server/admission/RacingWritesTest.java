@@ -4,9 +4,6 @@ import static dev.praetor.server.admission.AdmissionCluster.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
-import dev.praetor.model.acl.ACLPolicy;
-import dev.praetor.model.acl.ACLPolicyBuilder;
-import dev.praetor.model.acl.ACLPolicySetRequest;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.entry.ConfigEntry;
@@ -26,8 +23,6 @@ import dev.praetor.server.TestServer.Call;
 import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.kv.KeyReads;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,18 +36,8 @@ class RacingWritesTest {
     private static final String WEB = "'Service': {'ID': 'i', 'Service': 'web'}";
 
     private final AdmissionCluster cluster = new AdmissionCluster();
-    private final ACLToken token = limitedToken();
+    private final ACLToken token = cluster.limitedToken();
     private final String web = token.secretId();
-
-    private ACLToken limitedToken() {
-        String rules = Stream.of("service", "node", "session", "query")
-                .map(resource -> resource + " \"web\" { policy = \"write\" }\n")
-                .collect(Collectors.joining());
-        ACLPolicy policy = new ACLPolicyBuilder().name("web").rules(rules).build();
-        cluster.leader.call(AclMethods.POLICY_SET, new ACLPolicySetRequest(policy, "", new WriteRequest(ROOT)));
-        return cluster.start(AclMethods.TOKEN_SET, ROOT, "'ACLToken': {'Policies': [{'Name': 'web'}]}")
-                .value();
-    }
 
     @BeforeEach
     void registerNode() {

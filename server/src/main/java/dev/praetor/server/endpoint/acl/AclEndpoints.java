@@ -97,6 +97,7 @@ final class AclEndpoints {
                         .holding(
                                 AclTables.TOKENS,
                                 request.aclToken().accessorId(),
+                                request,
                                 held -> new TokenWriter(held).set(request, caller)));
         add(AclMethods.TOKEN_CLONE, (request, caller) -> new TokenWriter(tools.by(caller)).clone(request, caller));
         add(AclMethods.TOKEN_DELETE, (request, caller) -> new TokenWriter(tools.by(caller)).delete(request, caller));
@@ -114,6 +115,7 @@ final class AclEndpoints {
                         .holding(
                                 AclTables.POLICIES,
                                 request.policy().id(),
+                                request,
                                 held -> new PolicyWriter(held).set(request, caller)));
         add(AclMethods.POLICY_DELETE, (request, caller) -> new PolicyWriter(tools.by(caller)).delete(request, caller));
     }
@@ -130,6 +132,7 @@ final class AclEndpoints {
                         .holding(
                                 AclTables.ROLES,
                                 request.role().id(),
+                                request,
                                 held -> new RoleWriter(held).set(request, caller)));
         add(AclMethods.ROLE_DELETE, (request, caller) -> new RoleWriter(tools.by(caller)).delete(request, caller));
     }

@@ -79,13 +79,13 @@ public record AclTools(
      *
      * @param id empty if the write generates the ID
      */
-    <T> Reply<T> holding(Table<?> table, String id, Function<AclTools, Reply<T>> write) {
+    <T> Reply<T> holding(Table<?> table, String id, Record request, Function<AclTools, Reply<T>> write) {
         return id.isEmpty()
                 ? write.apply(this)
-                : proposals.holding(Precondition.on(Fact.row(table, id)), held -> write.apply(with(held)));
+                : proposals.holding(Precondition.on(Fact.row(table, id)), request, held -> write.apply(with(held)));
     }
 
-    private AclTools with(Proposals target) {
+    AclTools with(Proposals target) {
         return new AclTools(target, clock, settings, tokens, nodeName, primary, primaryServers);
     }
 

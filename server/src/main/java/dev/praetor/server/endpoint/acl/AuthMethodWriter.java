@@ -42,7 +42,7 @@ final class AuthMethodWriter {
         requireValid(method);
         return validators
                 .runBlocking(() -> check(method))
-                .then(checked -> tools.holding(AclTables.AUTH_METHODS, checked.name(), held -> {
+                .then(checked -> tools.holding(AclTables.AUTH_METHODS, checked.name(), checked, held -> {
                     requireValid(checked);
                     return write(held, checked);
                 }));

@@ -51,7 +51,7 @@ final class BindingRuleWriter {
                     return toWrite;
                 })
                 .then(checked -> tools.holding(
-                        AclTables.BINDING_RULES, request.bindingRule().id(), held -> {
+                        AclTables.BINDING_RULES, request.bindingRule().id(), checked, held -> {
                             if (!request.bindingRule().id().isEmpty()) {
                                 requireReplaceable(checked);
                             }

@@ -28,6 +28,8 @@ import dev.praetor.server.auth.method.TokenNameFormat;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.ListAclRows;
+import dev.praetor.state.precondition.Fact;
+import dev.praetor.state.precondition.Precondition;
 import dev.praetor.state.table.Index;
 import dev.praetor.state.table.Names;
 import dev.praetor.state.table.Table;
@@ -100,7 +102,19 @@ final class Logins {
                     Grants grants = Bindings.of(rules(method.name()), identity, PolicyTemplates.INSTANCE);
                     return token(method, TokenNameFormat.apply(method, identity), description, grants);
                 })
-                .then(token -> tokens.create(token, true).otherwise(Logins::<RpcResponse<ACLToken>>toPermissionError));
+                .then(token -> write(method, token).otherwise(Logins::<RpcResponse<ACLToken>>toPermissionError));
+    }
+
+    /** Deleting a method revokes its tokens, so a login must not outlive it and attach to a new one of the same name. */
+    private Reply<RpcResponse<ACLToken>> write(ACLAuthMethod verifiedBy, ACLToken token) {
+        List<Fact> method = List.of(Fact.row(AclTables.AUTH_METHODS, verifiedBy.name()));
+        return tools.proposals().holding(new Precondition(_ -> method, List.of()), token, held -> {
+            if (requireMethod(verifiedBy.name()).raftIndex().createIndex()
+                    != verifiedBy.raftIndex().createIndex()) {
+                throw new RpcException(DENIED + ": the auth method was replaced during the login");
+            }
+            return new TokenWriter(tools.with(held)).create(token, true);
+        });
     }
 
     private List<BindingRule> rules(String method) {

@@ -73,7 +73,9 @@ final class CheckedWrites {
         return EntryPermissions.mayWriteAll(permissions, entry)
                 ? write.apply(this)
                 : proposals.holding(
-                        Precondition.onEntry(entry.kind(), entry.name()), held -> write.apply(new CheckedWrites(held)));
+                        Precondition.onEntry(entry.kind(), entry.name()),
+                        entry,
+                        held -> write.apply(new CheckedWrites(held)));
     }
 
     private Reply<Boolean> propose(String datacenter, String operation, ConfigEntry entry) {

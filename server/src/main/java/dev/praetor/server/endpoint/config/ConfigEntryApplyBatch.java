@@ -70,7 +70,8 @@ final class ConfigEntryApplyBatch implements ServiceMethod<ConfigBatchRequest, C
         return Reply.<Plan>by(executor, () -> plan(request, permissions))
                 .then(plan -> plan.writes().isEmpty()
                         ? Reply.of(plan.response())
-                        : proposals.holding(unchanged(plan.entries()), held -> apply(held, request, permissions)))
+                        : proposals.holding(
+                                unchanged(plan.entries()), request, held -> apply(held, request, permissions)))
                 .map(Responses::unshared);
     }
 

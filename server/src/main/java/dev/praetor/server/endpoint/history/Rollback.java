@@ -58,12 +58,14 @@ final class Rollback implements ServiceMethod<RollbackRequest, RollbackResponse>
                     if (command == null) {
                         return apply(proposals, first);
                     }
-                    return proposals.by(permissions, Author.ROLLBACK).holding(unchanged(request, command), held -> {
-                        Reply<RollbackPlan> current = held.state().index() == first.index()
-                                ? Reply.of(first)
-                                : reads.read(false, view -> plan(view, request, permissions));
-                        return current.then(plan -> apply(held, plan));
-                    });
+                    return proposals
+                            .by(permissions, Author.ROLLBACK)
+                            .holding(unchanged(request, command), request, held -> {
+                                Reply<RollbackPlan> current = held.state().index() == first.index()
+                                        ? Reply.of(first)
+                                        : reads.read(false, view -> plan(view, request, permissions));
+                                return current.then(plan -> apply(held, plan));
+                            });
                 })
                 .map(Responses::unshared);
     }

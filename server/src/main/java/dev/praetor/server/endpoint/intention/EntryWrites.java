@@ -49,13 +49,15 @@ final class EntryWrites {
     /**
      * Changes a service's entry.
      *
+     * @param request the data that {@code change} keeps in memory
      * @param withIds whether the intentions keep their legacy IDs; a write by name removes all of them
      * @param permissions checked against the stored name
      * @return fails with {@link RpcException} if the change is rejected
      */
-    Reply<Void> change(String destination, boolean withIds, Permissions permissions, Change change) {
+    Reply<Void> change(Object request, String destination, boolean withIds, Permissions permissions, Change change) {
         return proposals.holding(
                 Precondition.onEntry(ServiceIntentionsConfigEntry.KIND, destination),
+                request,
                 held -> write(held, destination, withIds, permissions, change));
     }
 

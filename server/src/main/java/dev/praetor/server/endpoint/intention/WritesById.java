@@ -51,6 +51,7 @@ final class WritesById {
                 validate(IntentionBuilder.from(submitted).id(unusedId()).build());
         Instant now = Instant.ofEpochMilli(clock.wallMillis());
         return writes.change(
+                        intention,
                         intention.destinationName(),
                         true,
                         permissions,
@@ -71,6 +72,7 @@ final class WritesById {
         Intention intention = validate(submitted);
         SourceIntention source = source(intention, existing.createdAt(), Instant.ofEpochMilli(clock.wallMillis()));
         return writes.change(
+                intention,
                 existing.destinationName(),
                 true,
                 permissions,
@@ -86,6 +88,7 @@ final class WritesById {
         Intention existing = find(id, notFoundMessage);
         IntentionPermissions.requireWrite(permissions, existing.destinationName());
         return writes.change(
+                id,
                 existing.destinationName(),
                 true,
                 permissions,

@@ -46,7 +46,7 @@ final class WritesByName {
                 .description(intention.description())
                 .samenessGroup(intention.sourceSamenessGroup())
                 .build();
-        return writes.change(destination, false, permissions, current -> {
+        return writes.change(intention, destination, false, permissions, current -> {
             requireSameMeta(current, Filters.orEmpty(intention.meta()));
             return IntentionEntryEdits.withSourceReplaced(
                     current, destination, hasSource(intention.sourceName()), source);
@@ -73,6 +73,7 @@ final class WritesByName {
             throw new RpcException("Intention lookup failed: " + GoErrors.format(List.of(IntentionLookup.NO_SOURCE)));
         }
         return writes.change(
+                names,
                 names.destinationName(),
                 false,
                 permissions,

@@ -63,7 +63,7 @@ public final class PreparedQueryApply implements ServiceMethod<PreparedQueryRequ
         }
         PreparedQueryRequest command =
                 new PreparedQueryRequest(request.datacenter(), request.op(), query, Responses.NO_TOKEN);
-        return proposals.holding(unchanged(id), held -> {
+        return proposals.holding(unchanged(id), request, held -> {
             if (!isCreate) {
                 requireWrite(requireExisting(id), permissions);
             }

@@ -60,7 +60,7 @@ final class InstanceRemoval {
         }
         Command deregistration = tools.deregistration(node, id);
         return tools.proposals()
-                .holding(Precondition.onCatalog(deregistration), held -> {
+                .holding(Precondition.onCatalog(deregistration), deregistration.request(), held -> {
                     new StoredPermissions(permissions, held.state()).requireInstance(node, id);
                     Reply<?> marked = mayFetchRemovals(member, node, state) ? mark(held, node, id) : Reply.done();
                     return marked.then(_ -> held.by(permissions).propose(deregistration, ""));

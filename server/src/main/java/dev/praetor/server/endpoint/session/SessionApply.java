@@ -81,6 +81,7 @@ public final class SessionApply implements ServiceMethod<SessionRequest, String>
                 ? propose(proposals.by(permissions), request, session)
                 : proposals.holding(
                         new Precondition(state -> CatalogFacts.ofNode(state, session.node()), List.of(Fact.SESSIONS)),
+                        request,
                         held -> {
                             requireNode(permissions, session);
                             return propose(held.by(permissions), request, session);

@@ -44,6 +44,7 @@ public final class TxnApply implements ServiceMethod<TxnRequest, TxnResponse> {
         Reply<RpcResponse<TxnResponse>> written = dependsOnCatalog
                 ? proposals.holding(
                         Precondition.onCatalog(new Command(MessageType.TXN, command)),
+                        request,
                         held -> write(
                                 held, command, rules.prepare(request.ops(), permissions, held.state()), permissions))
                 : write(proposals, command, prepared, permissions);

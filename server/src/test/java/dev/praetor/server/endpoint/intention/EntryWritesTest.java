@@ -41,8 +41,8 @@ class EntryWritesTest {
     @Test
     void preservesConcurrentChanges() {
         List<Outcome<Void>> outcomes = new ArrayList<>();
-        writes.change("db", false, Permissions.UNLIMITED, existing -> {
-                    writes.change("db", false, Permissions.UNLIMITED, latest -> withSource(latest, "b"))
+        writes.change("a", "db", false, Permissions.UNLIMITED, existing -> {
+                    writes.change("b", "db", false, Permissions.UNLIMITED, latest -> withSource(latest, "b"))
                             .whenDone(outcomes::add);
                     return withSource(existing, "a");
                 })

@@ -70,7 +70,7 @@ class InvalidPermissionsTest {
         server.call(
                 ConfigMethods.APPLY,
                 new ConfigEntryRequest("dc1", ConfigEntryRequest.UPSERT, defaults, TestServer.NO_TOKEN));
-        writes.change("db", false, Permissions.UNLIMITED, _ -> entry(List.of(path("("))))
+        writes.change("", "db", false, Permissions.UNLIMITED, _ -> entry(List.of(path("("))))
                 .whenDone(_ -> {});
         write(new IntentionBuilder().action("deny"));
         assertThat(Objects.requireNonNull(FindIntentions.entry(proposals.state(), "db"))
