@@ -18,11 +18,12 @@ import java.util.regex.Pattern;
 public record LeafRequest(String privateKeyPem, String csrPem) {
 
     private static final int MAX_HOST_LENGTH = 260;
-    private static final Pattern HOST_NAME = Pattern.compile("[-\\w*]+(?:\\.[-\\w*]+)*\\.?(?::[0-9]+)?");
+    private static final Pattern HOST_NAME = Pattern.compile("[-\\w*.:\\[\\]]*");
 
     /**
      * Returns whether the CA signs a DNS name. Envoy takes any name in a certificate for an identity, and copies it into
-     * headers unescaped. Wildcards and a port are allowed, because Consul's ingress gateways request them.
+     * headers unescaped. Only the characters are checked: agents send ingress hosts and {@code dns_san} as configured,
+     * with wildcards, ports, IPv6 addresses and empty entries.
      */
     public static boolean isHostName(String name) {
         return name.length() <= MAX_HOST_LENGTH && HOST_NAME.matcher(name).matches();

@@ -48,6 +48,9 @@ final class RegexpBounds {
     private static final int ASCII_RANGE_INSTRUCTIONS = 4;
     private static final int UNICODE_RANGE_INSTRUCTIONS = 40;
 
+    /** Each further named class in the same brackets adds little, because RE2 merges their ranges. */
+    private static final int MERGED_CLASS_INSTRUCTIONS = 250;
+
     private final String text;
     private final int maxAdded;
 
@@ -250,7 +253,8 @@ final class RegexpBounds {
         }
         atom(at + 1);
         add((long) named * NAMED_CLASS_STATES);
-        classInstructions += ranges + (long) named * NAMED_CLASS_INSTRUCTIONS;
+        classInstructions +=
+                ranges + (named == 0 ? 0 : NAMED_CLASS_INSTRUCTIONS + (named - 1L) * MERGED_CLASS_INSTRUCTIONS);
     }
 
     /** Consumes one range of a class, and returns its RE2 instructions. */

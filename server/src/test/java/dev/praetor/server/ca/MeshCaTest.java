@@ -3,6 +3,7 @@ package dev.praetor.server.ca;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.pki.KeySpec;
 import dev.praetor.base.pki.SigningKey;
@@ -159,10 +160,13 @@ class MeshCaTest {
             assertThat(rejection(request(uri))).contains("not in canonical form", uri);
         }
         assertThat(rejection(request(web.replace(".consul", ".CONSUL")))).contains("different trust domain");
-        for (String name : List.of(web + "2", "x;URI=y", "a,b", "a b", "a..b", "")) {
-            assertThat(rejection(request(web, name))).isEqualTo("CSR SAN contains an invalid DNS name: \"%s\"", name);
+        for (String name : List.of(web + "2", "x;URI=y", "a,b", "a b", "a\"b")) {
+            assertThat(rejection(request(web, name)))
+                    .isEqualTo("CSR SAN contains an invalid DNS name: " + GoQuote.quote(name));
         }
-        assertThat(ca.sign(request(web + "%20x", "a_b.example:8080")).service()).isEqualTo("web x");
+        assertThat(ca.sign(request(web + "%20x", "A_b.example:8080", "*.ingress.consul.", "::1", "[::1]:80", ""))
+                        .service())
+                .isEqualTo("web x");
     }
 
     private static CASignRequest request(String uri, String... dnsNames) {

@@ -57,6 +57,13 @@ class InvalidPermissionsTest {
     }
 
     @Test
+    void acceptsLargeExpressionsThatEnvoyCompiles() {
+        assertThat(PermissionCheck.error(
+                        entry(List.of(path("/files/[\\p{L}\\p{N}_-]{1,255}"), header("h", "\\pL{1,128}")))))
+                .isEmpty();
+    }
+
+    @Test
     void limitsTheTotalSizeOfExpressions() {
         assertThat(PermissionCheck.error(entry(Collections.nCopies(3000, path("/users/[0-9a-f]{32}/.*")))))
                 .isEmpty();
