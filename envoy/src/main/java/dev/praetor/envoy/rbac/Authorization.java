@@ -15,8 +15,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -97,7 +100,8 @@ public final class Authorization {
     /** Returns the filters for HTTP: JWT verification if an intention needs it, then RBAC. */
     public List<Message> httpFilters() {
         List<Message> layer4 = new ArrayList<>();
-        Map<String, Message> layer7 = new TreeMap<>(unidentified(principals.unattributedRequest()));
+        Map<String, Message> layer7 =
+                new TreeMap<>(unidentified(principals.unattributedRequest(restrictedPeerDomains())));
         int position = 0;
         for (IntentionRule rule : rules) {
             Optional<Message> clients = exceptedClients(rule);
@@ -145,7 +149,7 @@ public final class Authorization {
 
     /**
      * Returns the policy for clients that no intention can name, and that default allow would let past a deny: agents,
-     * and callers that are hidden behind a mesh gateway.
+     * a peer's other namespaces, and callers that are hidden behind a mesh gateway.
      */
     private Map<String, Message> unidentified(Message hiddenCaller) {
         if (!defaultAllow) {
@@ -162,7 +166,15 @@ public final class Authorization {
         if (wildcard || restrictsPeers || (principals.hasPeers() && !local.isEmpty())) {
             clients.add(hiddenCaller);
         }
+        restrictedPeerDomains().forEach(domain -> clients.add(principals.otherNamespaces(domain)));
         return clients.isEmpty() ? Map.of() : Map.of("praetor-unidentified", policy(clients, List.of(Logic.ALWAYS)));
+    }
+
+    private Set<String> restrictedPeerDomains() {
+        return rules.stream()
+                .filter(rule -> !rule.sourcePeer().isEmpty() && restricts(rule))
+                .map(principals::domainOf)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static boolean restricts(IntentionRule rule) {

@@ -19,7 +19,7 @@ public final class CertificateGuard {
     /** Returns a network filter that admits services, and the mesh gateways of the local trust domain. */
     public static Message forService(String trustDomain) {
         String gateway = Principals.quote(trustDomain) + "/gateway/mesh/dc/[^/]+";
-        return filter(List.of(), "spiffe://(?:[^/]+" + SpiffeId.Service.CANONICAL_PATH + "|" + gateway + ")");
+        return filter(List.of(), "spiffe://(?:[^/]+" + SpiffeId.Service.ENTERPRISE_PATH + "|" + gateway + ")");
     }
 
     /**
@@ -29,13 +29,14 @@ public final class CertificateGuard {
     public static Message forMeshGateway(String trustDomain) {
         return filter(
                 List.of(rule(URIS, "spiffe://" + Principals.quote(trustDomain) + "/.*|.*[,;].*", "DENY")),
-                "spiffe://[^/]+" + SpiffeId.Service.CANONICAL_PATH);
+                "spiffe://[^/]+" + SpiffeId.Service.ENTERPRISE_PATH);
     }
 
     /** The first rule that matches decides. Envoy joins the names of each type with commas. */
     private static Message filter(List<Message> denials, String allowedUri) {
         List<Message> rules = new ArrayList<>(denials);
         rules.add(rule(DNS_NAMES, Message.of("contains", "/"), "DENY"));
+        rules.add(rule(URIS, "spiffe://[^/]+/ap/default/.*", "DENY"));
         rules.add(rule(URIS, allowedUri, "ALLOW"));
         return ListenerOptions.filter(
                 "praetor.filters.network.certificate_guard",

@@ -7,6 +7,7 @@ import dev.praetor.model.connect.SpiffeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Identifies the sources of intentions by their SPIFFE IDs. */
@@ -54,13 +55,27 @@ final class Principals {
         return !peerDomains.isEmpty();
     }
 
-    /** Matches a mesh gateway's request unless it was forwarded for a service of a trusted peer. */
-    Message unattributedRequest() {
+    /**
+     * Matches a mesh gateway's request unless it was forwarded for a service of a trusted peer.
+     *
+     * @param restricted the trust domains whose services must be in the default namespace and partition
+     */
+    Message unattributedRequest(Set<String> restricted) {
         List<Message> peers = peerDomains.values().stream()
                 .sorted()
-                .map(domain -> forwarded("spiffe://" + domain + SpiffeId.Service.CANONICAL_PATH))
+                .map(domain -> forwarded("spiffe://" + domain
+                        + (restricted.contains(domain)
+                                ? SpiffeId.Service.CANONICAL_PATH
+                                : SpiffeId.Service.ENTERPRISE_PATH)))
                 .toList();
         return Logic.PRINCIPALS.except(meshGateway(), peers);
+    }
+
+    /** Matches a peer's clients outside the default namespace and partition. */
+    Message otherNamespaces(String domain) {
+        return Logic.PRINCIPALS.except(
+                authenticated(Message.of("prefix", "spiffe://" + domain + "/")),
+                List.of(authenticated(Message.of("prefix", "spiffe://" + domain + "/ns/default/"))));
     }
 
     /** Matches client agents and servers, which get certificates from the same CA as services. */

@@ -53,6 +53,8 @@ class AuthorizationTest {
         PEER,
         /** A peer's client whose certificate a mesh gateway forwards. */
         GATEWAY,
+        /** Like {@link #PEER}, from a namespace of Consul Enterprise. */
+        NAMESPACE,
         AGENT
     }
 
@@ -153,6 +155,23 @@ class AuthorizationTest {
                 authorization.networkFilter(), authorization.httpFilters().getLast())) {
             assertThat(List.of(Origin.AGENT, Origin.GATEWAY))
                     .noneMatch(origin -> decide(rules(filter), new Request(origin, "n1", "/", Map.of(), Map.of())));
+        }
+    }
+
+    @Test
+    void defaultAllowAdmitsOtherNamespacesUnlessTheirPeerIsRestricted() {
+        Request direct = new Request(Origin.NAMESPACE, "web", "/", Map.of(), Map.of());
+        Request forwarded = new Request(
+                Origin.GATEWAY, "", "/", Map.of("x-forwarded-client-cert", "Hash=1;URI=" + spiffeId(direct)), Map.of());
+        for (String peer : List.of("", "untrusted", "peer")) {
+            IntentionRule deny = new IntentionRule("*", peer, "db", "deny", List.of(), null, 8);
+            Authorization authorization = new Authorization(List.of(deny), true, PRINCIPALS, PROVIDERS);
+            Message http = rules(authorization.httpFilters().getLast());
+            assertThat(List.of(
+                            decide(rules(authorization.networkFilter()), direct),
+                            decide(http, direct),
+                            decide(http, forwarded)))
+                    .containsOnly(!peer.equals("peer"));
         }
     }
 
@@ -279,6 +298,7 @@ class AuthorizationTest {
         return switch (request.origin()) {
             case LOCAL -> new SpiffeId.Service(DOMAIN, "dc2", request.client()).uri();
             case PEER -> new SpiffeId.Service(PEER_DOMAIN, "dc2", request.client()).uri();
+            case NAMESPACE -> new SpiffeId.Service(PEER_DOMAIN, "default", "team", "dc2", request.client()).uri();
             case AGENT -> new SpiffeId.Agent(DOMAIN, "dc1", request.client()).uri();
             case GATEWAY -> new SpiffeId.MeshGateway(DOMAIN, "dc1").uri();
         };

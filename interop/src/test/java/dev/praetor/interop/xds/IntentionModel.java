@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 record IntentionModel(Map<String, Entry> entries, boolean defaultAllow, boolean mergeSlashes) {
     static final String PEER = "west";
     static final String NOT_EXPORTED = "private";
-    static final List<String> NAMES = List.of("web", "web2", "a.b", "axb");
+    static final List<String> NAMES = List.of("web", "web_V2", "a.b", "axb");
 
     private static final List<String> METHODS = List.of("GET", "DELETE");
     private static final List<String> PATHS = List.of("/", "/admin", "/admin/keys", "/public");

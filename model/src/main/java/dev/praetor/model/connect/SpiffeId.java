@@ -30,6 +30,10 @@ public sealed interface SpiffeId {
         /** A regular expression for the path of any service's ID, in the one spelling that intentions match. */
         public static final String CANONICAL_PATH = "/ns/default/dc/[-\\w.]+/svc/" + SpiffeUris.CANONICAL_SEGMENT;
 
+        /** Like {@link #CANONICAL_PATH}, with the partitions and namespaces of a Consul Enterprise peer. */
+        public static final String ENTERPRISE_PATH =
+                "(?:/ap/[-\\w]+)?/ns/[-\\w]+/dc/[-\\w.]+/svc/" + SpiffeUris.CANONICAL_SEGMENT;
+
         public Service(String host, String datacenter, String service) {
             this(host, DEFAULT, DEFAULT, datacenter, service);
         }
