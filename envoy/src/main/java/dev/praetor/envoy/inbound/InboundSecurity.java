@@ -70,7 +70,7 @@ public record InboundSecurity(MeshTls tls, String protocol, List<String> alpn, b
         List<Message> filters = Lists.concat(
                         authorization.httpFilters(), dropLater ? List.of(ClientIdentity.REMOVAL_FILTER) : List.of())
                 .stream()
-                .map(filter -> renamed(filter, overridden))
+                .map(filter -> renamed(filter, overridden, hasOpaqueRoutes(manager)))
                 .toList();
         // An upgrade with its own filters skips those of the manager.
         List<Message> upgrades = manager.messages("upgrade_configs").stream()
@@ -93,8 +93,17 @@ public record InboundSecurity(MeshTls tls, String protocol, List<String> alpn, b
                         .flatMap(InboundSecurity::overriddenFilters));
     }
 
-    private static Message renamed(Message filter, Set<String> taken) {
-        String name = filter.string("name");
+    /** Returns whether routes come from a file, another xDS server or a matcher tree, and so may override any filter. */
+    private static boolean hasOpaqueRoutes(Message manager) {
+        return (manager.get("rds") != null && manager.get("rds.config_source.ads") == null)
+                || manager.get("scoped_routes") != null
+                || manager.get("route_config.vhds") != null
+                || manager.messages("route_config.virtual_hosts").stream()
+                        .anyMatch(host -> host.get("matcher") != null);
+    }
+
+    private static Message renamed(Message filter, Set<String> taken, boolean always) {
+        String name = (always ? "praetor." : "") + filter.string("name");
         while (taken.contains(name)) {
             name = "praetor." + name;
         }

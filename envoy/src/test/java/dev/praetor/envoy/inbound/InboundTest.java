@@ -17,6 +17,8 @@ import dev.praetor.model.config.intention.IntentionPermission;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class InboundTest {
     private static final String PROXY = "web-sidecar-proxy";
@@ -105,6 +107,24 @@ class InboundTest {
         assertThat(manager.messages("upgrade_configs").getFirst().messages("filters"))
                 .extracting(filter -> filter.string("name"))
                 .containsExactly("praetor.envoy.filters.http.rbac", "router");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'rds': {'configSource': {'pathConfigSource': {'path': 'routes.json'}}}",
+                "'scopedRoutes': {'name': 'scopes'}",
+                "'routeConfig': {'vhds': {}}",
+                "'routeConfig': {'virtualHosts': [{'matcher': {}}]}"
+            })
+    void routesThatCannotBeInspectedDoNotOverrideIntentions(String routes) {
+        String listener = """
+            {"name": "own", "filterChains": [{"filters": [{"name": "m", "typedConfig": {"@type": "type.googleapis.com/%s", %s}}]}]}
+            """.formatted(ListenerOptions.HTTP_MANAGER, routes.replace('\'', '"'));
+        String config = Recordings.json(Map.of("protocol", "http", "envoy_public_listener_json", listener));
+        assertThat(manager(web("\"Config\": " + config)).messages("http_filters"))
+                .extracting(filter -> filter.string("name"))
+                .containsExactly("praetor.envoy.filters.http.rbac");
     }
 
     @Test
