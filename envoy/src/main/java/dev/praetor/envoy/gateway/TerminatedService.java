@@ -21,6 +21,7 @@ import dev.praetor.envoy.outbound.HostNames;
 import dev.praetor.envoy.outbound.Names;
 import dev.praetor.envoy.rbac.EnforceableIntentions;
 import dev.praetor.envoy.rbac.JwksClusters;
+import dev.praetor.envoy.rbac.JwtKeys;
 import dev.praetor.envoy.resource.Derived;
 import dev.praetor.envoy.resource.Manifest;
 import dev.praetor.envoy.resource.Reader;
@@ -47,7 +48,7 @@ record TerminatedService(
         LinkedService link, String datacenter, GatewaySettings.Dialing dialing, ListenerOptions options)
         implements Derived<Manifest> {
     /** A filter chain. Its server name is also the name of its cluster and of its routes. */
-    record Chain(String serverName, Encoded encoded, boolean usesRds) {}
+    record Chain(String serverName, Encoded encoded, boolean usesRds, JwtKeys keys) {}
 
     /** Half of the limit for the listener, so that one service cannot close it for the others. */
     private static final int MAX_CHAIN_BYTES = 16 << 20;
@@ -173,6 +174,8 @@ record TerminatedService(
                     MAX_CHAIN_BYTES,
                     "the service's share of the listener",
                     "use fewer intentions, subsets or addresses");
+            boolean http = Protocols.isHttp(settings.protocol());
+            JwtKeys keys = http ? JwtKeys.read(reader, name) : JwtKeys.NONE;
             List<Chain> chains = new ArrayList<>();
             for (String sni : Stream.concat(
                             service.subsets(reader).keySet().stream(), service.destinations(reader).keySet().stream())
@@ -184,7 +187,7 @@ record TerminatedService(
                 Encoded encoded = SniListeners.matchingExactly(List.of(sni), patched)
                         .encode("envoy.config.listener.v3.FilterChain");
                 budget.charge(encoded.size());
-                chains.add(new Chain(sni, encoded, Protocols.isHttp(settings.protocol())));
+                chains.add(new Chain(sni, encoded, http, keys));
             }
             return List.copyOf(chains);
         }

@@ -7,6 +7,7 @@ import dev.praetor.envoy.inbound.EnforcingListener;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.Proxy;
 import dev.praetor.envoy.input.WildcardService;
+import dev.praetor.envoy.rbac.JwtKeys;
 import dev.praetor.envoy.rbac.PolicyVersion;
 import dev.praetor.envoy.resource.Derived;
 import dev.praetor.envoy.resource.ListenerBody;
@@ -15,11 +16,12 @@ import dev.praetor.envoy.resource.Reader;
 import dev.praetor.envoy.resource.Resource;
 import dev.praetor.envoy.resource.ResourceType;
 import dev.praetor.envoy.resource.UnavailableException;
-import dev.praetor.envoy.type.Encoded;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.model.config.gateway.LinkedService;
 import dev.praetor.model.config.gateway.TerminatingGatewayConfigEntry;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -113,16 +115,11 @@ public final class TerminatingGateway {
         @Override
         public ListenerBody compute(Reader reader) {
             // Envoy rejects a listener in which two filter chains have the same server name.
-            Map<String, Encoded> chains = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-            List<String> routes = new ArrayList<>();
+            Map<String, TerminatedService.Chain> chains = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
             UnavailableException waiting = null;
             for (TerminatedService service : services) {
                 try {
-                    for (TerminatedService.Chain chain : reader.get(service.chains())) {
-                        if (chains.putIfAbsent(chain.serverName(), chain.encoded()) == null && chain.usesRds()) {
-                            routes.add(chain.serverName());
-                        }
-                    }
+                    reader.get(service.chains()).forEach(chain -> chains.putIfAbsent(chain.serverName(), chain));
                 } catch (UnavailableException e) {
                     waiting = e.waiting() ? e : waiting;
                 }
@@ -130,13 +127,33 @@ public final class TerminatingGateway {
             if (waiting != null && chains.isEmpty()) {
                 throw waiting; // An Envoy that reconnects keeps serving meanwhile.
             }
-            List<Object> all = new ArrayList<>(chains.values());
+            List<ListenerBody> fallbacks = chains.values().stream()
+                    .map(TerminatedService.Chain::keys)
+                    .filter(keys -> keys != JwtKeys.NONE)
+                    .distinct()
+                    .sorted(Comparator.reverseOrder())
+                    .map(suspect -> listener(
+                            chains.values().stream()
+                                    .filter(chain -> chain.keys().compareTo(suspect) < 0)
+                                    .toList(),
+                            List.of()))
+                    .toList();
+            return listener(chains.values(), fallbacks);
+        }
+
+        private ListenerBody listener(Collection<TerminatedService.Chain> chains, List<ListenerBody> fallbacks) {
+            List<String> routes = chains.stream()
+                    .filter(TerminatedService.Chain::usesRds)
+                    .map(TerminatedService.Chain::serverName)
+                    .toList();
+            List<Object> all = new ArrayList<>();
+            chains.forEach(chain -> all.add(chain.encoded()));
             // Envoy closes a connection whose chain has no filters, and rejects a listener without any chain.
             all.add(Message.of("name", "unknown_server_name"));
             Message listener = options.listener("INBOUND", "")
                     .with("listener_filters", SniListeners.INSPECTOR)
                     .with("filter_chains", all);
-            return new ListenerBody(listener.encode(ResourceType.LISTENER.messageType()), List.copyOf(routes));
+            return new ListenerBody(listener.encode(ResourceType.LISTENER.messageType()), routes, fallbacks);
         }
     }
 }

@@ -9,7 +9,6 @@ import dev.praetor.envoy.input.IntentionRule;
 import dev.praetor.envoy.resource.Reader;
 import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.Message;
-import dev.praetor.envoy.type.UserJson;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.intention.IntentionJWTProvider;
 import dev.praetor.model.config.intention.IntentionJWTRequirement;
@@ -192,12 +191,7 @@ record JwtProviders(Map<String, JWTProviderConfigEntry> byName) {
         try {
             byte[] json =
                     Base64.getDecoder().decode(local.jwks().replace("\n", "").replace("\r", ""));
-            String text = new String(json, StandardCharsets.UTF_8);
-            String setting = "JWKS of JWT provider " + GoQuote.quote(entry.name());
-            if (!(UserJson.parseObject(setting, text).get("keys") instanceof List<?> list) || list.isEmpty()) {
-                throw UnavailableException.failed("the " + setting + " has no keys");
-            }
-            return Message.of("local_jwks.inline_string", text);
+            return Message.of("local_jwks.inline_string", new String(json, StandardCharsets.UTF_8));
         } catch (IllegalArgumentException e) {
             throw UnavailableException.failed(
                     "the JWKS of JWT provider " + GoQuote.quote(entry.name()) + " is not valid Base64");

@@ -9,8 +9,13 @@ import java.util.stream.Stream;
  * All fields of a listener but its name and address, encoded once for all proxies that use them.
  *
  * @param routes the names of the route configurations that the listener requests over RDS
+ * @param fallbacks see {@link Resource#fallbacks}
  */
-public record ListenerBody(Encoded encoded, List<String> routes) {
+public record ListenerBody(Encoded encoded, List<String> routes, List<ListenerBody> fallbacks) {
+
+    public ListenerBody(Encoded encoded, List<String> routes) {
+        this(encoded, routes, List.of());
+    }
 
     public static ListenerBody of(Message listener) {
         return new ListenerBody(listener.encode(ResourceType.LISTENER.messageType()), routeNames(listener));

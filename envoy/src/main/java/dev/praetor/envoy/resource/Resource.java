@@ -21,31 +21,48 @@ public final class Resource {
     private final List<Encoded> parts;
     private final String version;
     private final List<String> children;
+    private final List<Resource> fallbacks;
 
-    private Resource(ResourceType type, String name, List<Encoded> parts, List<String> children) {
-        this(type, name, parts, sha256(parts), children);
+    private Resource(
+            ResourceType type, String name, List<Encoded> parts, List<String> children, List<Resource> fallbacks) {
+        this(type, name, parts, sha256(parts), children, fallbacks);
     }
 
-    private Resource(ResourceType type, String name, List<Encoded> parts, String version, List<String> children) {
+    private Resource(
+            ResourceType type,
+            String name,
+            List<Encoded> parts,
+            String version,
+            List<String> children,
+            List<Resource> fallbacks) {
         this.type = type;
         this.name = name;
         this.parts = parts;
         this.version = version;
         this.children = children;
+        this.fallbacks = fallbacks;
     }
 
     /** Encodes a resource, and sets its name from the key. */
     public static Resource of(ResourceKey key, Message message) {
         ResourceType type = key.type();
         Encoded encoded = message.with(type.nameField(), key.name()).encode(type.messageType());
-        return new Resource(type, key.name(), List.of(encoded), children(type, key.name(), message));
+        return new Resource(type, key.name(), List.of(encoded), children(type, key.name(), message), List.of());
     }
 
     /** Returns a listener that shares the bytes of its body with other listeners. */
     public static Resource listener(ResourceKey key, Message address, ListenerBody body) {
         Encoded head =
                 Message.of("name", key.name()).with("address", address).encode(ResourceType.LISTENER.messageType());
-        return new Resource(ResourceType.LISTENER, key.name(), List.of(head, body.encoded()), body.routes());
+        List<Resource> fallbacks = body.fallbacks().stream()
+                .map(reduced -> listener(key, address, reduced))
+                .toList();
+        return new Resource(
+                ResourceType.LISTENER,
+                key.name(),
+                List.of(head, body.encoded()),
+                body.routes(),
+                List.copyOf(fallbacks));
     }
 
     /**
@@ -53,7 +70,9 @@ public final class Resource {
      * reconnects, so any agent can tell which intentions a proxy enforces.
      */
     public Resource enforcing(String policy) {
-        return new Resource(type, name, parts, version + POLICY_SEPARATOR + policy, children);
+        List<Resource> reduced =
+                fallbacks.stream().map(fallback -> fallback.enforcing(policy)).toList();
+        return new Resource(type, name, parts, version + POLICY_SEPARATOR + policy, children, List.copyOf(reduced));
     }
 
     /** Returns the access policy in a version, or an empty string if the resource enforces none. */
@@ -95,6 +114,11 @@ public final class Resource {
      */
     public List<String> children() {
         return children;
+    }
+
+    /** Returns the versions to try in order if Envoy rejects this listener. Each serves fewer services. */
+    public List<Resource> fallbacks() {
+        return fallbacks;
     }
 
     /** Returns the {@linkplain Encoded#decode canonical tree}, which includes any private key. */

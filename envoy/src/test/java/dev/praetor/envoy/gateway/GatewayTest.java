@@ -200,6 +200,29 @@ class GatewayTest {
     }
 
     @Test
+    void theFallbacksOfATerminatingListenerOmitTheServicesWhoseKeysEnvoyMayReject() {
+        // The inline keys are a map of certificates without a "keys" member, a format that Envoy accepts.
+        Scenario scenario = scenario("""
+            {'config': {'Kind': 'proxy-defaults', 'Name': 'global', 'Config': {'protocol': 'http'}}},
+            {'config': {'Kind': 'jwt-provider', 'Name': 'file', 'JSONWebKeySet': {'Local': {'Filename': 'keys.json'}}}},
+            {'config': {'Kind': 'jwt-provider', 'Name': 'inline', 'JSONWebKeySet': {'Local': {'JWKS': 'eyJrMSI6IlBFTSJ9'}}}},
+            {'config': {'Kind': 'service-intentions', 'Name': 'a', 'JWT': {'Providers': [{'Name': 'file'}]}, 'Sources': [{'Name': '*', 'Action': 'allow'}]}},
+            {'config': {'Kind': 'service-intentions', 'Name': 'b', 'JWT': {'Providers': [{'Name': 'inline'}]}, 'Sources': [{'Name': '*', 'Action': 'allow'}]}},
+            {'config': {'Kind': 'terminating-gateway', 'Name': 'gw', 'Services': [{'Name': 'a'}, {'Name': 'b'}, {'Name': 'c'}]}},
+            {'service': {'Kind': 'terminating-gateway', 'Name': 'gw', 'Port': 1}}\
+            """);
+        Resource listener = new ProxyResources(scenario, "gw").resource(LISTENER, "default");
+
+        assertThat(listener.fallbacks())
+                .allMatch(
+                        fallback -> Resource.policyOf(fallback.version()).equals(Resource.policyOf(listener.version())))
+                .extracting(fallback -> serverNames(fallback.decode()))
+                .containsExactly(
+                        List.of("[b.default.dc1.internal.TD]", "[c.default.dc1.internal.TD]", "null"),
+                        List.of("[c.default.dc1.internal.TD]", "null"));
+    }
+
+    @Test
     void theVersionOfATerminatingListenerNamesItsIntentions() {
         Scenario scenario = Scenario.load("terminating-plain");
         ProxyIdentity identity = new ProxyIdentity("terminating-gateway", "tgw");

@@ -32,6 +32,7 @@ final class DeltaState {
 
     private final Map<ResourceType, TypeSubscription> subscriptions = new EnumMap<>(ResourceType.class);
     private final IntentionGuard guard = new IntentionGuard();
+    private final ListenerFallbacks fallbacks = new ListenerFallbacks();
     private @Nullable ProxyConfig config;
     private int nonces;
 
@@ -39,7 +40,11 @@ final class DeltaState {
     boolean receive(DeltaRequest request) {
         ResourceType type = ResourceType.ofTypeUrl(request.typeUrl());
         if (type == LISTENER) {
-            guard.receive(request, !subscriptions.containsKey(LISTENER));
+            TypeSubscription listeners = subscriptions.get(LISTENER);
+            guard.receive(request, listeners == null);
+            if (listeners != null && fallbacks.receive(request)) {
+                listeners.configChanged();
+            }
         }
         boolean accepted = type != null
                 && subscriptions
@@ -70,6 +75,7 @@ final class DeltaState {
         config = next;
         if (next != null) {
             guard.configure(next);
+            fallbacks.configure(next);
         }
         subscriptions.values().forEach(TypeSubscription::configChanged);
     }
@@ -81,7 +87,7 @@ final class DeltaState {
 
     /** Returns the responses to send now, in order. */
     List<DeltaResponse> poll() {
-        ProxyConfig current = config;
+        ProxyConfig current = config == null ? null : fallbacks.apply(config);
         if (current == null) {
             return List.of();
         }
@@ -143,6 +149,7 @@ final class DeltaState {
         responses.add(response);
         if (type == LISTENER) {
             guard.sent(response);
+            fallbacks.sent(response);
         }
         // Envoy forgets the endpoints of a changed cluster and the routes of a changed listener.
         TypeSubscription children = subscriptions.get(type == CLUSTER ? ENDPOINTS : ROUTE);
@@ -174,6 +181,7 @@ final class DeltaState {
                         + subscription.rejection());
             }
         }
+        fallbacks.problem().ifPresent(messages::add);
         return messages;
     }
 
