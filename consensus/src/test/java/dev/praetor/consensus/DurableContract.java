@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.build.Seed;
 import dev.praetor.consensus.TestCluster.TestNode;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.state.StateSnapshot;
@@ -156,7 +157,7 @@ abstract class DurableContract extends ConsensusContract {
      */
     @Test
     void keepsAMemberWhenTheLeaderIsLostDuringPromotionOrDemotion() throws InterruptedException {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         TestCluster cluster = open("a", "b", "c", "d");
         List<TestNode> nodes = new ArrayList<>(startAll(cluster));
@@ -208,7 +209,7 @@ abstract class DurableContract extends ConsensusContract {
      */
     @Test
     void keepsAcknowledgedWritesThroughMembershipChangesAndPartitions() throws InterruptedException {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         TestCluster cluster = open("a", "b", "c");
         List<TestNode> nodes = new ArrayList<>(startAll(cluster));

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.base.time.Clock;
+import dev.praetor.build.Seed;
 import dev.praetor.gossip.codec.CodecException;
 import dev.praetor.gossip.codec.Keyring;
 import dev.praetor.gossip.codec.Nack;
@@ -223,7 +224,7 @@ final class NettyTransportTest {
     /** A state with thousands of nodes arrives in many reads. */
     @Test
     void largeStatesArriveWhole() throws Exception {
-        SplittableRandom random = new SplittableRandom(1);
+        SplittableRandom random = new SplittableRandom(Seed.VALUE);
         List<NodeState> nodes = new ArrayList<>();
         for (int number = 0; number < 5_000; number++) {
             byte[] meta = new byte[300];

@@ -2,6 +2,7 @@ package dev.praetor.mesh.graph;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import dev.praetor.envoy.resource.Derived;
 import dev.praetor.envoy.resource.Evaluator;
 import dev.praetor.envoy.resource.Key;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 final class GraphTest {
 
-    private static final long SEED = Long.getLong("praetor.seed", 1);
+    private static final long SEED = Seed.VALUE;
     private static final int INPUTS = 8;
 
     private final Queue<Runnable> tasks = new ArrayDeque<>();

@@ -4,6 +4,7 @@ import static dev.praetor.embedded.ApiClient.header;
 import static dev.praetor.embedded.ApiClient.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -46,7 +47,7 @@ class EventStreamsTest {
 
     @Test
     void eventsAddUpToThePlainRead() throws IOException {
-        long seed = Long.getLong("praetor.seed", 28);
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         String limited = root.createToken("limited", """
             key_prefix 'k/' { policy = 'read' } key_prefix 'k/1' { policy = 'deny' } \

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.build.Seed;
 import dev.praetor.model.acl.ACLAuthMethod;
 import dev.praetor.model.acl.ACLAuthMethodBatchSetRequest;
 import dev.praetor.model.acl.ACLAuthMethodBuilder;
@@ -184,7 +185,7 @@ class JournalTest {
 
     @Test
     void aCrashLosesNoRecordAndRepeatsNone() {
-        Random random = new Random(Long.getLong("praetor.seed", 1));
+        Random random = new Random(Seed.VALUE);
         try (JournalFixture fixture = new JournalFixture(SMALL_SEGMENTS, directory)) {
             StateSnapshot snapshot = EMPTY;
             for (int round = 0; round < 6; round++) {

@@ -2,6 +2,7 @@ package dev.praetor.state.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.build.Seed;
 import dev.praetor.model.chain.ChainCompiler;
 import dev.praetor.model.chain.ChainException;
 import dev.praetor.model.chain.ChainOverrides;
@@ -45,7 +46,7 @@ class ChainValidationTest {
     private static final List<String> SERVICES = List.of("a", "b", "c", "d", "A");
     private static final int ROUNDS = Integer.getInteger("praetor.rounds", 1500);
 
-    private final Random random = new Random(Long.getLong("praetor.seed", 1));
+    private final Random random = new Random(Seed.VALUE);
 
     @Test
     void matchesEarlierReleases() {

@@ -3,6 +3,7 @@ package dev.praetor.state.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.build.SeedSource;
 import dev.praetor.model.catalog.ConnectProxyConfigBuilder;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.ServiceAddress;
@@ -31,7 +32,6 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Covers semantics.md 4.7 and 12.10. */
 class VirtualIpsTest {
@@ -115,7 +115,7 @@ class VirtualIpsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @SeedSource(count = 4)
     void addressesStayUniqueAndCurrentUnderRandomCommands(long seed) {
         RandomCommands commands = new RandomCommands(seed);
         int checked = 0;

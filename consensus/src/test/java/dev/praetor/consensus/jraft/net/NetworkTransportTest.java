@@ -3,6 +3,7 @@ package dev.praetor.consensus.jraft.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.praetor.build.Seed;
 import dev.praetor.consensus.jraft.rpc.ClusterIdentity;
 import dev.praetor.consensus.jraft.rpc.RaftMessage;
 import dev.praetor.consensus.jraft.rpc.RaftTransport;
@@ -292,7 +293,7 @@ class NetworkTransportTest {
 
     @Test
     void survivesRandomInput() throws IOException, InterruptedException {
-        long seed = Long.getLong("praetor.seed", 1);
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         List<String> errors = new CopyOnWriteArrayList<>();
         member("b", (from, kind, request, response) -> {

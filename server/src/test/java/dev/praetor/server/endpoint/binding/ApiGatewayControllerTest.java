@@ -3,6 +3,7 @@ package dev.praetor.server.endpoint.binding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.build.Seed;
 import dev.praetor.model.config.ConfigEntryQuery;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.EntryId;
@@ -218,7 +219,7 @@ class ApiGatewayControllerTest {
     /** A fresh plan has nothing to write exactly if the controller's incremental results equal its own. */
     @Test
     void incrementalResultsEqualAFreshPlan() {
-        Random random = new Random(1);
+        Random random = new Random(Seed.VALUE);
         int applied = 0;
         for (int step = 0; step < 1500; step++) {
             try {
