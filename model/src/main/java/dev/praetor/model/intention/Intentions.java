@@ -32,8 +32,7 @@ public final class Intentions {
                 : entry.sources().stream().map(source -> of(entry, source)).toList();
     }
 
-    /** Returns the intention for one of an entry's sources. */
-    public static Intention of(ServiceIntentionsConfigEntry entry, SourceIntention source) {
+    private static Intention of(ServiceIntentionsConfigEntry entry, SourceIntention source) {
         boolean named = source.legacyId().isEmpty();
         Intention intention = new IntentionBuilder()
                 .id(source.legacyId())

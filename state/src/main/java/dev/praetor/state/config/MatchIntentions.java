@@ -1,6 +1,5 @@
 package dev.praetor.state.config;
 
-import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionCodec;
 import dev.praetor.model.intention.Intentions;
@@ -42,7 +41,9 @@ public record MatchIntentions(boolean bySource, List<String> services) implement
                 bySource ? FindIntentions.bySource(snapshot, groupNames()) : new HashMap<>();
         Set<String> listed = new HashSet<>();
         Map<String, Long> sizes = new HashMap<>();
-        ServiceIntentionsConfigEntry wildcard = bySource ? null : FindIntentions.entry(snapshot, Intentions.ALL);
+        WildcardIntentions wildcard =
+                WildcardIntentions.of(bySource ? null : FindIntentions.entry(snapshot, Intentions.ALL));
+        groups.putIfAbsent(Intentions.ALL, wildcard.sorted());
         long repeated = 0;
         List<List<Intention>> lists = new ArrayList<>();
         for (String service : services) {
@@ -56,12 +57,11 @@ public record MatchIntentions(boolean bySource, List<String> services) implement
                 if (repeated > MatchLimits.MAX_REPEATED_BYTES) {
                     return new Matches(List.of(), true);
                 }
-                list.addAll(group);
+                if (bySource || !name.equals(Intentions.ALL)) {
+                    list.addAll(group);
+                }
             }
-            lists.add(
-                    wildcard == null
-                            ? list.stream().sorted(Intentions.ORDER).toList()
-                            : new DestinationIntentions(list, wildcard));
+            lists.add(wildcard.after(list.stream().sorted(Intentions.ORDER).toList()));
         }
         return new Matches(Collections.unmodifiableList(lists), false);
     }
