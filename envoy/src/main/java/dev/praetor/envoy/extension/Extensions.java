@@ -1,6 +1,7 @@
 package dev.praetor.envoy.extension;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.memory.Budget;
 import dev.praetor.envoy.common.FixedResource;
 import dev.praetor.envoy.common.ListenerOptions;
 import dev.praetor.envoy.common.Lists;
@@ -33,11 +34,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Extensions {
     private static final String LAMBDA = Lambda.NAME;
+    private static final int STEP_BYTES = 64;
 
     private final Manifest.Builder manifest;
     private final String kind;
     private final List<Step> steps = new ArrayList<>();
     private final List<Message> clusters = new ArrayList<>();
+    private final Budget budget =
+            Budget.of(8 << 20, "the list of patches to the proxy's resources", "use fewer extensions");
     private Manifest.@Nullable Problem blocker;
 
     private Extensions(Manifest.Builder manifest, String kind) {
@@ -165,6 +169,7 @@ public final class Extensions {
         List<Step> matching = steps.stream()
                 .filter(step -> sides.stream().anyMatch(side -> step.patch().appliesTo(key, side)))
                 .toList();
+        budget.charge((long) STEP_BYTES * matching.size());
         return matching.isEmpty() ? key : new Patched(key, matching);
     }
 

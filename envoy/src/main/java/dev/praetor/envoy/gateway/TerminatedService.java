@@ -22,6 +22,7 @@ import dev.praetor.envoy.outbound.Names;
 import dev.praetor.envoy.rbac.EnforceableIntentions;
 import dev.praetor.envoy.rbac.JwksClusters;
 import dev.praetor.envoy.rbac.JwtKeys;
+import dev.praetor.envoy.rbac.PolicyVersion;
 import dev.praetor.envoy.resource.Derived;
 import dev.praetor.envoy.resource.Manifest;
 import dev.praetor.envoy.resource.Reader;
@@ -168,6 +169,8 @@ record TerminatedService(
         public List<Chain> compute(Reader reader) {
             String name = service.link().name();
             ServiceSettings settings = reader.get(new Input.ServiceDefaults(name));
+            // The gateway's policy omits a service whose version is unavailable, so the listener must omit it too.
+            reader.get(new PolicyVersion(name));
             UnaryOperator<Message> secure =
                     new InboundSecurity(new MeshTls(name, false), settings.protocol(), List.of(), false).read(reader);
             Budget budget = Budget.of(

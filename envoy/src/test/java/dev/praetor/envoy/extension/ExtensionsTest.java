@@ -7,6 +7,9 @@ import dev.praetor.envoy.resource.ResourceType;
 import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.testing.ProxyResources;
 import dev.praetor.envoy.testing.Scenario;
+import java.util.Collections;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,5 +109,23 @@ class ExtensionsTest {
         assertThat(proxy.tree(ResourceType.CLUSTER, "db.").toString())
                 .contains("address=lambda.us-east-1.amazonaws.com", "egress_gateway=true")
                 .doesNotContain("private_key");
+    }
+
+    @Test
+    void limitsExtensionsTimesResources() {
+        String lua = """
+            {"Name": "builtin/lua", "Arguments": {"ProxyType": "connect-proxy", "Listener": "outbound", "Script": "--"}}
+            """;
+        String upstreams = IntStream.range(9000, 9400)
+                .mapToObj(port -> "{\"DestinationName\": \"db%d\", \"LocalBindPort\": %d}".formatted(port, port))
+                .collect(Collectors.joining(","));
+        Scenario scenario = Scenario.ofSteps("""
+            {"config": {"Kind": "service-defaults", "Name": "web", "EnvoyExtensions": [%s]}},
+            {"service": {"Name": "web", "Port": 80, "Connect": {"SidecarService": {"Port": 21000,
+              "Proxy": {"Upstreams": [%s]}}}}}
+            """.formatted(String.join(",", Collections.nCopies(400, lua)), upstreams));
+
+        assertThatThrownBy(() -> new ProxyResources(scenario, "web-sidecar-proxy").problems())
+                .hasMessageEndingWith("exceeds the limit of 8 MiB; use fewer extensions");
     }
 }

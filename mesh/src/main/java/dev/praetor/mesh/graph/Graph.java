@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +19,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,19 +31,26 @@ import org.jspecify.annotations.Nullable;
  * Equal keys share one node, which lives while something reads or observes it.
  *
  * <p>Every computation is metered. A value that does not fit in memory fails, and is computed again once others have
- * released enough.
+ * released enough. Each observed value also has an allowance for the total work behind it, and pauses a long refresh so
+ * that the others can be updated.
  *
  * <p>Confined to its executor, which must run tasks one at a time.
  */
 public final class Graph {
 
-    /** The limit of a computation after too many like it were too large, in bytes. */
+    /** The allowance of an observed value, in bytes. It applies per type of key, so routes cannot use up the listeners'. */
+    private static final long ALLOWANCE = 3 * Meter.LIMIT;
+
+    /** The limit of a computation once the allowance is used up, in bytes. */
     private static final long REDUCED_LIMIT = 128 << 10;
+
+    /** The work after which a refresh first pauses, in bytes. */
+    private static final long TURN = 8 << 20;
 
     private final Executor executor;
     private final Inputs inputs;
     private final Map<Key<?>, Node<?>> nodes = new HashMap<>();
-    private final Queue<Node<?>> outdated = new ArrayDeque<>();
+    private final Set<Node<?>> outdated = new LinkedHashSet<>();
     private final Queue<Node<?>> possiblyUnused = new ArrayDeque<>();
     private final GraphMemory memory;
     private final Runnable onRelease;
@@ -49,12 +58,13 @@ public final class Graph {
     /** The values that did not fit in memory, with their sizes. */
     private final Map<Node<?>, Long> starved = new LinkedHashMap<>();
 
-    /**
-     * The work lost to limits while refreshing one observed value, by type of key. A proxy with a thousand oversized
-     * listeners would otherwise hold up all other proxies while it builds each one up to the limit.
-     */
-    private final Map<Class<?>, Long> wasted = new HashMap<>();
+    /** The values that no allowance covered. */
+    private final Set<Node<?>> skipped = new LinkedHashSet<>();
 
+    /** The account of the observed value that is being refreshed. */
+    private Account current = new Account();
+
+    private long leftInTurn;
     private long heldBytes;
     private long computations;
     private boolean scheduled;
@@ -66,6 +76,27 @@ public final class Graph {
         COMPUTING
     }
 
+    /** The work of an observed value. It counts the latest computation of each live value that it paid for. */
+    private static final class Account {
+
+        private final Map<Class<?>, Long> spent = new HashMap<>();
+        private int pauses;
+
+        boolean covers(Node<?> node) {
+            return spent.getOrDefault(node.key.getClass(), 0L) <= ALLOWANCE;
+        }
+    }
+
+    /** Unwinds a refresh whose turn is over. It is an {@link Error} so that no computation catches it. */
+    private static final class Pause extends Error {
+
+        private static final long serialVersionUID = 1;
+
+        Pause() {
+            super(null, null, false, false);
+        }
+    }
+
     private static final class Node<T> {
 
         private final Key<T> key;
@@ -75,6 +106,9 @@ public final class Graph {
         private Result<T> result;
         private State state = State.CURRENT;
         private Watch input = Watch.NONE;
+        private @Nullable Account account;
+        private @Nullable Account payer;
+        private long work;
         private long bytes;
         private boolean freed;
 
@@ -82,6 +116,26 @@ public final class Graph {
             this.key = key;
             // A derived value is computed before anything reads it.
             this.result = key instanceof Derived<T> ? Result.failed("not computed yet") : Result.waitingFor(key);
+        }
+
+        Account account() {
+            if (account == null) {
+                account = new Account();
+            }
+            return account;
+        }
+
+        void charge(Account to, long spent) {
+            payer = to;
+            work = spent;
+            to.spent.merge(key.getClass(), spent, Long::sum);
+        }
+
+        void refund() {
+            if (payer != null) {
+                payer.spent.merge(key.getClass(), -work, Long::sum);
+                payer = null;
+            }
         }
     }
 
@@ -174,9 +228,9 @@ public final class Graph {
     private void propagate() {
         scheduled = false;
         long heldBefore = heldBytes;
-        for (Node<?> node = outdated.poll(); node != null; node = outdated.poll()) {
-            deliver(node);
-        }
+        List<Node<?>> due = List.copyOf(outdated);
+        outdated.clear();
+        due.forEach(this::deliver);
         // Freeing comes last, so that an input that moves from one reader to another is not fetched again.
         for (Node<?> node = possiblyUnused.poll(); node != null; node = possiblyUnused.poll()) {
             if (!node.freed && node.readers.isEmpty() && node.observers.isEmpty()) {
@@ -184,9 +238,17 @@ public final class Graph {
                 nodes.remove(node.key);
                 replaceReads(node, List.of());
                 node.input.close();
-                starved.remove(node);
+                forgetWork(node);
                 resize(node, 0);
             }
+        }
+        for (Node<?> node : skipped) {
+            if (node.state == State.CURRENT && findPayer(node) != null) {
+                invalidate(node);
+            }
+        }
+        if (!outdated.isEmpty()) {
+            schedule();
         }
         if (!starved.isEmpty()) {
             memory.await(onRelease);
@@ -202,11 +264,34 @@ public final class Graph {
             long size = entry.getValue();
             if (claimed + size <= memory.available(size)) {
                 claimed += size;
-                entry.getKey().state = State.DIRTY;
-                markReaders(entry.getKey(), State.SUSPECT);
+                invalidate(entry.getKey());
             }
         }
         schedule();
+    }
+
+    private void invalidate(Node<?> node) {
+        node.state = State.DIRTY;
+        markReaders(node, State.SUSPECT);
+    }
+
+    private void forgetWork(Node<?> node) {
+        starved.remove(node);
+        skipped.remove(node);
+        node.refund();
+    }
+
+    /** Returns the account of any observed value that depends on a node and can still pay for it. */
+    private static @Nullable Account findPayer(Node<?> node) {
+        Set<Node<?>> seen = new HashSet<>();
+        Queue<Node<?>> pending = new ArrayDeque<>();
+        for (Node<?> next = node; next != null; next = pending.poll()) {
+            if (!next.observers.isEmpty() && next.account().covers(node)) {
+                return next.account();
+            }
+            next.readers.stream().filter(seen::add).forEach(pending::add);
+        }
+        return null;
     }
 
     private boolean resize(Node<?> node, long bytes) {
@@ -223,8 +308,17 @@ public final class Graph {
         if (node.observers.isEmpty()) {
             return;
         }
-        wasted.clear();
-        refresh(node);
+        current = node.account();
+        // Turns get longer, so that a refresh ends even if its inputs change during every pause.
+        leftInTurn = TURN * (current.pauses + 1);
+        try {
+            refresh(node);
+        } catch (Pause pause) {
+            current.pauses++;
+            outdated.add(node);
+            return;
+        }
+        current.pauses = 0;
         for (Observer<T> observer : node.observers) {
             if (observer.delivered != node.result) {
                 observer.delivered = node.result;
@@ -250,10 +344,25 @@ public final class Graph {
     }
 
     private <T> void recompute(Node<T> node) {
+        if (leftInTurn <= 0) {
+            throw new Pause();
+        }
         computations++;
         node.state = State.COMPUTING;
         RecordingReader reader = new RecordingReader(node.reads);
-        Result<T> result = computeWithinLimits(node, reader);
+        Result<T> result;
+        try {
+            result = computeWithinLimits(node, reader);
+        } catch (Pause pause) {
+            // The next attempt needs both the finished values and those that this one did not reach.
+            replaceReads(
+                    node,
+                    Stream.concat(reader.reads.stream(), node.reads.stream())
+                            .distinct()
+                            .toList());
+            node.state = State.DIRTY;
+            throw pause;
+        }
         if (!reader.reads.equals(node.reads)) {
             replaceReads(node, List.copyOf(reader.reads));
         }
@@ -268,10 +377,14 @@ public final class Graph {
     }
 
     private <T> Result<T> computeWithinLimits(Node<T> node, Reader reader) {
-        starved.remove(node);
-        boolean reduced = wasted.getOrDefault(node.key.getClass(), 0L) > 3 * Meter.LIMIT;
-        Meter meter = new Meter(reduced ? REDUCED_LIMIT : Meter.LIMIT);
+        forgetWork(node);
+        Account payer = current.covers(node) ? current : findPayer(node);
+        Meter meter = new Meter(payer == null ? REDUCED_LIMIT : Meter.LIMIT);
         Result<T> result = compute((Derived<T>) node.key, reader, meter);
+        leftInTurn -= meter.spent();
+        if (payer != null) {
+            node.charge(payer, meter.spent());
+        }
         if (result instanceof Result.Available<T>(T value)) {
             long bytes = Derived.retainedBytes(value, meter);
             if (resize(node, bytes)) {
@@ -279,14 +392,12 @@ public final class Graph {
             }
             starved.put(node, bytes);
             result = Result.oversized(memory.error());
-        } else if (reduced && meter.stopped()) {
-            starved.put(node, REDUCED_LIMIT);
-            result = Result.oversized("skipped, because too many of the proxy's resources exceed the memory limit");
+        } else if (payer == null && meter.stopped()) {
+            skipped.add(node);
+            result = Result.oversized("skipped, because the work to build the proxy's resources exceeds the limit of "
+                    + ALLOWANCE + " bytes; use fewer routes, extensions or intentions");
         } else if (meter.starved()) {
             starved.put(node, 0L);
-        }
-        if (meter.stopped() || starved.containsKey(node)) {
-            wasted.merge(node.key.getClass(), meter.spent(), Long::sum);
         }
         resize(node, 0);
         return result;
@@ -301,6 +412,8 @@ public final class Graph {
                 Tasks.failed("xds_compute", e);
             }
             return new Result.Unavailable<>(reason);
+        } catch (Pause pause) {
+            throw pause;
         } catch (Error e) {
             // Unwinding would leave the nodes on the stack half computed, for every proxy that shares them.
             Tasks.failed("xds_compute", e);

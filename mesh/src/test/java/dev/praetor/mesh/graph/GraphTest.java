@@ -139,6 +139,33 @@ final class GraphTest {
         }
     }
 
+    @Test
+    void equalsAFreshEvaluationWhenInputsChangeDuringPauses() {
+        Random random = new Random(SEED);
+        Consumer<Key<?>> work = _ -> {
+            Meter.charge(3 << 20);
+            Message.of("id", "retained").encode("envoy.config.core.v3.Node");
+        };
+        Map<Formula, Result<Integer>> delivered = new HashMap<>();
+        for (int seed = 0; seed < 6; seed++) {
+            Formula formula = new Formula(seed, 4, work);
+            graph.observe(formula, result -> delivered.put(formula, result));
+        }
+        for (int round = 0; round < 300; round++) {
+            for (int change = 0; change < 4; change++) {
+                set(random.nextInt(INPUTS), Result.of(random.nextInt(3)));
+                Optional.ofNullable(tasks.poll()).ifPresent(Runnable::run);
+            }
+            run();
+            Evaluator fresh = new Evaluator(
+                    key -> values.getOrDefault(key, Result.waitingFor(key)).get());
+            assertThat(delivered)
+                    .as("seed %d, round %d", SEED, round)
+                    .hasSize(6)
+                    .allSatisfy((formula, result) -> assertThat(result).isEqualTo(evaluate(fresh, formula)));
+        }
+    }
+
     private static Result<Integer> evaluate(Evaluator evaluator, Key<Integer> key) {
         try {
             return Result.of(evaluator.get(key));
@@ -216,33 +243,79 @@ final class GraphTest {
         return derived(_ -> Message.of("name", "x".repeat(size)).string("name").length());
     }
 
-    private record Costly(long bytes) implements Derived<Integer> {
+    /** Retains nothing. */
+    private record Costly(long bytes) implements Derived<String> {
 
         @Override
-        public Integer compute(Reader reader) {
-            Meter.charge(bytes);
-            return 1;
+        public String compute(Reader reader) {
+            for (long left = bytes; left > 0; left -= 1 << 20) {
+                Meter.charge(Math.min(left, 1 << 20));
+            }
+            return "built";
         }
     }
 
-    @Test
-    void skipsLargeValuesAfterSeveralWereTooLarge() {
-        List<String> outcomes = new ArrayList<>();
-        graph.observe(
-                derived(reader -> {
-                    for (long bytes :
-                            List.of(Meter.LIMIT + 1, Meter.LIMIT + 2, 1L << 20, Meter.LIMIT + 3, 2L << 20, 1L)) {
-                        try {
-                            outcomes.add(reader.get(new Costly(bytes)).toString());
-                        } catch (UnavailableException e) {
-                            outcomes.add(e.getMessage().startsWith("skipped") ? "skipped" : "failed");
-                        }
+    /** Reads the values whose bits are set in cell 0. */
+    private record Outcomes(List<Long> costs) implements Derived<String> {
+
+        @Override
+        public String compute(Reader reader) {
+            List<String> outcomes = new ArrayList<>();
+            for (int bit = 0; bit < costs.size(); bit++) {
+                try {
+                    if ((reader.get(new Cell(0)) >> bit & 1) == 1) {
+                        outcomes.add(reader.get(new Costly(costs.get(bit))));
                     }
-                    return 0;
-                }),
-                _ -> {});
+                } catch (UnavailableException e) {
+                    outcomes.add(e.getMessage().startsWith("skipped") ? "skipped" : "failed");
+                }
+            }
+            return String.join(" ", outcomes);
+        }
+    }
+
+    private List<String> observeCosts(Long... costs) {
+        List<String> seen = new ArrayList<>();
+        graph.observe(new Outcomes(List.of(costs)), result -> seen.add(result.get()));
+        return seen;
+    }
+
+    @Test
+    void theAllowanceSpansRefreshesAndIsRefunded() {
+        List<String> seen = observeCosts(Meter.LIMIT, Meter.LIMIT - 1, Meter.LIMIT + 2, 1L << 20, 1L);
+        for (int bits : List.of(0b111, 0b11111)) {
+            set(0, Result.of(bits));
+            run();
+        }
+        assertThat(seen).containsExactly("built built failed", "built built failed skipped built");
+
+        set(0, Result.of(0b11110));
+        run();
+        assertThat(seen).endsWith("built failed built built");
+    }
+
+    @Test
+    void anotherObserverPaysForASharedValueThatWasSkipped() {
+        set(0, Result.of(-1));
+        List<String> first = observeCosts(Meter.LIMIT, Meter.LIMIT - 1, Meter.LIMIT + 2, 1L << 20);
+        run();
+        List<String> second = observeCosts(1L << 20);
         run();
 
-        assertThat(outcomes).containsExactly("failed", "failed", "1", "failed", "skipped", "1");
+        assertThat(first).startsWith("built built failed skipped");
+        assertThat(second).endsWith("built");
+    }
+
+    @Test
+    void aLongRefreshLetsOtherChangesPass() {
+        set(0, Result.of(-1));
+        List<String> seen = observeCosts(20L << 20, 21L << 20, 22L << 20);
+        tasks.remove().run();
+        set(1, Result.of(7));
+        graph.observe(derived(reader -> reader.get(new Cell(1))), result -> seen.add("other " + result.get()));
+        run();
+
+        assertThat(seen).containsExactly("other 7", "built built built");
+        assertThat(started).containsExactly(new Cell(0), new Cell(1));
     }
 }
