@@ -48,11 +48,6 @@ class GrowthTest {
             "api-gateway api-gateway.listeners and http-route.hostnames x100",
             "api-gateway <route> and http-route.parents x100");
 
-    /** These keep a core busy for longer than the rest of a sample takes, so only full runs include them. */
-    private static final List<String> SLOW = List.of(
-            "sidecar Catalog.Register.service.proxy.upstreams and service-defaults.envoyExtensions x100",
-            "terminating-gateway service-intentions.sources and terminating-gateway.services x100");
-
     private final Scenarios scenarios = new Scenarios();
 
     /** A new method or config entry kind fails here until an empty request is valid or it has a template. */
@@ -148,7 +143,7 @@ class GrowthTest {
                                 .filter(growth -> growth.grown().size() == 1)
                                 .limit(SAMPLED_SINGLES),
                         shuffled.stream()
-                                .filter(growth -> growth.grown().size() == 2 && !SLOW.contains(growth.toString()))
+                                .filter(growth -> growth.grown().size() == 2)
                                 .limit(SAMPLED_PAIRS),
                         known.stream())
                 .flatMap(Function.identity());
