@@ -3,6 +3,7 @@ package dev.praetor.envoy.resource;
 import dev.praetor.base.memory.Budget;
 import dev.praetor.envoy.type.Meter;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class Evaluator implements Reader {
 
     private static final int VALUE_BYTES = 128;
+    private static final int ELEMENT_BYTES = 64;
 
     /** A failure holds no memory, but pays this fraction of its work, so that failures cannot repeat without end. */
     private static final int FAILURE_DIVISOR = 16;
@@ -47,11 +49,20 @@ public final class Evaluator implements Reader {
     private Object evaluate(Key<?> key) {
         try {
             budget.charge(VALUE_BYTES);
-            Object value = key instanceof Derived<?> derived ? compute(derived) : inputs.apply(key);
+            Object value = key instanceof Derived<?> derived ? compute(derived) : load(key);
             return value == null ? UnavailableException.waitingFor(key) : value;
         } catch (RuntimeException e) {
             return UnavailableException.of(e);
         }
+    }
+
+    /** Inputs can outgrow the state: the intentions of every service repeat those of the wildcard. */
+    private @Nullable Object load(Key<?> key) {
+        Object value = inputs.apply(key);
+        if (value instanceof List<?> list) {
+            budget.charge((long) ELEMENT_BYTES * list.size());
+        }
+        return value;
     }
 
     private Object compute(Derived<?> key) {

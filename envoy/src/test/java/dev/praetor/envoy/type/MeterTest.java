@@ -3,8 +3,12 @@ package dev.praetor.envoy.type;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.base.memory.Budget;
 import dev.praetor.base.memory.MemoryLimitException;
+import dev.praetor.envoy.resource.Evaluator;
+import dev.praetor.envoy.resource.Key;
 import java.util.Collections;
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -51,5 +55,16 @@ class MeterTest {
         assertExceeds(() -> Constants.LARGE);
 
         assertThat(Constants.LARGE.string("name")).hasSize(2 << 20);
+    }
+
+    @Test
+    void anEvaluatorChargesTheElementsOfItsInputs() {
+        record Names(int count) implements Key<List<String>> {}
+        Evaluator evaluator = new Evaluator(
+                key -> Collections.nCopies(((Names) key).count(), "web"), Budget.of(1 << 20, "the run", "read less"));
+
+        assertThat(evaluator.get(new Names(10_000))).hasSize(10_000);
+        assertThatThrownBy(() -> evaluator.get(new Names(10_001)))
+                .hasMessage("the run exceeds the limit of 1 MiB; read less");
     }
 }

@@ -21,8 +21,14 @@ import java.util.Set;
  * The intentions that match services: one list per service, in order of precedence.
  *
  * @param bySource whether the services are sources; otherwise they are destinations
+ * @param wildcards shared by all queries of a server
  */
-public record MatchIntentions(boolean bySource, List<String> services) implements EntryQuery<MatchIntentions.Matches> {
+public record MatchIntentions(boolean bySource, List<String> services, WildcardIntentions wildcards)
+        implements EntryQuery<MatchIntentions.Matches> {
+
+    public MatchIntentions(boolean bySource, List<String> services) {
+        this(bySource, services, new WildcardIntentions());
+    }
 
     /**
      * The result.
@@ -41,8 +47,8 @@ public record MatchIntentions(boolean bySource, List<String> services) implement
                 bySource ? FindIntentions.bySource(snapshot, groupNames()) : new HashMap<>();
         Set<String> listed = new HashSet<>();
         Map<String, Long> sizes = new HashMap<>();
-        WildcardIntentions wildcard =
-                WildcardIntentions.of(bySource ? null : FindIntentions.entry(snapshot, Intentions.ALL));
+        WildcardIntentions.Version wildcard =
+                wildcards.of(bySource ? null : FindIntentions.entry(snapshot, Intentions.ALL));
         groups.putIfAbsent(Intentions.ALL, wildcard.sorted());
         long repeated = 0;
         List<List<Intention>> lists = new ArrayList<>();

@@ -10,23 +10,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The intentions with a wildcard destination. The result of every watched service includes them, so they are created
- * and sorted once per version of their entry.
+ * and sorted once per version of their entry. Thread-safe.
  */
-record WildcardIntentions(@Nullable ServiceIntentionsConfigEntry entry, List<Intention> sorted) {
+public final class WildcardIntentions {
 
-    static final WildcardIntentions NONE = new WildcardIntentions(null, List.of());
+    private static final Version NONE = new Version(null, List.of());
 
-    /** Memoizes a pure function for as long as a result refers to its value. */
-    private static volatile WeakReference<WildcardIntentions> latest = new WeakReference<>(NONE);
+    /** Lives as long as a result refers to it. */
+    private volatile WeakReference<Version> latest = new WeakReference<>(NONE);
 
     @SuppressWarnings("ReferenceEquality") // Stored entries are immutable, and comparing them takes linear time.
-    static WildcardIntentions of(@Nullable ServiceIntentionsConfigEntry entry) {
+    Version of(@Nullable ServiceIntentionsConfigEntry entry) {
         if (entry == null) {
             return NONE;
         }
-        WildcardIntentions known = latest.get();
+        Version known = latest.get();
         if (known == null || known.entry != entry) {
-            known = new WildcardIntentions(
+            known = new Version(
                     entry,
                     Intentions.of(entry).stream().sorted(Intentions.ORDER).toList());
             latest = new WeakReference<>(known);
@@ -34,18 +34,21 @@ record WildcardIntentions(@Nullable ServiceIntentionsConfigEntry entry, List<Int
         return known;
     }
 
-    /** Returns an immutable view of a service's intentions followed by these, which have a lower precedence. */
-    List<Intention> after(List<Intention> own) {
-        return new AbstractList<>() {
-            @Override
-            public Intention get(int index) {
-                return index < own.size() ? own.get(index) : sorted.get(index - own.size());
-            }
+    record Version(@Nullable ServiceIntentionsConfigEntry entry, List<Intention> sorted) {
 
-            @Override
-            public int size() {
-                return own.size() + sorted.size();
-            }
-        };
+        /** Returns an immutable view of a service's intentions followed by these, which have a lower precedence. */
+        List<Intention> after(List<Intention> own) {
+            return new AbstractList<>() {
+                @Override
+                public Intention get(int index) {
+                    return index < own.size() ? own.get(index) : sorted.get(index - own.size());
+                }
+
+                @Override
+                public int size() {
+                    return own.size() + sorted.size();
+                }
+            };
+        }
     }
 }

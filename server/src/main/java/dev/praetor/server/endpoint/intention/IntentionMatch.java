@@ -16,6 +16,7 @@ import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.config.MatchIntentions;
+import dev.praetor.state.config.WildcardIntentions;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class IntentionMatch implements ServiceMethod<IntentionQueryRequest, IndexedIntentionMatches> {
 
     private final Watches watches;
+    private final WildcardIntentions wildcards = new WildcardIntentions();
 
     public IntentionMatch(Watches watches) {
         this.watches = watches;
@@ -53,7 +55,7 @@ public final class IntentionMatch implements ServiceMethod<IntentionQueryRequest
         boolean bySource = isBySource(match.type());
         return watches.read(
                         Read.listing(
-                                        new MatchIntentions(bySource, names),
+                                        new MatchIntentions(bySource, names, wildcards),
                                         (matches, meta) -> new IndexedIntentionMatches(
                                                 matches.tooLarge() ? null : emptyToNull(matches.lists()), meta))
                                 .authorizedFor(permissions),
