@@ -86,6 +86,8 @@ final class GeneratedEntries {
             case String text
             when text.equals("$number") -> new JsonNumber(Integer.toString(1 + random.nextInt(100_000)));
             case String text when text.equals("$nanos") -> new JsonNumber((1 + random.nextInt(600)) + "000000000");
+            case String text
+            when text.equals("$line") -> fill("$text", density).toString().replace("\n", "");
             case String text -> fixed.getOrDefault(text, text);
             default -> template;
         };
