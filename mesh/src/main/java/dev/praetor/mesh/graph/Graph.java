@@ -44,8 +44,15 @@ public final class Graph {
     /** The limit of a computation once the allowance is used up, in bytes. */
     private static final long REDUCED_LIMIT = 128 << 10;
 
+    /** The charge for an input, in bytes. It stands for the query, its result and the values built from it. */
+    static final long INPUT_WORK = 32 << 10;
+
     /** The work after which a refresh first pauses, in bytes. */
     private static final long TURN = 8 << 20;
+
+    private static final String SKIPPED =
+            "skipped, because the work to build the proxy's resources exceeds the limit of " + ALLOWANCE
+                    + " bytes; use fewer services, routes, extensions or intentions";
 
     private final Executor executor;
     private final Inputs inputs;
@@ -188,11 +195,24 @@ public final class Graph {
         Node<T> node = new Node<>(key);
         if (key instanceof Derived<T>) {
             node.state = State.DIRTY;
+        } else if (current.covers(node)) {
+            watch(node, current);
         } else {
-            node.input = inputs.watch(key, result -> set(node, result));
+            node.result = skip(node);
         }
         nodes.put(key, node);
         return node;
+    }
+
+    private <T> void watch(Node<T> input, Account payer) {
+        skipped.remove(input);
+        input.charge(payer, INPUT_WORK);
+        input.input = inputs.watch(input.key, result -> set(input, result));
+    }
+
+    private <T> Result<T> skip(Node<T> node) {
+        skipped.add(node);
+        return Result.oversized(SKIPPED);
     }
 
     private <T> void set(Node<T> input, Result<T> result) {
@@ -242,11 +262,7 @@ public final class Graph {
                 resize(node, 0);
             }
         }
-        for (Node<?> node : skipped) {
-            if (node.state == State.CURRENT && findPayer(node) != null) {
-                invalidate(node);
-            }
-        }
+        List.copyOf(skipped).forEach(this::retrySkipped);
         if (!outdated.isEmpty()) {
             schedule();
         }
@@ -255,6 +271,18 @@ public final class Graph {
         }
         if (heldBytes < heldBefore) {
             memory.released();
+        }
+    }
+
+    private void retrySkipped(Node<?> node) {
+        Account payer = node.state == State.CURRENT ? findPayer(node) : null;
+        if (payer == null) {
+            return;
+        }
+        if (node.key instanceof Derived<?>) {
+            invalidate(node);
+        } else {
+            watch(node, payer);
         }
     }
 
@@ -393,9 +421,7 @@ public final class Graph {
             starved.put(node, bytes);
             result = Result.oversized(memory.error());
         } else if (payer == null && meter.stopped()) {
-            skipped.add(node);
-            result = Result.oversized("skipped, because the work to build the proxy's resources exceeds the limit of "
-                    + ALLOWANCE + " bytes; use fewer routes, extensions or intentions");
+            result = skip(node);
         } else if (meter.starved()) {
             starved.put(node, 0L);
         }

@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class GraphTest {
@@ -317,5 +318,23 @@ final class GraphTest {
 
         assertThat(seen).containsExactly("other 7", "built built built");
         assertThat(started).containsExactly(new Cell(0), new Cell(1));
+    }
+
+    @Test
+    void anInputBeyondTheAllowanceIsWatchedOnceAnotherObserverNeedsIt() {
+        int covered = (int) (3 * Meter.LIMIT / Graph.INPUT_WORK) + 1;
+        IntStream.rangeClosed(0, covered).forEach(cell -> set(cell, Result.of(1)));
+        List<Result<Integer>> seen = new ArrayList<>();
+        graph.observe(
+                derived(reader -> IntStream.rangeClosed(0, covered)
+                        .map(cell -> reader.get(new Cell(cell)))
+                        .sum()),
+                seen::add);
+        run();
+        assertThat(started.size()).isEqualTo(covered);
+
+        graph.observe(derived(reader -> reader.get(new Cell(covered))), _ -> {});
+        run();
+        assertThat(seen).hasSize(2).last().isEqualTo(Result.of(covered + 1));
     }
 }
