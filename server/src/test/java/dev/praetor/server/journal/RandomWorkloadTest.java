@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.build.Seed;
+import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
 import dev.praetor.model.history.HistoryKind;
 import dev.praetor.model.history.HistoryObjects;
@@ -28,6 +29,7 @@ import dev.praetor.state.kv.GetKey;
 import dev.praetor.state.kv.KeyReads;
 import dev.praetor.state.kv.ListEntries;
 import dev.praetor.state.kv.ListKeyNames;
+import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.table.Scope;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -41,6 +43,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares both stores with the states that a random workload went through. */
@@ -176,6 +179,26 @@ class RandomWorkloadTest {
                                 + record.op())
                         .containsExactlyInAnyOrderElementsOf(expected);
             }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n1, n2", "n2, n1"})
+    void aPastReadFindsANodeWhoseIdHasMoved(String from, String to) {
+        String id = "11111111-2222-3333-4444-555555555555";
+        try (JournalFixture fixture = new JournalFixture(JournalFixture.SMALL_SEGMENTS, null)) {
+            fixture.apply(
+                    MessageType.REGISTER,
+                    new RegisterRequestBuilder().node(from).id(id).build());
+            fixture.apply(
+                    MessageType.REGISTER, new RegisterRequestBuilder().node(to).build());
+            long before = fixture.state().index();
+            fixture.apply(
+                    MessageType.REGISTER,
+                    new RegisterRequestBuilder().node(to).id(id).build());
+
+            assertThat(fixture.at(before, new GetNodeServices(id)).node().node())
+                    .isEqualTo(from);
         }
     }
 

@@ -62,9 +62,10 @@ public final class Rewind {
             LongConsumer meter) {
         Transaction transaction = new Transaction(current.tables());
         transaction.begin(index);
-        // Removals come first, because a renamed service is two objects that share one row.
+        // Removals come first, because a renamed service is two objects that share one row, and a node ID
+        // that moved is one index entry that two nodes share.
         for (HistoryRecord record : firstChanges) {
-            if (!record.op().existedBefore()) {
+            if (!record.op().existedBefore() || record.kind() == HistoryKind.NODE) {
                 meter.accept(record.size());
                 remove(transaction, record);
             }
