@@ -1,6 +1,7 @@
 package dev.praetor.base.go;
 
 import java.io.ByteArrayOutputStream;
+import java.util.Base64;
 
 /**
  * Decodes Base64 like Go's {@code base64.StdEncoding}: skips line breaks, requires padding and reports the offset of an
@@ -25,6 +26,18 @@ public final class GoBase64 {
     }
 
     public static Decoded decode(String text) {
+        // The JDK is many times faster, and agrees with Go on everything that it accepts at this length.
+        if (text.length() % 4 == 0) {
+            try {
+                return new Decoded(Base64.getDecoder().decode(text), "");
+            } catch (IllegalArgumentException invalidOrWrapped) {
+                return decodeSlowly(text);
+            }
+        }
+        return decodeSlowly(text);
+    }
+
+    static Decoded decodeSlowly(String text) {
         GoBase64 decoder = new GoBase64(text);
         int error = decoder.run();
         return new Decoded(decoder.out.toByteArray(), error < 0 ? "" : "illegal base64 data at input byte " + error);
