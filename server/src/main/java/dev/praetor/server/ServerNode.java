@@ -117,7 +117,12 @@ public final class ServerNode implements AutoCloseable {
             Runnable stopExecutors) {
         this.stopExecutors = stopExecutors;
         watches = new Watches(
-                tools.timers(), tools.watchExecutor(), tools.readExecutor(), settings.watches(), tools.random());
+                tools.clock(),
+                tools.timers(),
+                tools.watchExecutor(),
+                tools.readExecutor(),
+                settings.watches(),
+                tools.random());
         sessions = new SessionModule(tools.clock(), tools.timers());
         HistoryModule history = new HistoryModule(settings, tools);
         List<ServerModule> modules = modules(settings, tools, history);

@@ -16,7 +16,7 @@ record ConsensusMeta(Consensus consensus) implements MetaSource {
             return new QueryMeta(index, Duration.ZERO, true, "", false, 0, false);
         }
         boolean knownLeader = !leadership.leaderId().isEmpty();
-        long lastContact = Math.max(0, consensus.stats().lastContactMillis());
+        long lastContact = Math.max(0, consensus.lastContactMillis());
         return new QueryMeta(index, Duration.ofMillis(lastContact), knownLeader, "", false, 0, false);
     }
 }

@@ -4,6 +4,7 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
+import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.CommitListener;
 import dev.praetor.consensus.Consensus;
@@ -52,6 +53,7 @@ public final class Watches implements CommitListener {
     private static final String OVERLOADED = "RPC rate limit exceeded";
     private static final Duration WAKE_INTERVAL = Duration.ofMillis(10);
 
+    private final Clock clock;
     private final Timers timers;
     private final Executor executor;
     private final Executor readExecutor;
@@ -76,7 +78,13 @@ public final class Watches implements CommitListener {
      * @param random the source of jitter; must be thread-safe
      */
     public Watches(
-            Timers timers, Executor executor, Executor readExecutor, WatchSettings settings, RandomGenerator random) {
+            Clock clock,
+            Timers timers,
+            Executor executor,
+            Executor readExecutor,
+            WatchSettings settings,
+            RandomGenerator random) {
+        this.clock = clock;
         this.timers = timers;
         this.executor = executor;
         this.readExecutor = readExecutor;
@@ -202,7 +210,8 @@ public final class Watches implements CommitListener {
     private <T, V, R> RpcResponse<R> readNonBlocking(Read<T, V, R> read) {
         Subscription<T> existing = find(read.query());
         View<T, V> view = existing == null ? null : existing.find(read.viewRule(), read.rule());
-        if (view == null && !recent.seenBefore(Objects.hash(read.query(), read.viewRule(), read.rule()))) {
+        if (view == null
+                && !recent.seenBefore(Objects.hash(read.query(), read.viewRule(), read.rule()), clock.nanoTime())) {
             return once(
                     read,
                     existing == null
