@@ -182,7 +182,8 @@ public final class AgentProcess {
                 FatalExit.of(shutdown, AgentProcess::halt),
                 LogSystem.current());
         Signals signals = Signals.install(config.shutdown(), shutdown, reloads::onSignal);
-        try (HeapGuard _ = HeapGuard.start(AgentProcess::halt)) {
+        boolean mayPause = !config.node().server() || config.node().devMode();
+        try (HeapGuard _ = HeapGuard.start(mayPause, AgentProcess::halt)) {
             StartRules.check(config);
             PidFile pidFile = PidFile.write(config.logging().pidFile());
             Agent agent = Agent.start(config, nodeId, tls, host);

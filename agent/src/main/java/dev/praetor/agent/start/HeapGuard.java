@@ -10,10 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps garbage from growing the heap to its limit, and warns when live data approaches it. Blocking queries survive
- * into the old generation, which the serial collector collects only when it reaches its limit of a quarter of system
- * memory. This class therefore triggers collections according to {@link HeapRule}. Runs on its own virtual thread from
- * {@link #start} to {@link #close}.
+ * Warns when live data approaches the heap limit, and exits when the heap is exhausted. On client and development
+ * agents it also triggers collections according to {@link HeapRule}, because the serial collector would let garbage
+ * grow to the limit. Runs on its own virtual thread from {@link #start} to {@link #close}.
  */
 public final class HeapGuard implements AutoCloseable {
 
@@ -32,13 +31,14 @@ public final class HeapGuard implements AutoCloseable {
     /**
      * Starts monitoring.
      *
+     * @param collects whether to trigger collections; their pauses would cause elections on a Raft server
      * @param halt terminates the process immediately, after the reason was logged
      */
-    public static HeapGuard start(Runnable halt) {
-        return new HeapGuard(Thread.ofVirtual().name("heap").start(() -> monitor(halt)));
+    public static HeapGuard start(boolean collects, Runnable halt) {
+        return new HeapGuard(Thread.ofVirtual().name("heap").start(() -> monitor(collects, halt)));
     }
 
-    private static void monitor(Runnable halt) {
+    private static void monitor(boolean collects, Runnable halt) {
         HeapRule rule = new HeapRule();
         HeapWatch watch = new HeapWatch(millis());
         while (true) {
@@ -47,7 +47,7 @@ public final class HeapGuard implements AutoCloseable {
             } catch (InterruptedException closed) {
                 return;
             }
-            if (rule.isDue(used())) {
+            if (collects && rule.isDue(used())) {
                 System.gc();
                 rule.collected(used());
             }
