@@ -12,8 +12,7 @@ import java.util.List;
  * @param initialMembers the voters to bootstrap a new cluster with; empty for a server that waits to be added. Ignored
  *     once the log contains a configuration
  * @param directory holds the log, term and snapshots; created if missing and made private to the owner
- * @param electionTimeout how long a follower waits for its leader before starting an election; 300 ms times
- *     {@code performance.raft_multiplier}
+ * @param electionTimeout how long a follower waits for its leader before starting an election
  * @param snapshotInterval how often to check whether a snapshot is due
  * @param snapshotThreshold the number of entries since the last snapshot that triggers a new one
  * @param guardedStart whether the member takes part in no election until it has seen a leader or
@@ -55,9 +54,12 @@ public record JRaftSettings(
         return directory.resolve("snapshots");
     }
 
-    /** Returns the election timeout for a {@code performance.raft_multiplier} from 1 to 10. */
+    /**
+     * Returns the election timeout for a {@code performance.raft_multiplier} from 1 to 10. It is at least 600 ms, so
+     * that a leader survives a pause of half a second, as Consul's does with a multiplier of 1.
+     */
     public static Duration electionTimeout(int raftMultiplier) {
-        return BASE_ELECTION_TIMEOUT.multipliedBy(raftMultiplier);
+        return BASE_ELECTION_TIMEOUT.multipliedBy(Math.max(2, raftMultiplier));
     }
 
     /**
