@@ -181,7 +181,7 @@ record ServerCore(
 
     private void scheduleBackups(RuntimeConfig config) {
         try {
-            node.scheduleBackups(SnapshotAgentConfig.embeddedPlan(config.settings(), System.getenv()));
+            node.scheduleBackups(SnapshotAgentConfig.embedded(config.settings(), System.getenv()));
         } catch (ConfigException invalidEnvironment) {
             close();
             throw new IllegalArgumentException(invalidEnvironment.text(), invalidEnvironment);

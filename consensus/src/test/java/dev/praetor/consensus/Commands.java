@@ -27,6 +27,7 @@ import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupReportRequest;
 import dev.praetor.model.backup.BackupStatus;
+import dev.praetor.model.backup.SharedSchedule;
 import dev.praetor.model.catalog.Coord;
 import dev.praetor.model.catalog.Coordinate;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
@@ -230,6 +231,7 @@ public final class Commands {
                                         Duration.ofHours(1),
                                         List.of(new BackupStatus("/backups", null, "disk full"))),
                                 new WriteRequest(""))),
+                new Command(BackupStateModule.SHARE_BACKUP_SCHEDULE, new SharedSchedule("s1", "{}")),
                 new Command(VirtualIpStateModule.ENABLE_VIRTUAL_IPS, new EnableVirtualIpsRequest(5)),
                 new Command(VirtualIpStateModule.MANUAL_VIRTUAL_IPS, ServiceVirtualIpCodec.ZERO),
                 new Command(KeyTtlCommands.SET_EXPIRING_KEY, new SetExpiringKey(DirEntryCodec.ZERO, true, 1_000)),

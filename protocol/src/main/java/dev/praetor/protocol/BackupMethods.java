@@ -10,13 +10,15 @@ import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupReportCodec;
 import dev.praetor.model.backup.BackupReportRequest;
 import dev.praetor.model.backup.BackupReportRequestCodec;
+import dev.praetor.model.backup.ScheduleOffer;
+import dev.praetor.model.backup.ScheduleOfferCodec;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.wire.Codecs;
 import java.util.List;
 
-/** The RPC methods for the status of scheduled snapshots. */
+/** The RPC methods for scheduled snapshots. */
 public final class BackupMethods {
 
     /** Lists the schedules. Does not block. */
@@ -39,6 +41,20 @@ public final class BackupMethods {
             MethodMetrics.NONE,
             Routing.write(),
             BackupReportRequestCodec.INSTANCE,
+            Codecs.BOOL);
+
+    /**
+     * Stores or withdraws a server's schedule, and returns whether it did. No token can authorize this, because a
+     * schedule makes servers write files. Instead, the leader has the named Raft peer confirm the offer.
+     */
+    public static final Method<ScheduleOffer, Boolean> OFFER = new Method<>(
+            "Praetor.OfferBackups",
+            Feature.BACKUP_SCHEDULE,
+            PermissionRules.none(),
+            RateClass.WRITE,
+            MethodMetrics.NONE,
+            Routing.open(_ -> ""),
+            ScheduleOfferCodec.INSTANCE,
             Codecs.BOOL);
 
     private BackupMethods() {}

@@ -17,8 +17,8 @@ import dev.praetor.server.admission.StoreQuota;
 import dev.praetor.server.admission.StoreUsage;
 import dev.praetor.server.auth.TokenResolver;
 import dev.praetor.server.autopilot.AutopilotOverview;
+import dev.praetor.server.backup.BackupConfig;
 import dev.praetor.server.backup.BackupModule;
-import dev.praetor.server.backup.BackupPlan;
 import dev.praetor.server.ca.CaTools;
 import dev.praetor.server.ca.MeshCa;
 import dev.praetor.server.clock.ClockModule;
@@ -240,7 +240,7 @@ public final class ServerNode implements AutoCloseable {
                 peering,
                 new PraetorModule(tools.clock(), tools.timers(), ConsensusFactories.directory(settings)),
                 new QueryModule(),
-                new RecoveryModule(ConsensusFactories.directory(settings)),
+                new RecoveryModule(ConsensusFactories.directory(settings), backups),
                 new SidecarModule(),
                 gateways,
                 new StatusModule(),
@@ -329,8 +329,8 @@ public final class ServerNode implements AutoCloseable {
     }
 
     /** Sets the snapshots that this server saves while it is the leader. */
-    public void scheduleBackups(BackupPlan plan) {
-        backups.configure(plan);
+    public void scheduleBackups(BackupConfig config) {
+        backups.configure(config);
     }
 
     /** Returns the handler for snapshot connections on the server port. */

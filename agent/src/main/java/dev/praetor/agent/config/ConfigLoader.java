@@ -81,9 +81,7 @@ public final class ConfigLoader {
         }
         Map<String, Object> effective = new LinkedHashMap<>(tree);
         effective.keySet().removeAll(IGNORED_KEYS);
-        if (!SnapshotAgentConfig.isEmbedded(effective)) {
-            effective.remove("snapshot_agent");
-        }
+        SnapshotAgentConfig.removeIgnored(effective);
         Settings rawSettings = new Settings(effective);
         DeprecatedKeys.warnAboutObsolete(rawSettings, warnings);
         EnterpriseKeys.warn(rawSettings, warnings);

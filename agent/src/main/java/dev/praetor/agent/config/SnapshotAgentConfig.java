@@ -2,16 +2,23 @@ package dev.praetor.agent.config;
 
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.json.JsonTree;
+import dev.praetor.model.wire.Codecs;
+import dev.praetor.model.wire.JsonWriter;
+import dev.praetor.server.backup.BackupConfig;
 import dev.praetor.server.backup.BackupPlan;
 import dev.praetor.server.backup.Destination;
 import dev.praetor.server.backup.LocalDestination;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * A {@code snapshot_agent} block. Servers use only the plan, and only if the block sets {@code embedded}.
@@ -30,6 +37,9 @@ public record SnapshotAgentConfig(
         SyslogSettings syslog) {
 
     private static final String KEY = "snapshot_agent";
+    private static final String EMBEDDED = "embedded";
+    private static final Set<String> PLAN_KEYS =
+            Set.of("snapshot", "backup_destinations", "local_storage", "aws_storage");
 
     /** Snapshots are named after the time, so they must not be taken too close together. */
     private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
@@ -62,18 +72,49 @@ public record SnapshotAgentConfig(
         }
     }
 
-    /** Returns whether a configuration asks the servers to take the snapshots. Otherwise agents ignore the block. */
-    static boolean isEmbedded(Map<String, Object> tree) throws ConfigException {
-        return new FreeFormBlock(KEY, Settings.mapOf(tree.get(KEY))).flag("embedded");
+    /** Agents ignore a block without {@code embedded}, and the other keys of a block that sets it to false. */
+    static void removeIgnored(Map<String, Object> tree) throws ConfigException {
+        Map<String, Object> block = Settings.mapOf(tree.get(KEY));
+        if (block.keySet().stream().noneMatch(EMBEDDED::equalsIgnoreCase)) {
+            tree.remove(KEY);
+        } else if (!isEmbedded(block)) {
+            tree.put(KEY, Map.of(EMBEDDED, false));
+        }
     }
 
-    /** Returns the snapshots that a server takes while it is the leader. */
-    public static BackupPlan embeddedPlan(Settings settings, Map<String, String> environment) throws ConfigException {
-        if (!settings.has(KEY)) {
-            return BackupPlan.NONE;
+    private static boolean isEmbedded(Map<String, Object> block) throws ConfigException {
+        return new FreeFormBlock(KEY, block).flag(EMBEDDED);
+    }
+
+    /** Returns a server's validated block in the form that it shares with other servers. */
+    public static BackupConfig embedded(Settings settings, Map<String, String> environment) throws ConfigException {
+        Function<String, BackupPlan> parser = json -> parse(json, environment);
+        if (embeddedPlan(settings, environment).destinations().isEmpty()) {
+            return new BackupConfig("", settings.has(KEY), parser);
         }
-        BackupPlan plan =
-                of(Settings.mapOf(settings.find(KEY)), List.of(), environment).plan();
+        Map<String, Object> shared = new TreeMap<>(Settings.mapOf(settings.find(KEY)));
+        shared.keySet().removeIf(key -> !PLAN_KEYS.contains(key.toLowerCase(Locale.ROOT)));
+        return new BackupConfig(
+                new String(JsonWriter.encode(shared, Codecs.ANY), StandardCharsets.UTF_8), false, parser);
+    }
+
+    private static BackupPlan parse(String json, Map<String, String> environment) {
+        try {
+            return serverPlan(Settings.mapOf(JsonTree.parse(json.getBytes(StandardCharsets.UTF_8))), environment);
+        } catch (ConfigException invalid) {
+            throw new IllegalArgumentException(invalid.text(), invalid);
+        }
+    }
+
+    /** Returns the schedule in a server's own configuration. */
+    static BackupPlan embeddedPlan(Settings settings, Map<String, String> environment) throws ConfigException {
+        Map<String, Object> block = Settings.mapOf(settings.find(KEY));
+        return isEmbedded(block) ? serverPlan(block, environment) : BackupPlan.NONE;
+    }
+
+    private static BackupPlan serverPlan(Map<String, Object> block, Map<String, String> environment)
+            throws ConfigException {
+        BackupPlan plan = of(block, List.of(), environment).plan();
         if (plan.interval().isZero()) {
             throw new ConfigException(KEY + ".snapshot.interval must not be 0 when embedded is true");
         }
@@ -112,7 +153,7 @@ public record SnapshotAgentConfig(
             Map<String, Object> fields, List<Destination> defaultDestinations, Map<String, String> environment)
             throws ConfigException {
         FreeFormBlock root = new FreeFormBlock(KEY, fields);
-        root.flag("embedded");
+        root.flag(EMBEDDED);
         // Accepted for compatibility: no license is needed.
         root.text("license_path", "");
         FreeFormBlock snapshot = root.block("snapshot");

@@ -4,6 +4,7 @@ import static dev.praetor.agent.config.ConfigFixture.assertRejected;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.server.backup.BackupConfig;
 import dev.praetor.server.backup.BackupPlan;
 import dev.praetor.server.backup.Destination;
 import dev.praetor.server.backup.LocalDestination;
@@ -24,7 +25,12 @@ class SnapshotAgentConfigTest {
     private Path directory;
 
     private static BackupPlan embedded(String fragment) throws ConfigException {
-        return SnapshotAgentConfig.embeddedPlan(ConfigFixture.dev(fragment).settings(), Map.of());
+        BackupConfig config = serverConfig(fragment);
+        return config.settings().isEmpty() ? BackupPlan.NONE : config.parser().apply(config.settings());
+    }
+
+    private static BackupConfig serverConfig(String fragment) throws ConfigException {
+        return SnapshotAgentConfig.embedded(ConfigFixture.dev(fragment).settings(), Map.of());
     }
 
     private SnapshotAgentConfig load(String name, String content, Map<String, Object> flags)
@@ -50,6 +56,28 @@ class SnapshotAgentConfigTest {
         assertThat(plan.interval()).hasMinutes(5);
         assertThat(plan.retain()).isEqualTo(7);
         assertThat(plan.destinations()).extracting(Destination::name).containsExactly("/a", "/b", "s3://b");
+    }
+
+    @Test
+    void sharesStorageCredentialsButNotTheToken() throws ConfigException {
+        BackupConfig config = serverConfig("""
+            snapshot_agent {
+              embedded = true
+              token = "acl-secret"
+              aws_storage { s3_bucket = "b", s3_region = "r", access_key_id = "id", secret_access_key = "s3-secret" }
+            }
+            """);
+
+        assertThat(config.settings()).contains("s3-secret").doesNotContain("acl-secret");
+        assertThat(config.toString()).doesNotContain("s3-secret");
+    }
+
+    @Test
+    void onlyAnExplicitFalseDisablesTheInheritedSchedule() throws ConfigException {
+        assertThat(serverConfig("snapshot_agent { embedded = false, anything = 1 }")
+                        .disabled())
+                .isTrue();
+        assertThat(serverConfig("snapshot_agent { anything = 1 }").disabled()).isFalse();
     }
 
     @Test

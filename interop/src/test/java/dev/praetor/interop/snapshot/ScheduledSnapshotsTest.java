@@ -71,9 +71,9 @@ final class ScheduledSnapshotsTest {
 
     @Test
     void onlyTheLeaderSavesAndTheNextOneContinuesTheSchedule() throws IOException {
-        try (TestAgent first = server("s1", List.of());
-                TestAgent second =
-                        server("s2", List.of("-retry-join=" + first.lanAddress(), "-retry-interval=200ms"))) {
+        try (TestAgent first = server("s1", List.of(schedule("1h")));
+                TestAgent second = server(
+                        "s2", List.of("-retry-join=" + first.lanAddress(), "-retry-interval=200ms", schedule("1h")))) {
             second.awaitLeader();
             await().until(() -> second.get(STATUS).body().matches(SAVED));
             String status = second.get(STATUS).body();
@@ -91,14 +91,36 @@ final class ScheduledSnapshotsTest {
         }
     }
 
+    @Test
+    void leaderRunsAFollowersScheduleUntilItsBlockIsRemoved() {
+        try (TestAgent leader = TestAgent.start(
+                directory, List.of("-server", "-bootstrap", "-node=s1", "-data-dir=" + directory.resolve("s1")))) {
+            List<String> flags = new ArrayList<>(List.of(
+                    "-server",
+                    "-node=s2",
+                    "-data-dir=" + directory.resolve("s2"),
+                    "-retry-join=" + leader.lanAddress(),
+                    schedule("1h")));
+            try (TestAgent follower = TestAgent.launch(Executable.path(), directory, flags)) {
+                await().until(() -> leader.get(STATUS).body().matches(SAVED));
+                assertThat(follower.put("/v1/agent/leave", "").statusCode()).isEqualTo(200);
+            }
+            assertThat(leader.get(STATUS).body()).matches(SAVED);
+
+            flags.removeLast();
+            try (TestAgent _ = TestAgent.launch(Executable.path(), directory, flags)) {
+                await().until(() -> leader.get(STATUS).body().strip().equals("[]"));
+            }
+        }
+    }
+
     private TestAgent server(String name, List<String> flags) {
         List<String> all = new ArrayList<>(List.of(
                 "-server",
                 "-bootstrap-expect=2",
                 "-node=" + name,
                 "-data-dir=" + directory.resolve(name),
-                "-hcl=performance { raft_multiplier = 5 }",
-                schedule("1h")));
+                "-hcl=performance { raft_multiplier = 5 }"));
         all.addAll(flags);
         return TestAgent.launch(Executable.path(), directory, all);
     }

@@ -17,6 +17,9 @@ public record Feature(String name) {
     /** The status of scheduled snapshots. */
     public static final Feature BACKUP = new Feature("backup");
 
+    /** The snapshot schedule that servers without their own inherit. */
+    public static final Feature BACKUP_SCHEDULE = new Feature("backup-schedule");
+
     /** Auth methods of type {@code oidc}. */
     public static final Feature OIDC = new Feature("oidc");
 

@@ -1,7 +1,9 @@
 package dev.praetor.model.recovery;
 
+import dev.praetor.model.backup.BackupReadiness;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A server's report on itself, for recovery and {@code doctor}.
@@ -11,6 +13,7 @@ import dev.praetor.model.wire.Key;
  * @param wallMillis its clock, in milliseconds since the epoch
  * @param diskFree the usable bytes on the file system of its data directory
  * @param diskTotal the size of that file system in bytes; 0 if it has none or the size is unknown
+ * @param backup null while the server starts, or if its release does not share schedules
  */
 @GoStruct("ServerStatus")
 public record ServerStatus(
@@ -21,4 +24,5 @@ public record ServerStatus(
         String version,
         long wallMillis,
         long diskFree,
-        long diskTotal) {}
+        long diskTotal,
+        @Nullable BackupReadiness backup) {}

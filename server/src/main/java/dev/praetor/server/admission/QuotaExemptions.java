@@ -34,6 +34,7 @@ final class QuotaExemptions {
             CaStateModule.CONNECT_CA,
             CaStateModule.CONNECT_CA_LEAF,
             BackupStateModule.REPORT_BACKUPS,
+            BackupStateModule.SHARE_BACKUP_SCHEDULE,
             VirtualIpStateModule.ENABLE_VIRTUAL_IPS,
             // Joining a larger server is a way out of a full store.
             JoinStateModule.JOIN_TOKEN,

@@ -33,8 +33,9 @@ final class EmbeddedBackups implements LeaderTask {
     private final Executor executor;
 
     /** Null until the agent has passed its configuration. */
-    private @Nullable BackupPlan plan;
+    private @Nullable EffectivePlan source;
 
+    private @Nullable BackupPlan plan;
     private @Nullable BackupSchedule schedule;
     private boolean leading;
     private long term;
@@ -47,11 +48,13 @@ final class EmbeddedBackups implements LeaderTask {
         this.executor = executor;
     }
 
-    /** Sets the plan. Thread-safe. */
-    void configure(BackupPlan configured) {
+    /** Restarts the schedule if the plan has changed. Thread-safe. */
+    void refresh(EffectivePlan effective) {
         executor.execute(() -> {
-            plan = configured;
-            restartSchedule();
+            source = effective;
+            if (!effective.get().equals(plan)) {
+                restartSchedule();
+            }
         });
     }
 
@@ -81,6 +84,7 @@ final class EmbeddedBackups implements LeaderTask {
             schedule.stop();
             schedule = null;
         }
+        plan = source == null ? null : source.get();
         if (leading && plan != null && !plan.destinations().isEmpty()) {
             BackupReport previous = BackupTable.embedded(consensus.snapshot());
             schedule = new BackupSchedule(

@@ -7,6 +7,7 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.doctor.Finding;
 import dev.praetor.protocol.RecoveryMethods;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.server.backup.BackupModule;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.module.ModuleRegistry;
@@ -27,9 +28,11 @@ public final class RecoveryModule implements ServerModule {
     private static final Duration DOCTOR_TIMEOUT = Duration.ofSeconds(2);
 
     private final @Nullable Path directory;
+    private final BackupModule backups;
 
     /** @param directory the Raft directory; {@code null} if the log is in memory */
-    public RecoveryModule(@Nullable Path directory) {
+    public RecoveryModule(@Nullable Path directory, BackupModule backups) {
+        this.backups = backups;
         this.directory = directory;
     }
 
@@ -40,7 +43,7 @@ public final class RecoveryModule implements ServerModule {
                 context.datacenter(),
                 links == null ? _ -> null : links.servers(),
                 directory == null ? null : directory.resolve("servers"));
-        StatusClient servers = new StatusClient(context, addresses);
+        StatusClient servers = new StatusClient(context, addresses, backups);
         RecoveryCoordinator coordinator = new RecoveryCoordinator(context, servers);
         registry.method(
                 RecoveryMethods.STATUS,

@@ -1,10 +1,12 @@
 package dev.praetor.server.recovery;
 
+import dev.praetor.model.backup.BackupReadiness;
 import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupStatus;
 import dev.praetor.model.doctor.DiskUsage;
 import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.recovery.RaftPosition;
+import dev.praetor.model.recovery.ServerStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -133,12 +135,45 @@ record ServerChecks(
         return Finding.ok("clock", "The clocks of the responding servers are less than 1 s apart");
     }
 
+    /** Any voter can become the leader, so each must be able to continue the schedule. */
+    private List<String> unreadyForBackups() {
+        boolean scheduled = backups.stream().anyMatch(report -> report.lockKey().equals(BackupReport.EMBEDDED))
+                || survey.statuses().stream()
+                        .map(ServerStatus::backup)
+                        .anyMatch(backup -> backup != null && backup.scheduled());
+        List<String> problems = new ArrayList<>();
+        for (ServerStatus status : survey.statuses()) {
+            BackupReadiness backup = status.backup();
+            if (backup == null || status.readReplica()) {
+                continue;
+            }
+            if (!backup.problem().isEmpty()) {
+                problems.add(status.node() + " " + backup.problem());
+            } else if (scheduled && !backup.scheduled()) {
+                problems.add(status.node() + (backup.disabled() ? " sets embedded = false" : " has no schedule"));
+            }
+        }
+        return problems.stream().sorted().toList();
+    }
+
     private Finding backup() {
+        Finding saved = savedSnapshots();
+        List<String> unready = unreadyForBackups();
+        return unready.isEmpty()
+                ? saved
+                : Finding.warn(
+                        "backup",
+                        saved.message() + "; " + String.join("; ", unready),
+                        "Give these servers the same snapshot_agent block as the others, with a writable destination"
+                                + " outside data_dir");
+    }
+
+    private Finding savedSnapshots() {
         if (backups.stream().allMatch(report -> report.statuses().isEmpty())) {
             return Finding.warn(
                     "backup",
                     "No snapshots are scheduled",
-                    "Set snapshot_agent { embedded = true } and a destination on the servers");
+                    "Set snapshot_agent { embedded = true } and a destination on a server");
         }
         List<String> overdue = new ArrayList<>();
         for (BackupReport report : backups) {

@@ -17,6 +17,7 @@ import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RecoveryMethods;
 import dev.praetor.rpc.RemoteException;
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.server.backup.BackupModule;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.members.ServerMember;
 import dev.praetor.server.module.ServerContext;
@@ -42,13 +43,15 @@ import org.jspecify.annotations.Nullable;
 final class StatusClient {
     private final ServerContext context;
     private final PeerAddresses addresses;
+    private final BackupModule backups;
     private final @Nullable PeerClient client;
 
     private record Response(String id, Outcome<ServerStatus> outcome, long receivedMillis) {}
 
-    StatusClient(ServerContext context, PeerAddresses addresses) {
+    StatusClient(ServerContext context, PeerAddresses addresses, BackupModule backups) {
         this.context = context;
         this.addresses = addresses;
+        this.backups = backups;
         ServerLinks links = context.tools().links();
         client = links == null ? null : new PeerClient(links.calls());
     }
@@ -74,7 +77,8 @@ final class StatusClient {
                 Build.current().label(),
                 context.clock().wallMillis(),
                 disk.free(),
-                disk.total());
+                disk.total(),
+                backups.readiness());
     }
 
     RaftPosition position() {

@@ -39,7 +39,7 @@ class BackupModuleTest {
 
     @Test
     void clusterWithoutAScheduleCanStillBeDowngraded() {
-        server.node.scheduleBackups(BackupPlan.NONE);
+        server.node.scheduleBackups(new BackupConfig("", false, _ -> BackupPlan.NONE));
         server.advance(Duration.ofMinutes(1));
 
         assertThat(reports()).isEmpty();
@@ -54,7 +54,7 @@ class BackupModuleTest {
                 .whenDone(_ -> {});
         assertThat(reports()).hasSize(1);
 
-        server.node.scheduleBackups(BackupPlan.NONE);
+        server.node.scheduleBackups(new BackupConfig("", false, _ -> BackupPlan.NONE));
 
         assertThat(reports()).isEmpty();
     }

@@ -37,6 +37,7 @@ import dev.praetor.model.acl.ACLTokenSetRequest;
 import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupReportRequest;
 import dev.praetor.model.backup.BackupStatus;
+import dev.praetor.model.backup.SharedSchedule;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.ConnectProxyConfigBuilder;
 import dev.praetor.model.catalog.Coord;
@@ -307,6 +308,7 @@ final class Generators {
                                         Duration.ofHours(1),
                                         List.of(new BackupStatus(name(), Instant.EPOCH, ""))),
                                 TOKEN));
+            case "SHARE_BACKUP_SCHEDULE" -> new Input(new SharedSchedule(id(), any("", "{}")), null);
             case "ENABLE_VIRTUAL_IPS" -> new Input(new EnableVirtualIpsRequest(random.nextInt(4)), null);
             case "UPDATE_VIRTUAL_IP" ->
                 new Input(

@@ -4,6 +4,7 @@ import static dev.praetor.server.recovery.Surveys.CLUSTER;
 import static dev.praetor.server.recovery.Surveys.following;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.model.backup.BackupReadiness;
 import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupStatus;
 import dev.praetor.model.doctor.Finding;
@@ -34,7 +35,7 @@ class ServerChecksTest {
 
     private void report(String version, long wallMillis, long roundTripMillis, long freePercent) {
         survey.reports.add(new StatusSurvey.Report(
-                new ServerStatus("b", "b", false, POSITION, version, wallMillis, freePercent, 100),
+                new ServerStatus("b", "b", false, POSITION, version, wallMillis, freePercent, 100, null),
                 0,
                 roundTripMillis));
     }
@@ -61,6 +62,30 @@ class ServerChecksTest {
         survey.outdated.add("b");
 
         assertThat(level("versions")).isEqualTo("warn");
+    }
+
+    @Test
+    void namesTheServersThatCouldNotContinueTheSchedule() {
+        backups.add(new BackupReport("", Duration.ofSeconds(60), List.of(new BackupStatus("/a", NOW, ""))));
+        reportBackup("b", false, new BackupReadiness(false, false, true, "", ""));
+        reportBackup("replica", true, new BackupReadiness(false, true, false, "", ""));
+        assertThat(level("backup")).isEqualTo("ok");
+
+        reportBackup("c", false, new BackupReadiness(false, false, false, "", ""));
+        reportBackup("d", false, new BackupReadiness(false, true, false, "", ""));
+        reportBackup("e", false, new BackupReadiness(true, false, true, "cannot write", ""));
+
+        assertThat(level("backup")).isEqualTo("warn");
+        assertThat(new ServerChecks(POSITION, survey.build(), backups, name -> name, NOW).findings())
+                .extracting(Finding::message)
+                .contains(
+                        "Every destination has a recent snapshot; c has no schedule; d sets embedded = false; e cannot"
+                                + " write");
+    }
+
+    private void reportBackup(String node, boolean readReplica, BackupReadiness backup) {
+        survey.reports.add(new StatusSurvey.Report(
+                new ServerStatus(node, node, readReplica, POSITION, "1.0", 0, 50, 100, backup), 0, 0));
     }
 
     @Test

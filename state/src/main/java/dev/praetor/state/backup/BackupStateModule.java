@@ -3,6 +3,8 @@ package dev.praetor.state.backup;
 import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupReportRequest;
 import dev.praetor.model.backup.BackupReportRequestCodec;
+import dev.praetor.model.backup.SharedSchedule;
+import dev.praetor.model.backup.SharedScheduleCodec;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.command.CommandType;
@@ -11,7 +13,7 @@ import dev.praetor.state.schema.TableDescriptor;
 import dev.praetor.state.table.Transaction;
 import java.util.List;
 
-/** The table and command for the status of scheduled snapshots. */
+/** The tables and commands for scheduled snapshots. */
 public final class BackupStateModule {
 
     /** Replaces or deletes a report, and removes retired ones. Returns {@code true}. */
@@ -23,13 +25,33 @@ public final class BackupStateModule {
             BackupStateModule::apply,
             "fsm.backup");
 
-    public static final StateModule MODULE =
-            new StateModule(List.of(TableDescriptor.internal(BackupTable.REPORTS)), List.of(REPORT_BACKUPS));
+    /** Replaces the shared schedule, or deletes it if the settings are empty. Returns {@code true}. */
+    public static final CommandType SHARE_BACKUP_SCHEDULE = CommandType.of(
+            "SHARE_BACKUP_SCHEDULE",
+            118,
+            Feature.BACKUP_SCHEDULE,
+            SharedScheduleCodec.INSTANCE,
+            BackupStateModule::share,
+            "fsm.backup");
+
+    /** Snapshots omit the schedule. It holds credentials, and a restored copy of a cluster would delete the original's backups. */
+    public static final StateModule MODULE = new StateModule(
+            List.of(TableDescriptor.internal(BackupTable.REPORTS), TableDescriptor.preserved(BackupTable.SHARED)),
+            List.of(REPORT_BACKUPS, SHARE_BACKUP_SCHEDULE));
 
     /** Bounds the table and the work of a command. The embedded schedule is always accepted. */
     private static final int MAX_REPORTS = 64;
 
     private BackupStateModule() {}
+
+    private static Object share(SharedSchedule schedule, Transaction transaction) {
+        if (schedule.settings().isEmpty()) {
+            transaction.remove(BackupTable.SHARED, BackupTable.SHARED_KEY);
+        } else {
+            transaction.put(BackupTable.SHARED, schedule);
+        }
+        return true;
+    }
 
     private static Object apply(BackupReportRequest request, Transaction transaction) {
         BackupReport report = request.report();

@@ -3,6 +3,8 @@ package dev.praetor.state.backup;
 import dev.praetor.base.Bytes;
 import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupReportCodec;
+import dev.praetor.model.backup.SharedSchedule;
+import dev.praetor.model.backup.SharedScheduleCodec;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.state.kv.KeyReads;
 import dev.praetor.state.table.KeyBuilder;
@@ -14,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The status of each snapshot schedule, by lock key. */
+/** The status of each snapshot schedule, by lock key, and the schedule that servers inherit. */
 public final class BackupTable {
 
     /** No query blocks on this table, so its rows carry no index. */
@@ -26,7 +28,22 @@ public final class BackupTable {
             report -> key(report.lockKey()),
             _ -> 0);
 
+    static final byte[] SHARED_KEY = new KeyBuilder().build();
+
+    public static final Table<SharedSchedule> SHARED = new Table<>(
+            37,
+            "backup-schedule",
+            Feature.BACKUP_SCHEDULE,
+            RowCodec.of(SharedScheduleCodec.INSTANCE),
+            _ -> SHARED_KEY,
+            _ -> 0);
+
     private BackupTable() {}
+
+    /** Returns the schedule of the servers that have none in their configuration, or null. */
+    public static @Nullable SharedSchedule shared(StateReader state) {
+        return state.table(SHARED).rows().get(SHARED_KEY);
+    }
 
     static byte[] key(String lockKey) {
         return new KeyBuilder().text(lockKey).build();
