@@ -22,5 +22,6 @@ if [ -e "$root/.git" ]; then
 fi
 echo "$2 $commit" >"$home/lib/release"
 chmod 755 "$home/praetor"
+sh "$(dirname "$0")/launcher-jar.sh" "$home"
 "$home/praetor" --make-cache "$caches" || echo "praetor: continuing without a startup cache; starts will be slower" >&2
 : >"$home/built"

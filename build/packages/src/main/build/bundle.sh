@@ -15,7 +15,7 @@ jdk=$("$program/praetor" --jdk)
 
 rm -rf "$folder"
 mkdir -p "$folder/cache" "$folder/parts"
-(cd "$program" && tar -cf - --exclude ./built --exclude ./cache --exclude ./lib/native .) | tar -C "$folder" -xf -
+(cd "$program" && tar -cf - --exclude ./built --exclude ./cache --exclude ./lib/native --exclude ./praetor.jar .) | tar -C "$folder" -xf -
 # An empty marker tells the launcher that there is no valid startup cache.
 : >"$folder/cache/jdk"
 

@@ -1,6 +1,7 @@
 package dev.praetor.agent.audit;
 
 import dev.praetor.agent.config.AuditConfig;
+import dev.praetor.base.file.FileModes;
 import dev.praetor.base.go.FileErrors;
 import dev.praetor.base.time.Clock;
 import java.io.IOException;
@@ -129,13 +130,12 @@ final class AuditFiles implements AuditOutput {
     }
 
     private FileChannel create(Path path) throws IOException {
+        String mode = PosixFilePermissions.toString(sink.mode());
         FileChannel created = FileChannel.open(
-                path,
-                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.APPEND),
-                PosixFilePermissions.asFileAttribute(sink.mode()));
+                path, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.APPEND), FileModes.initial(mode));
         try {
             // The umask may have removed permissions.
-            Files.setPosixFilePermissions(path, sink.mode());
+            FileModes.set(path, mode);
         } catch (IOException e) {
             LOG.atWarn()
                     .addKeyValue("file", path)

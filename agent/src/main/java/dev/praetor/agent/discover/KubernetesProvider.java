@@ -3,6 +3,7 @@ package dev.praetor.agent.discover;
 import dev.praetor.base.go.GoHostPort;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.text.Excerpt;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +68,7 @@ final class KubernetesProvider {
         if (!spec.get("kubeconfig").isEmpty()) {
             return new Kubeconfig(List.of(Path.of(spec.get("kubeconfig"))), api).server();
         }
-        List<Path> files = Arrays.stream(environment.variable("KUBECONFIG").split(":", -1))
+        List<Path> files = Arrays.stream(environment.variable("KUBECONFIG").split(File.pathSeparator, -1))
                 .filter(name -> !name.isEmpty())
                 .map(Path::of)
                 .filter(Files::exists)

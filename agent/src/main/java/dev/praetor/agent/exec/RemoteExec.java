@@ -4,6 +4,7 @@ import dev.praetor.agent.config.NodeConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.event.UserEvents;
 import dev.praetor.base.Bytes;
+import dev.praetor.base.file.FileModes;
 import dev.praetor.base.go.GoExec;
 import dev.praetor.base.process.ChildProcess;
 import dev.praetor.base.process.ProcessStreams;
@@ -16,7 +17,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -126,8 +126,7 @@ public final class RemoteExec {
         if (script == null || script.isEmpty()) {
             return run(GoExec.shell(System.getenv(), spec.command()), heartbeat, output);
         }
-        Path file = Files.createTempFile(
-                "rexec", "", PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Path file = Files.createTempFile("rexec", "", FileModes.initial("rwx------"));
         try {
             Files.write(file, script.array());
             String quoted = "'" + file.toString().replace("'", "'\\''") + "'";

@@ -72,7 +72,7 @@ public record UnixSocketFile(String user, String group, String mode) {
     private static void set(Path file, String attribute, int value) throws IOException {
         try {
             Files.setAttribute(file, attribute, value);
-        } catch (IOException e) {
+        } catch (IOException | UnsupportedOperationException e) {
             throw new IOException(FAILED + "error setting " + attribute.substring(5) + ": " + e.getMessage(), e);
         }
     }

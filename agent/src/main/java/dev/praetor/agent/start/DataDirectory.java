@@ -1,6 +1,7 @@
 package dev.praetor.agent.start;
 
 import dev.praetor.agent.local.PrivateFiles;
+import dev.praetor.base.file.FileModes;
 import dev.praetor.base.go.FileErrors;
 import dev.praetor.base.json.JsonNumber;
 import dev.praetor.base.json.JsonSyntaxException;
@@ -10,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Map;
 
@@ -42,8 +42,7 @@ public final class DataDirectory {
             create(parent);
         }
         try {
-            Files.createDirectory(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.createDirectory(directory, FileModes.initial("rwx------"));
         } catch (FileAlreadyExistsException e) {
             throw new StartException("failed to setup node ID: mkdir " + directory + ": not a directory");
         } catch (IOException e) {

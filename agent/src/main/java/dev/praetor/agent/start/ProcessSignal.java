@@ -13,7 +13,8 @@ public final class ProcessSignal {
     private ProcessSignal() {}
 
     /**
-     * Runs a task on a JVM thread whenever the signal arrives.
+     * Runs a task on a JVM thread whenever the signal arrives. Does nothing if the signal is unavailable: Windows has
+     * only {@code INT} and {@code TERM}, and {@code -Xrs} reserves those too.
      *
      * @param name without the SIG prefix, such as {@code INT}
      */
@@ -28,7 +29,9 @@ public final class ProcessSignal {
             signal.getMethod("handle", signal, handler)
                     .invoke(null, signal.getConstructor(String.class).newInstance(name), proxy);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this JVM does not support signal handlers", e);
+            if (!(e.getCause() instanceof IllegalArgumentException)) {
+                throw new IllegalStateException("this JVM does not support signal handlers", e);
+            }
         }
     }
 

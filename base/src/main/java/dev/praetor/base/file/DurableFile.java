@@ -12,8 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -119,7 +117,7 @@ public final class DurableFile implements Closeable {
         for (Path each = directory; each != null && !Files.isDirectory(each); each = each.getParent()) {
             missing.add(each);
         }
-        Files.createDirectories(directory, attributes(directory, "rwx------"));
+        Files.createDirectories(directory, FileModes.initial("rwx------"));
         for (Path created : missing) {
             syncParent(created);
         }
@@ -130,7 +128,7 @@ public final class DurableFile implements Closeable {
         try (FileChannel entries = FileChannel.open(directory, StandardOpenOption.READ)) {
             entries.force(true);
         } catch (AccessDeniedException unreadable) {
-            // A write-only directory cannot be opened, so there is no way to sync it.
+            // Syncing requires opening the directory, which fails on Windows and if it is write-only.
         } catch (IOException failure) {
             // Some network and shared file systems cannot sync directories. Java reports errno only as text.
             if (!SYNC_UNSUPPORTED.contains(String.valueOf(failure.getMessage()))) {
@@ -145,10 +143,13 @@ public final class DurableFile implements Closeable {
             return true;
         }
         Path directory = file.toAbsolutePath().getParent();
-        return (Files.isSymbolicLink(file) && Files.readSymbolicLink(file).startsWith("/proc"))
-                || (directory != null
-                        && Files.exists(directory)
-                        && directory.toRealPath().startsWith("/proc"));
+        return (Files.isSymbolicLink(file) && isDescriptor(file.resolveSibling(Files.readSymbolicLink(file))))
+                || (directory != null && Files.exists(directory) && isDescriptor(directory.toRealPath()));
+    }
+
+    /** On macOS, {@code /dev/fd} is not a link into {@code /proc}. */
+    private static boolean isDescriptor(Path path) {
+        return path.startsWith("/proc") || path.startsWith("/dev/fd");
     }
 
     private static void syncParent(Path file) throws IOException {
@@ -157,14 +158,6 @@ public final class DurableFile implements Closeable {
 
     private static FileChannel createNew(Path file, String permissions) throws IOException {
         return FileChannel.open(
-                file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), attributes(file, permissions));
-    }
-
-    private static FileAttribute<?>[] attributes(Path path, String permissions) {
-        return path.getFileSystem().supportedFileAttributeViews().contains("posix")
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
-                }
-                : new FileAttribute<?>[0];
+                file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), FileModes.initial(permissions));
     }
 }

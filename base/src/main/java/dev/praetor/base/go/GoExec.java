@@ -1,5 +1,6 @@
 package dev.praetor.base.go;
 
+import dev.praetor.base.Platform;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,8 +46,11 @@ public final class GoExec {
         };
     }
 
-    /** Returns the command that runs a script with {@code $SHELL}, or {@code /bin/sh} by default. */
+    /** Returns the command that runs a script with {@code $SHELL}, or else {@code /bin/sh}; on Windows, {@code cmd}. */
     public static List<String> shell(Map<String, String> environment, String script) {
+        if (Platform.current() == Platform.WINDOWS) {
+            return List.of("cmd", "/C", script);
+        }
         String shell = environment.getOrDefault("SHELL", "");
         return List.of(shell.isEmpty() ? "/bin/sh" : shell, "-c", script);
     }

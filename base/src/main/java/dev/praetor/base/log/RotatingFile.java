@@ -1,5 +1,6 @@
 package dev.praetor.base.log;
 
+import dev.praetor.base.file.FileModes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -10,8 +11,6 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,13 +81,8 @@ public final class RotatingFile implements LogSink, AutoCloseable {
         if (directory != null && !Files.isDirectory(directory)) {
             throw new NoSuchFileException(file.toString());
         }
-        FileAttribute<?>[] attributes =
-                file.getFileSystem().supportedFileAttributeViews().contains("posix")
-                        ? new FileAttribute<?>[] {
-                            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-                        }
-                        : new FileAttribute<?>[0];
-        OutputStream opened = Channels.newOutputStream(Files.newByteChannel(file, APPEND, attributes));
+        OutputStream opened =
+                Channels.newOutputStream(Files.newByteChannel(file, APPEND, FileModes.initial("rw-------")));
         close();
         out = opened;
         key = keyOfPath();

@@ -92,12 +92,16 @@ final class ProcessMetricsCollector {
                     "process_max_fds",
                     "Maximum number of open file descriptors.",
                     system.getMaxFileDescriptorCount());
-            addMetric(
-                    out,
-                    "gauge",
-                    "process_open_fds",
-                    "Number of open file descriptors.",
-                    system.getOpenFileDescriptorCount());
+            try {
+                addMetric(
+                        out,
+                        "gauge",
+                        "process_open_fds",
+                        "Number of open file descriptors.",
+                        system.getOpenFileDescriptorCount());
+            } catch (InternalError noProc) {
+                // On Linux, the JDK counts them in /proc.
+            }
         }
         try {
             // Pages: size, resident, …

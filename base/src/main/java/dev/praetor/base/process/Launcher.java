@@ -1,5 +1,6 @@
 package dev.praetor.base.process;
 
+import dev.praetor.base.Platform;
 import dev.praetor.base.go.GoExec;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -49,7 +50,9 @@ final class Launcher {
      * @throws IOException with Go's message if the program does not exist, which {@code setsid} could not report
      */
     static void requireExecutable(String program, Map<String, String> environment) throws IOException {
-        if (!exists(program, environment.getOrDefault("PATH", "/usr/bin:/bin"))) {
+        // Windows has no setsid, and its own search rules.
+        if (Platform.current() != Platform.WINDOWS
+                && !exists(program, environment.getOrDefault("PATH", "/usr/bin:/bin"))) {
             throw new IOException(GoExec.startFailure(program));
         }
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Sends signals with the shell's {@code kill}, because the JDK supports only two signals and no process groups.
@@ -30,13 +31,24 @@ final class SignalSender {
 
     /** Signals a process and all descendants that are not orphaned. */
     static void toTree(String signal, ProcessHandle root) {
-        List<String> targets = new ArrayList<>();
-        targets.add(Long.toString(root.pid()));
-        root.descendants().forEach(each -> targets.add(Long.toString(each.pid())));
-        send(KILL_EACH, signal, targets);
+        List<ProcessHandle> tree =
+                Stream.concat(Stream.of(root), root.descendants()).toList();
+        if (send(
+                KILL_EACH,
+                signal,
+                tree.stream().map(each -> Long.toString(each.pid())).toList())) {
+            return;
+        }
+        // Without a shell, as on Windows, processes can only be stopped.
+        if (signal.equals("KILL")) {
+            tree.forEach(ProcessHandle::destroyForcibly);
+        } else if (signal.equals("TERM") || signal.equals("INT")) {
+            tree.forEach(ProcessHandle::destroy);
+        }
     }
 
-    private static void send(String script, String signal, List<String> targets) {
+    /** Returns false if there is no shell. */
+    private static boolean send(String script, String signal, List<String> targets) {
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", script, signal));
         command.addAll(targets);
         try {
@@ -45,10 +57,11 @@ final class SignalSender {
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             kill.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (IOException ignored) {
-            // without a shell, rely on what the JDK can do
+        } catch (IOException noShell) {
+            return false;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
+        return true;
     }
 }

@@ -1,5 +1,6 @@
 package dev.praetor.base.tls;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -41,7 +42,7 @@ public record SystemCas(List<String> bundles, List<String> directories) {
         String directories = environment.getOrDefault("SSL_CERT_DIR", "");
         return new SystemCas(
                 bundle.isEmpty() ? BUNDLES : List.of(bundle),
-                directories.isEmpty() ? DIRECTORIES : List.of(directories.split(":")));
+                directories.isEmpty() ? DIRECTORIES : List.of(directories.split(File.pathSeparator)));
     }
 
     /** The system's CAs, or the JDK's on a system that has none. */

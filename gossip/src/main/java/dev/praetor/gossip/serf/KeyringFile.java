@@ -2,6 +2,7 @@ package dev.praetor.gossip.serf;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.base.file.DurableFile;
+import dev.praetor.base.file.FileModes;
 import dev.praetor.base.go.GoBase64;
 import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
@@ -11,7 +12,6 @@ import dev.praetor.gossip.codec.KeyringException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -79,8 +79,7 @@ public final class KeyringFile {
     public void create(Bytes key) throws IOException {
         Path directory = path.toAbsolutePath().getParent();
         if (directory != null) {
-            Files.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.createDirectories(directory, FileModes.initial("rwx------"));
         }
         DurableFile.replace(path, "[\"" + base64(key) + "\"]");
     }

@@ -1,6 +1,7 @@
 package dev.praetor.gossip.serf;
 
 import dev.praetor.base.file.DurableFile;
+import dev.praetor.base.file.FileModes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -8,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /** The serf snapshot file. All methods block. Not thread-safe. */
@@ -54,9 +54,7 @@ final class RejoinFile {
 
     private FileChannel openForAppend() throws IOException {
         return FileChannel.open(
-                path,
-                Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+                path, Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND), FileModes.initial("rw-------"));
     }
 
     private static void write(FileChannel channel, String text) throws IOException {

@@ -1,5 +1,6 @@
 package dev.praetor.gossip.serf;
 
+import dev.praetor.base.file.FileModes;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
@@ -15,7 +16,6 @@ import dev.praetor.gossip.swim.PoolThread;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
@@ -121,8 +121,7 @@ final class Serf {
     private static String read(RejoinFile file, Path path) throws IOException {
         Path directory = path.toAbsolutePath().getParent();
         if (directory != null) {
-            Files.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.createDirectories(directory, FileModes.initial("rwx------"));
         }
         String text = file.read();
         file.append("", false);

@@ -9,11 +9,11 @@ import dev.praetor.state.snapshot.archive.ArchiveException;
 import dev.praetor.state.snapshot.archive.ArchiveReader;
 import dev.praetor.state.snapshot.format.StateException;
 import java.io.BufferedInputStream;
+import java.io.File;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,8 +50,7 @@ final class IncomingSnapshot implements AutoCloseable {
             StateProblem problem = new StateProblem();
             ArchiveReader.Contents contents;
             try (OutputStream copy = Files.newOutputStream(file);
-                    InputStream copied =
-                            new TeeInputStream(source, copy, Files.getFileStore(file), settings.minFreeBytes())) {
+                    InputStream copied = new TeeInputStream(source, copy, file.toFile(), settings.minFreeBytes())) {
                 contents = ArchiveReader.read(copied, problem::check);
             }
             validate(contents, problem, settings);
@@ -137,14 +136,14 @@ final class IncomingSnapshot implements AutoCloseable {
         private static final long SPACE_CHECK_BYTES = 16 << 20;
 
         private final OutputStream copy;
-        private final FileStore store;
+        private final File file;
         private final long minFreeBytes;
         private long sinceSpaceCheck = SPACE_CHECK_BYTES;
 
-        TeeInputStream(InputStream source, OutputStream copy, FileStore store, long minFreeBytes) {
+        TeeInputStream(InputStream source, OutputStream copy, File file, long minFreeBytes) {
             super(source);
             this.copy = copy;
-            this.store = store;
+            this.file = file;
             this.minFreeBytes = minFreeBytes;
         }
 
@@ -169,10 +168,10 @@ final class IncomingSnapshot implements AutoCloseable {
         }
 
         private void requireFreeSpace() throws IOException {
-            long usableBytes = store.getUsableSpace();
+            long usableBytes = file.getUsableSpace();
             if (usableBytes < minFreeBytes) {
-                throw new IOException(
-                        "not enough disk space to receive the snapshot: " + usableBytes + " bytes left on " + store);
+                throw new IOException("not enough disk space to receive the snapshot: " + usableBytes
+                        + " bytes left in " + file.getParent());
             }
         }
 

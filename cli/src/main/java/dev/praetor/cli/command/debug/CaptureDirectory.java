@@ -1,11 +1,11 @@
 package dev.praetor.cli.command.debug;
 
+import dev.praetor.base.file.FileModes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -54,7 +54,7 @@ final class CaptureDirectory {
     void pack(Path archive) throws IOException {
         close();
         Files.deleteIfExists(archive);
-        Files.createFile(archive, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.createFile(archive, FileModes.initial("rw-------"));
         try (OutputStream out = Files.newOutputStream(archive)) {
             Tar.gzip(directory, out);
         }

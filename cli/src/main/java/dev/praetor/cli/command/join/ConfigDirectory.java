@@ -11,6 +11,7 @@ import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.join.CredentialFiles;
 import dev.praetor.agent.local.PrivateFiles;
 import dev.praetor.agent.start.HostName;
+import dev.praetor.base.file.FileModes;
 import dev.praetor.base.go.FileErrors;
 import dev.praetor.base.pki.PkiException;
 import dev.praetor.model.join.EnrolledNode;
@@ -21,7 +22,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.List;
@@ -157,16 +157,14 @@ record ConfigDirectory(Path path, Map<String, String> flagSettings) {
         try {
             Files.createDirectories(path);
             // Fails if another run has got this far, whose files must then be left alone.
-            Files.createDirectory(
-                    credentials().directory(),
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.createDirectory(credentials().directory(), FileModes.initial("rwx------"));
         } catch (IOException e) {
             throw new SetupException("cannot create " + credentials().directory() + ": " + FileErrors.reason(e));
         }
         try {
             writer.write(credentials());
             PrivateFiles.write(caFile(), ca.getBytes(UTF_8));
-            Files.setPosixFilePermissions(caFile(), PosixFilePermissions.fromString("rw-r--r--"));
+            FileModes.set(caFile(), "rw-r--r--");
             if (!managementToken.isEmpty()) {
                 PrivateFiles.write(managementTokenFile(), (managementToken + "\n").getBytes(UTF_8));
             }
@@ -183,7 +181,8 @@ record ConfigDirectory(Path path, Map<String, String> flagSettings) {
 
     /** Root sets up a service that runs as the owner of its data directory. The management token stays with root. */
     private void giveToAgentUser(Path data) throws IOException {
-        if (!Files.getAttribute(clusterFile(), "unix:uid").equals(0)) {
+        if (!FileModes.areSupported()
+                || !Files.getAttribute(clusterFile(), "unix:uid").equals(0)) {
             return;
         }
         UserPrincipal user = Files.getOwner(Files.exists(data) ? data : path);

@@ -1,9 +1,11 @@
 package dev.praetor.cli.command.login;
 
+import dev.praetor.base.Platform;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
@@ -82,9 +84,13 @@ record OidcLogin(AgentCalls agent, Terminal terminal) {
     }
 
     private void openBrowser(String url) {
-        String opener = System.getProperty("os.name", "").startsWith("Mac") ? "open" : "xdg-open";
+        List<String> opener = switch (Platform.current()) {
+            case MACOS -> List.of("open", url);
+            case WINDOWS -> List.of("rundll32", "url.dll,FileProtocolHandler", url);
+            case UNIX -> List.of("xdg-open", url);
+        };
         try {
-            new ProcessBuilder(opener, url)
+            new ProcessBuilder(opener)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();

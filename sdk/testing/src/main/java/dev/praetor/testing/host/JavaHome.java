@@ -23,6 +23,11 @@ final class JavaHome {
     private static final List<String[]> DIRECTORIES = List.of(
             new String[] {"/usr/lib/jvm", ""},
             new String[] {"/Library/Java/JavaVirtualMachines", "Contents/Home"},
+            new String[] {System.getProperty("user.home") + "/Library/Java/JavaVirtualMachines", "Contents/Home"},
+            new String[] {"/opt/homebrew/opt", "libexec/openjdk.jdk/Contents/Home"},
+            new String[] {"C:/Program Files/Java", ""},
+            new String[] {"C:/Program Files/Eclipse Adoptium", ""},
+            new String[] {"C:/Program Files/Microsoft", ""},
             new String[] {System.getProperty("user.home") + "/.sdkman/candidates/java", ""},
             new String[] {System.getProperty("user.home") + "/.jdks", ""},
             new String[] {System.getProperty("user.home") + "/.gradle/jdks", ""});
