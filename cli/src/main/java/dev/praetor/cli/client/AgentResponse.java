@@ -68,6 +68,16 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
         return status == 200 ? ErrorCode.OTHER : ErrorCode.parse(text().strip());
     }
 
+    /** Whether ACLs hid some results. An agent reports this only for requests with a token. */
+    public boolean isFilteredByAcls() {
+        return headers.containsKey("x-consul-results-filtered-by-acls");
+    }
+
+    /** Whether ACLs hid some results, or might have done so without reporting it. */
+    public boolean mayBeFilteredByAcls() {
+        return isFilteredByAcls() || "deny".equals(headers.get("x-consul-default-acl-policy"));
+    }
+
     /** Returns this response if its status is 200, and throws otherwise. */
     public AgentResponse requireSuccess() throws ClientException {
         if (status == 200) {

@@ -103,8 +103,7 @@ public final class MembersCommand implements Command {
      * agent is always a member of its own LAN pool, so only ACLs can empty an unfiltered list.
      */
     private boolean isHiddenByAcls(AgentResponse response) {
-        return response.headers().containsKey("x-consul-results-filtered-by-acls")
-                || (!wan.get() && filter.get().isEmpty());
+        return response.isFilteredByAcls() || (!wan.get() && filter.get().isEmpty());
     }
 
     private static List<List<String>> serversByCluster(List<MemberRow> members) {

@@ -75,12 +75,28 @@ class HistoryEncodingTest {
     void parsesPoints() {
         assertThat(Point.parse("at", "0")).isEqualTo(new Point.AtIndex(0));
         assertThat(Point.parse("at", "1h30m")).isEqualTo(new Point.Ago(Duration.ofMinutes(90)));
+        for (String days : List.of("1d12h", "1.5d")) {
+            assertThat(Point.parse("at", days)).isEqualTo(new Point.Ago(Duration.ofHours(36)));
+        }
         for (String time :
                 List.of("1970-01-01T00:00:01.5Z", "1970-01-01T02:00:01.5+02:00", "1970-01-01T02:00:01.5 02:00")) {
             assertThat(Point.parse("at", time)).isEqualTo(new Point.AtTime(1_500));
         }
         for (String invalid : List.of(
-                "", "now", "-1s", "1d", "14:02", "2026-10-01", "99999999999999999999", "+999999999-01-01T00:00:00Z")) {
+                "",
+                "now",
+                "-1s",
+                "d",
+                "-1d",
+                "1d-1h",
+                "1h1d",
+                "1d1d",
+                "1day",
+                "9999999999d",
+                "14:02",
+                "2026-10-01",
+                "99999999999999999999",
+                "+999999999-01-01T00:00:00Z")) {
             assertThatThrownBy(() -> Point.parse("since", invalid))
                     .as(invalid)
                     .isInstanceOfSatisfying(HistoryException.class, error -> {

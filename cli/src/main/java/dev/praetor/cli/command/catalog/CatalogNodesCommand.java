@@ -1,5 +1,6 @@
 package dev.praetor.cli.command.catalog;
 
+import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
@@ -47,14 +48,17 @@ public final class CatalogNodesCommand implements Command {
         }
         boolean byService = !service.get().isEmpty();
         List<Map<String, @Nullable Object>> nodes;
+        AgentResponse response;
         try {
-            nodes = Fields.objects(agent.get(target(byService, terminal)).json());
+            response = agent.get(target(byService, terminal));
+            nodes = Fields.objects(response.json());
         } catch (ClientException e) {
             terminal.error().println("Error listing nodes" + (byService ? " for service: " : ": ") + e.getMessage());
             return 1;
         }
         if (nodes.isEmpty()) {
-            terminal.error().println("No nodes match the given query - try expanding your search.");
+            CatalogRequests.reportEmpty(
+                    "nodes", byService ? "node:read and service:read" : "node:read", response, terminal);
             return 0;
         }
         Table table = detailed.get() ? details(nodes, byService ? "NodeMeta" : "Meta") : table(nodes);

@@ -1,5 +1,6 @@
 package dev.praetor.cli.command.catalog;
 
+import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.ScopedRequests;
@@ -42,6 +43,16 @@ final class CatalogRequests {
         Target target = requests.applyScope(request, terminal);
         nodeMeta.forEach((key, value) -> target.add("node-meta", key + ":" + value));
         return target;
+    }
+
+    /** Reports an empty list of nodes or services, and the permissions that it needs if ACLs may be the cause. */
+    static void reportEmpty(String kind, String permissions, AgentResponse response, Terminal terminal) {
+        terminal.error().println("No " + kind + " match the given query - try expanding your search.");
+        if (response.mayBeFilteredByAcls()) {
+            terminal.error()
+                    .println("Listing them requires an ACL token with " + permissions
+                            + ". Pass one with -token or CONSUL_HTTP_TOKEN.");
+        }
     }
 
     String help(String description) {

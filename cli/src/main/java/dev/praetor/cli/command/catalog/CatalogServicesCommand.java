@@ -1,5 +1,6 @@
 package dev.praetor.cli.command.catalog;
 
+import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
@@ -37,19 +38,20 @@ public final class CatalogServicesCommand implements Command {
         }
         boolean byNode = !node.get().isEmpty();
         Target target = byNode ? new Target("/v1/catalog/node/", node.get()) : new Target("/v1/catalog/services");
-        Object response;
+        AgentResponse response;
+        Map<String, @Nullable Object> body;
         try {
-            response = agent.get(requests.withScopeAndMeta(target, nodeMeta.get(), terminal))
-                    .json();
+            response = agent.get(requests.withScopeAndMeta(target, nodeMeta.get(), terminal));
+            body = Fields.object(response.json());
         } catch (ClientException e) {
             terminal.error().println("Error listing services" + (byNode ? " for node: " : ": ") + e.getMessage());
             return 1;
         }
-        Map<String, List<String>> services = byNode
-                ? tagsByName(Fields.object(Fields.object(response).get("Services")))
-                : tagsByService(Fields.object(response));
+        Map<String, List<String>> services =
+                byNode ? tagsByName(Fields.object(body.get("Services"))) : tagsByService(body);
         if (services.isEmpty()) {
-            terminal.error().println("No services match the given query - try expanding your search.");
+            CatalogRequests.reportEmpty(
+                    "services", byNode ? "node:read and service:read" : "service:read", response, terminal);
             return 0;
         }
         if (!tags.get()) {

@@ -102,7 +102,8 @@ public final class HistoryCommand extends JournalCommand {
         if (!page.next().isEmpty() && printed == max) {
             terminal.error().println("Older records are not shown. Raise -limit, or use -limit=0 for all.");
         } else if (printed == 0 && !isJson()) {
-            terminal.error().println("No changes found. Objects that the ACL token cannot read are not listed.");
+            String hint = names.hasLeadingSlash() ? "" : " Objects that the ACL token cannot read are not listed.";
+            terminal.error().println("No changes found." + hint);
         }
     }
 
@@ -124,7 +125,7 @@ public final class HistoryCommand extends JournalCommand {
 
               Lists the changes to keys, the catalog, config entries and ACL objects, newest
               first, with their index, time and author. A point is an index, an RFC 3339
-              time, or a duration ago such as 10m.
+              time, or a duration ago such as 10m or 2d.
 
                   $ praetor history -since=10m
                   $ praetor history -kind=key -prefix=app/ -since=1h -diff

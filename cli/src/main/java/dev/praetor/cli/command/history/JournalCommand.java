@@ -33,6 +33,7 @@ abstract class JournalCommand implements Command {
         }
         try {
             names.validate(rest);
+            names.warnAboutLeadingSlash(terminal);
             run(client, terminal);
         } catch (ClientException e) {
             terminal.error().println("Error " + action + ": " + e.getMessage());

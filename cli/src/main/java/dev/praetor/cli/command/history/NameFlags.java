@@ -4,6 +4,7 @@ import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
+import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 
 /** The {@code -name} and {@code -prefix} flags, which select objects. */
@@ -34,6 +35,19 @@ final class NameFlags {
             throw new ClientException(
                     "specify exactly one of -name, -prefix and -all; a name or prefix must not be empty");
         }
+    }
+
+    /** Unlike {@code kv get}, these commands keep a leading slash: without it, a rollback would select other keys. */
+    void warnAboutLeadingSlash(Terminal terminal) {
+        if (hasLeadingSlash()) {
+            terminal.error()
+                    .println("Warning: keys normally have no leading slash. Did you mean "
+                            + (isName() ? "-name=" : "-prefix=") + Change.quote(value().substring(1)) + "?");
+        }
+    }
+
+    boolean hasLeadingSlash() {
+        return value().startsWith("/");
     }
 
     boolean isName() {

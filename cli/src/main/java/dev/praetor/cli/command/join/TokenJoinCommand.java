@@ -25,6 +25,7 @@ import dev.praetor.model.join.JoinToken;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
 import dev.praetor.model.wire.JsonWriter;
+import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,15 @@ public final class TokenJoinCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
+        int code = runEitherForm(arguments, terminal);
+        if (code == 1 && !arguments.isEmpty() && new File(arguments.getLast()).isFile()) {
+            String file = arguments.getLast();
+            terminal.error().println(file + " is a file. To read a join token from it, pass @" + file);
+        }
+        return code;
+    }
+
+    private int runEitherForm(List<String> arguments, Terminal terminal) {
         if (arguments.stream().noneMatch(SELECTS_TOKEN_FORM.asMatchPredicate())) {
             return new JoinCommand().run(arguments, terminal);
         }
