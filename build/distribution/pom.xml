@@ -68,6 +68,12 @@
                 <resource>
                   <directory>src/main/notices</directory>
                 </resource>
+                <resource>
+                  <directory>../packages/src/main/debian</directory>
+                  <includes>
+                    <include>praetor.service</include>
+                  </includes>
+                </resource>
               </resources>
             </configuration>
           </execution>

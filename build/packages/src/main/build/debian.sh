@@ -32,6 +32,7 @@ mkdir -p "$root/usr/share/doc"
 mv "$root/usr/lib/praetor/docs" "$root/usr/share/doc/praetor"
 cat "$sources/copyright" "$bundle/THIRD-PARTY.md" >"$root/usr/share/doc/praetor/copyright"
 fill changelog | gzip -9n >"$root/usr/share/doc/praetor/changelog.gz"
+rm -f "$root/usr/lib/praetor/praetor.service"
 put 644 praetor.service usr/lib/systemd/system/praetor.service
 put 644 praetor.hcl usr/share/praetor/praetor.hcl
 put 644 praetor.completion usr/share/bash-completion/completions/praetor
