@@ -24,6 +24,8 @@ libc=$(find "$bundle/runtime" "$bundle/lib/native" -type f -name '*.so' -exec gr
 rm -rf "$root"
 mkdir -p "$root/etc/praetor" "$root/usr/lib" "$root/usr/bin" "$root/DEBIAN"
 cp -a "$bundle" "$root/usr/lib/praetor"
+# See image-cache.sh.
+[ ! -d "$target/cache-$architecture" ] || install -m 644 "$target/cache-$architecture"/* "$root/usr/lib/praetor/cache"
 # Debian's permissions: shared libraries are not executable, and root may write every file.
 chmod -R u+w "$root/usr/lib/praetor"
 find "$root/usr/lib/praetor" -type f -name '*.so' -exec chmod 644 {} +

@@ -23,15 +23,15 @@ make() {
     "$here/bundle.sh" "$program" "$work/$name" "$platform" "$jmods" "$target/native"
     pack "$work" "$name" "$target/$name-linux-$platform.tar.gz" &
     archive=$!
-    "$here/image.sh" "$work/$name" "$target" "$version" "$architecture" &
-    image=$!
+    # Building the image creates the startup cache, which the Debian package also ships.
+    rm -rf "$target/cache-$architecture"
+    "$here/image.sh" "$work/$name" "$target" "$version" "$architecture"
     if command -v dpkg-deb >/dev/null 2>&1; then
         "$here/debian.sh" "$work/$name" "$target" "$version" "$architecture"
     else
         say "skipping the $architecture Debian package: dpkg-deb is not installed"
     fi
     wait "$archive"
-    wait "$image"
 }
 
 case ${4-} in

@@ -39,6 +39,7 @@ need() {
 ! command -v java || exit 1
 dpkg --install /package.deb
 need test -s /usr/lib/praetor/cache/agent.aot -a -s /usr/lib/praetor/cache/client.aot -a -s /usr/lib/praetor/cache/dev.aot
+need sh -c 'PRAETOR_JAVA_OPTIONS=-Xlog:class+load praetor version | grep -q "dev.praetor.cli.Main source: shared objects file"'
 need test "$(stat -c %U:%a /var/lib/praetor)" = praetor:700
 need test "$(stat -c %G:%a /etc/praetor/praetor.hcl)" = praetor:640
 need praetor validate /etc/praetor
@@ -62,8 +63,7 @@ upgrade_while_writing() {
     while [ ! -e /tmp/enough ]; do
         number=$((number + 1))
         if praetor kv put "number/$number" "$number" >/dev/null 2>&1; then echo "$number" >>/tmp/acknowledged; fi
-        # The upgrade creates its cache at a low priority, and a busy writer would starve it.
-        sleep 2
+        sleep 0.5
     done) &
     writer=$!
     until [ -s /tmp/acknowledged ]; do pause; done

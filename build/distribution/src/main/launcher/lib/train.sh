@@ -3,7 +3,7 @@
 # shellcheck shell=sh disable=SC2154
 
 # Keep CPU-specific machine code out of the caches. Java 25 does not validate it and crashes on an older CPU.
-any_processor='-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching'
+any_processor='-XX:-AOTAdapterCaching -XX:-AOTStubCaching'
 
 # Runs a command and waits for it. Unlike a foreground command, `wait` lets the shell handle a signal immediately.
 interruptible() {
@@ -19,7 +19,7 @@ interruptible() {
 abort_training() {
     for process in $step $server $peer $dev $client; do
         # shellcheck disable=SC2046
-        kill -9 "$process" $(cat /proc/"$process"/task/*/children 2>/dev/null) 2>/dev/null
+        kill -9 "$process" $(cat /proc/"$process"/task/*/children 2>/dev/null || pgrep -P "$process" 2>/dev/null) 2>/dev/null
     done
     wait
     rm -rf "$cache.new"
@@ -39,35 +39,40 @@ lock_training() {
     return 1
 }
 
-# start_trained NAME ADDRESS [FLAG...]: starts an agent that records the classes and methods it uses and writes NAME.aot
-# when it exits. The exception is `peer`, the cluster's second server, which records nothing.
+# start_trained NAME PORT RPC_PORT [FLAG...]: starts an agent that records the classes and methods it uses and writes
+# NAME.aot when it exits. The exception is `peer`, the cluster's second server, which records nothing.
 start_trained() {
-    name=$1 address=$2
-    shift 2
+    name=$1 first=$2 rpc=$3
+    shift 3
     recording=-XX:AOTCacheOutput=$cache.new/$name.aot
     [ "$name" != peer ] || recording=-XX:TieredStopAtLevel=1
+    # Only a server needs the profiles that the optimizing compiler collects.
+    compilation=-XX:TieredStopAtLevel=1
+    [ "$name" != agent ] || compilation=
     # shellcheck disable=SC2086
-    "$jdk/bin/java" $flags $collector "$libraries" $sizes $any_processor -XX:CompileCommandFile="$home/lib/not-trained" \
+    "$jdk/bin/java" $flags $serial $compilation "$libraries" $server_sizes $any_processor -XX:CompileCommandFile="$home/lib/not-trained" \
         "$recording" -cp "$classpath" $main agent -node "$name" \
-        -bind "$address" -client "$address" -hcl "ports { http = $port  https = $((port + 1))  dns = $((port + 2))
-            grpc = $((port + 3))  grpc_tls = $((port + 4))  server = $((port + 5))  serf_lan = $((port + 6))  serf_wan = $((port + 7)) }" \
+        -bind "$address" -client "$address" -hcl "ports { http = $first  https = $((first + 1))  dns = $((first + 2))
+            grpc = $((first + 3))  grpc_tls = $((first + 4))  server = $rpc  serf_lan = $((first + 6))  serf_wan = $((first + 7)) }" \
         "$@" >"$cache.new/$name.log" 2>&1 </dev/null &
 }
 
-# use_trained NAME PID ADDRESS [CA_FILE]: sends typical client traffic to an agent. Servers need CA_FILE.
-use_trained() {
-    name=$1 agent=$2 address=$3
-    shift 3
+# run_java ARGUMENT...: runs a class with the options of a command.
+run_java() {
     # shellcheck disable=SC2086
-    interruptible "$jdk/bin/java" $flags $collector $command_flags $command_sizes -cp "$classpath" dev.praetor.cli.training.Training \
-        "$name" "$agent" "$address" $port "$@" >>"$cache.new/$name.log" 2>&1
+    interruptible "$jdk/bin/java" $flags $serial $command_flags $small_sizes "$libraries" -cp "$classpath" "$@"
 }
 
-# train_commands ADDRESS: records the cache for CLI commands by running some against an agent.
+# use_trained NAME PID PORT [PEER_PORT]: sends typical client traffic to an agent.
+use_trained() {
+    run_java dev.praetor.cli.training.Training "$1" "$2" "$address" "$3" ${4:+"$4"} >>"$cache.new/$1.log" 2>&1
+}
+
+# train_commands URL...: records the cache for CLI commands by running some against each URL.
 train_commands() {
+    export CONSUL_HTTP_ADDR="$1"
     # shellcheck disable=SC2086
-    interruptible env CONSUL_HTTP_ADDR="$1:$port" "$jdk/bin/java" $flags $collector $command_flags $command_sizes $any_processor \
-        -XX:AOTCacheOutput="$cache.new/command.aot" "$libraries" -cp "$classpath" dev.praetor.cli.training.CommandTraining >/dev/null 2>&1
+    run_java $any_processor -XX:AOTCacheOutput="$cache.new/command.aot" dev.praetor.cli.training.CommandTraining "$@" >/dev/null 2>&1
 }
 
 fail_training() {
@@ -81,7 +86,7 @@ checksums() {
     cksum "$home"/lib/praetor-*.jar 2>/dev/null
 }
 
-# Takes the lock and gives each agent its own loopback address.
+# Takes the lock and picks a loopback address and eight ports for each agent.
 begin_training() {
     cache=$home/cache
     lock_training || return 1
@@ -89,12 +94,15 @@ begin_training() {
     # Background processes of a script ignore Ctrl-C, so they have to be stopped here.
     trap 'abort_training; exit 1' HUP INT TERM
     trained_build=$(checksums)
-    suffix=$(($$ / 250 % 250 + 1)).$(($$ % 250 + 1))
-    server_address=127.$((64 + $$ / 62500 % 64)).$suffix client_address=127.$((128 + $$ / 62500 % 64)).$suffix
-    peer_address=127.$((192 + $$ / 62500 % 63)).$suffix dev_address=127.$((1 + $$ / 62500 % 63)).$suffix
+    # Only Linux has more than one loopback address by default.
+    address=127.0.0.1
+    [ "$(uname)" != Linux ] || address=127.$((1 + $$ / 62500 % 250)).$(($$ / 250 % 250 + 1)).$(($$ % 250 + 1))
     # Avoid the default ports: another agent on this machine may be listening on them on all addresses.
-    port=$((20000 + $$ % 1500 * 8))
-    sizes=$agent_sizes
+    port=$((20000 + $$ % 375 * 32))
+    peer_port=$((port + 8)) client_port=$((port + 16)) dev_port=$((port + 24))
+    # The user's settings are meant for another cluster.
+    # shellcheck disable=SC2046
+    unset CONSUL_HTTP_ADDR $(env | sed -nE 's/^((CONSUL|PRAETOR)_[A-Z_]*)=.*/\1/p')
 }
 
 # Waits for the stopped agents to write their caches, then replaces the current caches. They are valid for one JDK build.
@@ -108,40 +116,63 @@ end_training() {
         rm -rf "$cache.new"
         return 1
     fi
-    rm -rf "$cache.new/agent" "$cache.new/client" "$cache.new/peer" "$cache.new"/*.log "$cache.new"/*.pem
+    rm -rf "$cache.new/cluster" "$cache.new"/*.log
     cp "$jdk/release" "$cache.new/jdk"
     rm -rf "$cache"
     mv "$cache.new" "$cache"
 }
 
-# Creates all caches by running two servers and a development agent under load, a client agent and some commands.
+# Writes the configuration of a cluster with TLS, gossip encryption and ACLs to the current directory.
+configure_cluster() {
+    run_java "$main" tls ca create
+    run_java "$main" tls cert create -server
+    cat >common.json <<END
+{"encrypt": "$CONSUL_HTTP_TOKEN", "retry_join": ["$address:$((port + 6))"], "retry_interval": "200ms",
+ "acl": {"enabled": true, "default_policy": "deny", "tokens": {"agent": "$CONSUL_HTTP_TOKEN", "dns": "$CONSUL_HTTP_TOKEN"}},
+ "tls": {"defaults": {"ca_file": "$CONSUL_CACERT", "verify_outgoing": true}, "internal_rpc": {"verify_server_hostname": true}}}
+END
+    cat >server.hcl <<END
+server = true
+bootstrap_expect = 2
+ui_config { enabled = true }
+auto_encrypt { allow_tls = true }
+acl { tokens { initial_management = "$CONSUL_HTTP_TOKEN" } }
+tls {
+  defaults { cert_file = "$cluster/dc1-server-consul-0.pem"  key_file = "$cluster/dc1-server-consul-0-key.pem" }
+  internal_rpc { verify_incoming = true }
+}
+END
+}
+
+# Creates all caches by running two servers, a client agent and a development agent under load, and some commands.
 train() {
     begin_training || return 1
-    for arguments in 'ca create' 'cert create -server'; do
-        # shellcheck disable=SC2086
-        (cd "$cache.new" && "$jdk/bin/java" $flags $collector $command_flags $command_sizes -cp "$classpath" $main tls $arguments >/dev/null 2>&1)
-    done
-    # Train with a data directory, so that a restarted server is fast from its first request.
-    start_trained agent "$server_address" -data-dir "$cache.new/agent" -server -bootstrap-expect 2 -ui \
-        -hcl "tls { https { cert_file = \"$cache.new/dc1-server-consul-0.pem\"  key_file = \"$cache.new/dc1-server-consul-0-key.pem\" } }"
+    cluster=$cache.new/cluster
+    mkdir -m 700 "$cluster"
+    # One random value serves as the management token and the gossip key.
+    CONSUL_HTTP_TOKEN=$(head -c 32 /dev/urandom | base64)
+    export CONSUL_HTTP_TOKEN CONSUL_CACERT="$cluster/consul-agent-ca.pem" CONSUL_TLS_SERVER_NAME=server.dc1.consul
+    (cd "$cluster" && configure_cluster) >"$cache.new/setup.log" 2>&1
+    start_trained agent "$port" $((port + 5)) -data-dir "$cluster/agent" -config-dir "$cluster"
     server=$!
-    start_trained peer "$peer_address" -data-dir "$cache.new/peer" -server -bootstrap-expect 2 -retry-join "$server_address:$((port + 6))" \
-        -retry-interval 200ms
+    start_trained peer "$peer_port" $((peer_port + 5)) -data-dir "$cluster/peer" -config-dir "$cluster"
     peer=$!
-    if ! use_trained agent $server "$server_address" "$cache.new/consul-agent-ca.pem"; then
+    if ! use_trained agent $server "$port" "$peer_port"; then
         fail_training
         return 1
     fi
-    start_trained dev "$dev_address" -dev
+    start_trained dev "$dev_port" $((dev_port + 5)) -dev
     dev=$!
-    sizes=$client_sizes
-    start_trained client "$client_address" -data-dir "$cache.new/client" -retry-join "$server_address:$((port + 6))"
+    start_trained client "$client_port" $((port + 5)) -data-dir "$cluster/client" -config-file "$cluster/common.json" -hcl 'auto_encrypt { tls = true }'
     client=$!
-    train_commands "$server_address"
-    use_trained client $client "$client_address"
+    train_commands "http://$address:$port" "https://$address:$((port + 1))"
+    if ! use_trained client $client "$client_port"; then
+        fail_training
+        return 1
+    fi
     # Stop the client first, because it leaves the cluster through the server. Each agent writes its cache on exit.
     kill $client $server $peer 2>/dev/null
-    use_trained dev $dev "$dev_address"
+    use_trained dev $dev "$dev_port"
     kill $dev 2>/dev/null
     end_training
 }
@@ -149,28 +180,13 @@ train() {
 # Creates only the caches for `agent -dev` and for commands, which takes a fraction of the time.
 train_dev() {
     begin_training || return 1
-    start_trained dev "$dev_address" -dev
+    start_trained dev "$dev_port" $((dev_port + 5)) -dev
     dev=$!
-    if ! use_trained dev $dev "$dev_address"; then
+    if ! use_trained dev $dev "$dev_port"; then
         fail_training
         return 1
     fi
-    train_commands "$dev_address"
+    train_commands "http://$address:$dev_port"
     kill $dev 2>/dev/null
     end_training
-}
-
-# Trains only while the agent with the given process ID is running, so that no process outlives it.
-train_during() {
-    # An agent started for a single test exits long before training could finish.
-    for _ in 1 2 3; do
-        sleep 1
-        kill -0 "$1" 2>/dev/null || return
-    done
-    "$home/praetor" --make-cache &
-    training=$!
-    while kill -0 $training 2>/dev/null; do
-        kill -0 "$1" 2>/dev/null || kill $training
-        sleep 1
-    done
 }

@@ -11,7 +11,6 @@ import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.join.FirstStart;
 import dev.praetor.agent.local.Done;
 import dev.praetor.agent.start.Banner;
-import dev.praetor.agent.start.CompilerPriority;
 import dev.praetor.agent.start.DataDirectory;
 import dev.praetor.agent.start.FatalExit;
 import dev.praetor.agent.start.HeapGuard;
@@ -107,7 +106,12 @@ public final class AgentProcess {
         }
         logs.start();
         Thread.setDefaultUncaughtExceptionHandler((_, failure) -> Tasks.failed("uncaught", failure));
-        CompilerPriority.lower();
+        String remedy = System.getProperty("praetor.cache.remedy");
+        if (remedy != null) {
+            log.atInfo()
+                    .addKeyValue("command", remedy)
+                    .log("Create the startup cache to start faster and use less memory");
+        }
         config.warnings().forEach(log::warn);
         config.unimplemented().forEach(log::warn);
         int code = AgentTls.enrolls(config)

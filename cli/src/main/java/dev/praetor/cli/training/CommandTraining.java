@@ -7,11 +7,13 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Runs the most common commands in one process while the JVM records the ahead-of-time cache for CLI commands. The
- * agent's address comes from the environment, as for any command.
+ * token and the TLS settings come from the environment, as for any command.
  */
 public final class CommandTraining {
 
@@ -38,12 +40,20 @@ public final class CommandTraining {
 
     private CommandTraining() {}
 
-    /** Exits with the status of the last command, which reads the key {@code training/key}. */
-    public static void main(String[] arguments) {
+    /**
+     * Exits with the status of the last command, which reads the key {@code training/key}.
+     *
+     * @param addresses the URLs to run the commands against
+     */
+    public static void main(String[] addresses) {
         PrintStream discard = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        Terminal terminal = new Terminal(InputStream.nullInputStream(), discard, discard, System.getenv());
-        for (String command : COMMANDS) {
-            CommandLine.run(List.of(command.split(" ", -1)), terminal);
+        for (String address : addresses) {
+            Map<String, String> environment = new HashMap<>(System.getenv());
+            environment.put("CONSUL_HTTP_ADDR", address);
+            Terminal terminal = new Terminal(InputStream.nullInputStream(), discard, discard, environment);
+            for (String command : COMMANDS) {
+                CommandLine.run(List.of(command.split(" ", -1)), terminal);
+            }
         }
         Main.main(new String[] {"kv", "get", "training/key"});
     }

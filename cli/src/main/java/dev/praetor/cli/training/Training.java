@@ -12,9 +12,13 @@ import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Exercises a new agent with typical client traffic while its JVM records the ahead-of-time cache. The cache holds the
@@ -24,12 +28,15 @@ public final class Training {
 
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration WRITING_TIME = Duration.ofSeconds(4);
-    private static final Duration WATCHING_TIME = Duration.ofSeconds(3);
-    private static final Duration FOLLOWING_TIME = Duration.ofSeconds(3);
+    private static final Duration TIME_PER_ROLE = Duration.ofSeconds(6);
 
-    /** Enough handshakes to make the TLS code hot. */
-    private static final int HANDSHAKES = 150;
+    /** Client and development agents use only the cached classes, which a short load is enough to load. */
+    private static final Duration BRIEF_TIME = Duration.ofMillis(500);
+
+    private static final int RPC_PORT_OFFSET = 5;
+
+    /** Enough handshakes to make the cryptography hot. */
+    private static final int HANDSHAKES = 50;
 
     private static final List<String> PATHS = List.of(
             "/v1/kv/training/",
@@ -43,6 +50,8 @@ public final class Training {
             "/v1/agent/metrics",
             "/v1/status/leader",
             "/v1/session/list",
+            "/v1/agent/connect/ca/roots",
+            "/v1/agent/connect/ca/leaf/training",
             "/ui/");
 
     /** A DNS query for the A records of the {@code consul} service, in wire format. */
@@ -56,7 +65,7 @@ public final class Training {
     private Training(String host, int port) throws ClientException {
         this.host = host;
         this.port = port;
-        this.client = client(Map.of("CONSUL_HTTP_ADDR", host + ":" + port));
+        this.client = client(host + ":" + port);
     }
 
     /**
@@ -66,7 +75,7 @@ public final class Training {
      *
      * @param arguments the agent's kind ({@code client}, {@code dev}, or {@code agent} for one of two servers), its
      *     process ID, its address and its HTTP port (HTTPS and DNS use the next two ports); for a server, also the
-     *     certificate file of its CA
+     *     HTTP port of its peer. The token and the TLS settings come from the environment
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         String kind = arguments[0];
@@ -79,33 +88,52 @@ public final class Training {
             System.exit(1);
             return;
         }
+        String token = System.getenv().getOrDefault("CONSUL_HTTP_TOKEN", "");
         try {
             training.exerciseApi();
+            if (!kind.equals("dev")) {
+                token = training.createToken(kind);
+            }
             if (kind.equals("agent")) {
-                training.exerciseTls(arguments[4]);
+                training.exerciseTls();
             }
         } catch (ClientException | IOException failure) {
             System.err.println("training: " + failure.getMessage());
         }
         if (kind.equals("agent")) {
-            training.loadInBothRoles();
-        } else if (kind.equals("dev")) {
-            training.load();
+            training.loadInBothRoles(Integer.parseInt(arguments[4]), token);
+        } else {
+            new TrainingLoad(List.of(GoHosts.lookup(training.host, training.port)), token).run(BRIEF_TIME);
         }
     }
 
-    /** Loads a server first as a follower and then as the leader, since any server may start as either. */
-    private void loadInBothRoles() throws IOException, InterruptedException {
+    /**
+     * Loads a server first as a follower and then as the leader, since any server may start as either. The leader also
+     * gets requests that its peer forwards.
+     */
+    private void loadInBothRoles(int peerPort, String token) throws IOException, InterruptedException {
+        InetSocketAddress own = GoHosts.lookup(host, port);
         switchRole(false);
-        TrainingLoad.write(GoHosts.lookup(host, port), FOLLOWING_TIME);
+        new TrainingLoad(List.of(own), token).run(TIME_PER_ROLE);
         switchRole(true);
-        load();
+        new TrainingLoad(List.of(own, GoHosts.lookup(host, peerPort)), token).run(TIME_PER_ROLE);
     }
 
-    private void load() throws IOException, InterruptedException {
-        InetSocketAddress address = GoHosts.lookup(host, port);
-        TrainingLoad.write(address, WRITING_TIME);
-        TrainingLoad.watch(address, WATCHING_TIME);
+    /** Creates an application's token, whose requests are checked against ACL rules, and returns its secret. */
+    private String createToken(String policy) throws ClientException {
+        String rules = Stream.of("key", "node", "service")
+                .map(resource -> resource + "_prefix \\\"\\\" { policy = \\\"write\\\" }")
+                .collect(Collectors.joining(" "));
+        client.put(new Target("/v1/acl/policy"), utf8("""
+            {"Name": "%s", "Rules": "%s"}\
+            """.formatted(policy, rules)))
+                .requireSuccess();
+        String secret = UUID.randomUUID().toString();
+        client.put(new Target("/v1/acl/token"), utf8("""
+            {"SecretID": "%s", "Policies": [{"Name": "%s"}]}\
+            """.formatted(secret, policy)))
+                .requireSuccess();
+        return secret;
     }
 
     /**
@@ -116,7 +144,7 @@ public final class Training {
         try {
             // Blocks until there is a leader.
             writeKey();
-            if (client.get(new Target("/v1/status/leader")).text().contains(host + ":") != leader) {
+            if (client.get(new Target("/v1/status/leader")).text().contains(":" + (port + RPC_PORT_OFFSET)) != leader) {
                 client.send("POST", new Target("/v1/operator/raft/transfer-leader"), new byte[0])
                         .requireSuccess();
                 writeKey();
@@ -130,7 +158,9 @@ public final class Training {
         client.put(new Target("/v1/kv/training/key"), utf8("value")).requireSuccess();
     }
 
-    private static ConsulClient client(Map<String, String> environment) throws ClientException {
+    private static ConsulClient client(String address) throws ClientException {
+        Map<String, String> environment = new HashMap<>(System.getenv());
+        environment.put("CONSUL_HTTP_ADDR", address);
         return new ClientFlags().connect(new Terminal(System.in, System.out, System.err, environment));
     }
 
@@ -154,8 +184,9 @@ public final class Training {
             {"Name": "training", "Checks": [{"TTL": "10s"}, {"HTTP": "http://%s:%d/v1/status/leader", "Interval": "1s"}]}\
             """.formatted(host, port)))
                 .requireSuccess();
-        client.put(new Target("/v1/session/create"), utf8("{\"Name\": \"training\"}"))
-                .requireSuccess();
+        client.put(new Target("/v1/agent/check/pass/service:training:1"), new byte[0]);
+        client.put(new Target("/v1/session/create"), utf8("{\"Name\": \"training\"}"));
+        client.get(new Target("/v1/health/service/training").with("cached", ""));
         for (String path : PATHS) {
             client.get(new Target(path).with("recurse", ""));
         }
@@ -167,14 +198,8 @@ public final class Training {
         }
     }
 
-    private void exerciseTls(String caFile) throws ClientException {
-        ConsulClient tlsClient = client(Map.of(
-                "CONSUL_HTTP_ADDR",
-                "https://" + host + ":" + (port + 1),
-                "CONSUL_CACERT",
-                caFile,
-                "CONSUL_TLS_SERVER_NAME",
-                "server.dc1.consul"));
+    private void exerciseTls() throws ClientException {
+        ConsulClient tlsClient = client("https://" + host + ":" + (port + 1));
         for (int handshake = 0; handshake < HANDSHAKES; handshake++) {
             tlsClient.get(new Target("/v1/status/leader"));
         }

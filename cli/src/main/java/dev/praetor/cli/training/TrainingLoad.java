@@ -10,85 +10,78 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
+import java.util.StringJoiner;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.random.RandomGenerator;
 
 /**
- * Generates load from concurrent clients. Each client keeps its connection open and sends a request as soon as the
- * previous one completes. Confined to the thread that starts the clients.
+ * Generates the request mix of the {@code production} benchmark on a small data set. Each client keeps its connection
+ * open and sends a request as soon as the previous one completes. Immutable.
  */
 final class TrainingLoad {
 
-    private static final int CLIENTS = 64;
-    private static final int KEYS = 1000;
-    private static final List<String> READS =
-            List.of("kv/training/load/1", "kv/training/load/2?consistent", "health/service/consul?passing");
+    /** Few enough that most requests are not batched, as on a server that is not saturated. */
+    private static final int CLIENTS = 8;
 
-    /** Every nth request is a read. */
-    private static final int READ_EVERY = 8;
+    private static final int WATCHERS = 12;
+    private static final int NODES = 24;
+    private static final int SERVICES = 6;
+    private static final int KEYS_PER_NODE = 20;
 
-    /** Every nth registration has a failing check. */
-    private static final int FAIL_EVERY = 7;
+    /** Also valid as Base64. */
+    private static final String VALUE = "data".repeat(128);
 
-    /** Enough instances for the response body to be written separately from the headers. */
-    private static final int INSTANCES = 50;
+    private final List<InetSocketAddress> agents;
+    private final String headers;
 
-    private final InetSocketAddress agent;
-    private final long deadline;
-    private final List<Thread> clients = new ArrayList<>();
-
-    private TrainingLoad(InetSocketAddress agent, Duration time) {
-        this.agent = agent;
-        this.deadline = System.nanoTime() + time.toNanos();
+    TrainingLoad(List<InetSocketAddress> agents, String token) {
+        this.agents = agents;
+        this.headers = " HTTP/1.1\r\nHost: training\r\nUser-Agent: training\r\nX-Consul-Token: " + token + "\r\n";
     }
 
-    /** Runs a write-heavy workload with occasional reads, and returns after the last response. */
-    static void write(InetSocketAddress agent, Duration time) throws InterruptedException {
-        TrainingLoad writers = new TrainingLoad(agent, time);
-        for (int client = 0; client < CLIENTS; client++) {
-            AtomicInteger number = new AtomicInteger(client);
-            writers.start(previous -> request(number.getAndIncrement()));
+    /** Writes the data set, runs the load, and returns after the last response. */
+    void run(Duration time) throws InterruptedException {
+        send(agents.getFirst(), NODES, Duration.ZERO, (node, _) -> transaction(node));
+        List<Thread> clients = new ArrayList<>();
+        for (int client = 0; client < CLIENTS + WATCHERS; client++) {
+            InetSocketAddress agent = agents.get(client % agents.size());
+            int service = client % SERVICES;
+            Requests requests = client < CLIENTS
+                    ? (_, _) -> request(ThreadLocalRandom.current())
+                    : (_, index) -> get("health/service/service-" + service + "?stale&wait=300ms&index=" + index);
+            int minimum = client < CLIENTS ? 25 : 3;
+            clients.add(Thread.ofVirtual().start(() -> send(agent, minimum, time, requests)));
         }
-        writers.await();
-    }
-
-    /** Runs blocking queries on a service whose health keeps changing, and returns after the last response. */
-    static void watch(InetSocketAddress agent, Duration time) throws InterruptedException {
-        TrainingLoad watchers = new TrainingLoad(agent, time);
-        for (int client = 0; client < CLIENTS; client++) {
-            watchers.start(TrainingLoad::next);
-        }
-        AtomicInteger change = new AtomicInteger();
-        watchers.start(previous -> change(change.getAndIncrement()));
-        watchers.await();
-    }
-
-    private void await() throws InterruptedException {
         for (Thread client : clients) {
             client.join();
         }
     }
 
-    /**
-     * Starts a client.
-     *
-     * @param next builds a request from the previous response, which is empty for the first request
-     */
-    private void start(Function<AgentResponse, String> next) {
-        clients.add(Thread.ofVirtual().start(() -> runClient(next)));
+    private interface Requests {
+        /** Builds a request from its sequence number and the index of the previous response. */
+        String next(int number, String index);
     }
 
-    private void runClient(Function<AgentResponse, String> next) {
+    /** Sends at least {@code minimum} requests, so that a slow machine loads the same classes as a fast one. */
+    private static void send(InetSocketAddress agent, int minimum, Duration time, Requests requests) {
+        long deadline = System.nanoTime() + time.toNanos();
         try (Socket socket = new Socket()) {
             socket.connect(agent);
             socket.setTcpNoDelay(true);
+            socket.setSoTimeout(30_000);
             InputStream in = socket.getInputStream();
             OutputStream out = socket.getOutputStream();
-            AgentResponse previous = new AgentResponse(0, Map.of(), new byte[0]);
-            while (System.nanoTime() < deadline) {
-                out.write(next.apply(previous).getBytes(StandardCharsets.US_ASCII));
-                previous = AgentResponse.read(in, null);
+            String index = "0";
+            for (int number = 0; number < minimum || System.nanoTime() < deadline; number++) {
+                out.write(requests.next(number, index).getBytes(StandardCharsets.US_ASCII));
+                AgentResponse response = AgentResponse.read(in, null);
+                if (response.status() != 200) {
+                    System.err.println("training: status " + response.status() + ": " + response.text());
+                    if (System.nanoTime() > deadline) {
+                        return;
+                    }
+                }
+                index = response.headers().getOrDefault("x-consul-index", "0");
             }
         } catch (IOException closed) {
             // If the agent closes a connection, training continues with one client fewer.
@@ -96,42 +89,64 @@ final class TrainingLoad {
         }
     }
 
-    private static String request(int number) {
-        if (number % READ_EVERY == 0) {
-            return get(READS.get(number / READ_EVERY % READS.size()));
+    private String request(RandomGenerator random) {
+        int node = random.nextInt(NODES);
+        int service = random.nextInt(SERVICES);
+        String key = "kv/" + key(node, random.nextInt(KEYS_PER_NODE));
+        int percentile = random.nextInt(100);
+        if (percentile < 35) {
+            return get(percentile < 3 ? key + "?consistent" : key);
+        } else if (percentile < 40) {
+            return get("kv/apps/" + node + "/?recurse");
+        } else if (percentile < 65) {
+            return get("health/service/service-" + service + (percentile < 43 ? "?passing" : "?passing&stale"));
+        } else if (percentile < 90) {
+            return put(key, random.nextLong() + VALUE);
+        } else if (percentile < 99) {
+            String check = check(node, service, random.nextBoolean() ? "passing" : "critical");
+            return put("catalog/register", """
+                {"Node":"node-%d","SkipNodeUpdate":true,"Check":%s}\
+                """.formatted(node, check));
         }
-        String value = "value " + number;
-        return put("kv/training/load/" + number % KEYS, value);
+        return transaction(node);
     }
 
-    private static String next(AgentResponse previous) {
-        return get("health/service/training?passing&wait=1s&index="
-                + previous.headers().getOrDefault("x-consul-index", "0"));
-    }
-
-    /**
-     * Alternates between updating the TTL check of the agent's own instance and registering an instance on another
-     * node.
-     */
-    private static String change(int number) {
-        int round = number / 2;
-        if (number % 2 == 0) {
-            return put("agent/check/" + (round % 2 == 0 ? "pass" : "fail") + "/service:training:1", "");
+    /** Writes a node with a checked instance of every service, and a directory of keys. */
+    private String transaction(int node) {
+        StringJoiner operations = new StringJoiner(",", "[", "]");
+        operations.add("""
+            {"Node":{"Verb":"set","Node":{"Node":"node-%d","Address":"127.0.0.1","Meta":{"zone":"a"}}}}\
+            """.formatted(node));
+        for (int service = 0; service < SERVICES; service++) {
+            operations.add("""
+                {"Service":{"Verb":"set","Node":"node-%d","Service":
+                  {"ID":"instance-%d","Service":"service-%d","Port":80,"Tags":["a","b"],"Meta":{"version":"1"}}}},
+                {"Check":{"Verb":"set","Check":%s}}\
+                """.formatted(node, service, service, check(node, service, "passing")));
         }
-        return put(
-                "catalog/register", """
-                    {"Node": "training-%d", "Address": "127.0.0.1",
-                     "Service": {"Service": "training", "Port": 80, "Tags": ["tag"], "Meta": {"key": "value"}},
-                     "Check": {"Name": "training", "ServiceID": "training", "Status": "%s"}}\
-                    """.formatted(round % INSTANCES, round % FAIL_EVERY == 0 ? "critical" : "passing"));
+        for (int key = 0; key < KEYS_PER_NODE; key++) {
+            operations.add("""
+                {"KV":{"Verb":"set","Key":"%s","Value":"%s"}}\
+                """.formatted(key(node, key), VALUE));
+        }
+        return put("txn", operations.toString());
     }
 
-    private static String get(String path) {
-        return "GET /v1/" + path + " HTTP/1.1\r\nHost: training\r\n\r\n";
+    private static String key(int directory, int number) {
+        return "apps/" + directory + "/setting-" + number;
     }
 
-    private static String put(String path, String body) {
-        return "PUT /v1/" + path + " HTTP/1.1\r\nHost: training\r\nContent-Length: " + body.length() + "\r\n\r\n"
-                + body;
+    private static String check(int node, int service, String status) {
+        return """
+            {"Node":"node-%d","CheckID":"check-%d","Name":"http","ServiceID":"instance-%d","Status":"%s","Output":"%s"}\
+            """.formatted(node, service, service, status, status);
+    }
+
+    private String get(String path) {
+        return "GET /v1/" + path + headers + "\r\n";
+    }
+
+    private String put(String path, String body) {
+        return "PUT /v1/" + path + headers + "Content-Length: " + body.length() + "\r\n\r\n" + body;
     }
 }

@@ -4,6 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Array;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
@@ -29,7 +30,7 @@ final class RecordCodec {
 
     private final Binding[] bindings;
     private final int[] numbers;
-    private final RecordConstructor constructor;
+    private final Constructor<?> constructor;
 
     /** The constructor arguments for components without a field. */
     private final @Nullable Object[] defaults;
@@ -51,7 +52,8 @@ final class RecordCodec {
         bindings = new Binding[rows.size()];
         numbers = new int[rows.size()];
         try {
-            constructor = new RecordConstructor(type, types);
+            constructor = type.getDeclaredConstructor(types);
+            constructor.setAccessible(true);
             for (int index = 0; index < bindings.length; index++) {
                 bindings[index] = bind(type, components, rows.get(index));
                 numbers[index] = rows.get(index).field().number();
@@ -194,6 +196,13 @@ final class RecordCodec {
         if (sizeComponent >= 0) {
             arguments[sizeComponent] = partial.size;
         }
-        return constructor.create(arguments);
+        try {
+            return constructor.newInstance(arguments);
+        } catch (ReflectiveOperationException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw new IllegalStateException("cannot create " + constructor.getDeclaringClass(), e);
+        }
     }
 }

@@ -1,6 +1,6 @@
 package dev.praetor.interop.packages;
 
-/** Leaves out the upgrade, which is slow because it recreates the startup cache, and is the same on every release. */
+/** Leaves out the upgrade, which is the same on every release. */
 final class Debian12Test extends DebianContract {
 
     Debian12Test() {

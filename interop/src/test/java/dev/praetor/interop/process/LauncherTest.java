@@ -72,7 +72,13 @@ final class LauncherTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"-XX:Tier3DelayOn=5, true", "-Xmx2g, true", "-XX:+UseG1GC, false", "-XX:-UseCompressedOops, false"})
+    @CsvSource({
+        "-XX:Tier3DelayOn=5, true",
+        "-Xmx2g, true",
+        "-XX:+UseG1GC, true",
+        "-XX:+UseZGC, false",
+        "-XX:-UseCompressedOops, false"
+    })
     void usesTheCacheOnlyWithCompatibleOptions(String option, boolean compatible) throws IOException {
         stubJava("echo \"$@\"");
         Files.createDirectory(home.resolve("cache"));
@@ -128,13 +134,17 @@ final class LauncherTest {
         assertThat(home.resolve("cache.new")).isDirectory();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"--make-cache", "agent -dev"})
-    void interruptStopsTheTraining(String arguments) throws IOException {
+    @Test
+    void agentWithoutACacheNamesTheCommandThatCreatesIt() throws IOException {
+        stubJava("echo \"$@\"");
+        assertThat(shell("\"$0\" agent", launcher).assertSuccess())
+                .contains("-Dpraetor.cache.remedy=" + home.toRealPath() + "/praetor --make-cache ");
+    }
+
+    @Test
+    void interruptStopsTheTraining() throws IOException {
         stubJava("case $* in *'Main tls '*) exit ;; esac; exec sleep 600");
-        Process process = new ProcessBuilder(
-                        "env", "--default-signal=INT", "sh", "-c", "exec \"$0\" " + arguments, launcher)
-                .start();
+        Process process = new ProcessBuilder("env", "--default-signal=INT", launcher, "--make-cache").start();
         // Two servers and their load generator.
         List<ProcessHandle> training =
                 await().atMost(LIMIT).until(() -> stubProcesses(process), found -> found.size() == 3);

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -100,36 +99,6 @@ final class StartTest {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).isEqualTo(1);
         assertThat(output).contains("no JDK 25").endsWith("praetor:   " + command + "\n");
-    }
-
-    /** Client agents and development agents use less memory with their own caches. */
-    @ParameterizedTest
-    @CsvSource({
-        "-retry-join=10.0.0.1 -data-dir DIRECTORY, client",
-        "-config-file=DIRECTORY/client.hcl, client",
-        "-config-dir DIRECTORY/servers, agent",
-        "-config-dir servers, agent",
-        "-config-file=DIRECTORY/servers/server.json, agent",
-        "--config-dir servers, agent",
-        "-hcl server=true, agent",
-        "-config-file=client.hcl -node web1, client",
-        "-config-file=client.hcl -ui, client",
-        "-config-file=client.hcl -data-dir=servers, client",
-        "-server, agent",
-        "-dev, dev"
-    })
-    void agentUsesTheCacheForItsMode(String options, String kind) throws IOException, InterruptedException {
-        Files.writeString(directory.resolve("client.hcl"), "# server = true\nports { server = 8300 }\n");
-        Files.createDirectory(directory.resolve("servers"));
-        Files.writeString(directory.resolve("servers/server.json"), "{\"data_dir\": \"/data\", \"server\": true}");
-        Path java = Files.createDirectories(directory.resolve("jdk/bin")).resolve("java");
-        Files.writeString(java, "#!/bin/sh\necho \"$@\"\n");
-        Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
-        Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"25\"\n");
-        String command = "exec env JAVA_HOME=DIRECTORY/jdk \"$0\" agent " + options;
-        assertThat(run(directory, "sh", "-c", command.replace("DIRECTORY", directory.toString()), Executable.path()))
-                .contains("/cache/" + kind + ".aot ")
-                .hasLineCount(1);
     }
 
     private static String run(Path directory, String... command) throws IOException, InterruptedException {

@@ -1,0 +1,184 @@
+package dev.praetor.interop.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.agent.ExternalProgram;
+import dev.praetor.model.join.JoinToken;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The JVM options that the launcher derives from an agent's role and limits. */
+final class LauncherSizingTest {
+
+    private static final String C1_ONLY = "-XX:TieredStopAtLevel=1";
+
+    @TempDir
+    private Path directory;
+
+    /** Lays out an installation whose {@code java} prints its arguments, on a simulated machine with 64 GiB. */
+    @BeforeEach
+    void install() throws IOException {
+        write(
+                "praetor",
+                Files.readString(Executable.root().resolve("praetor"))
+                        .replace("/proc/", "proc/")
+                        .replace("/sys/fs/cgroup", "cgroup"));
+        write("runtime/bin/java", "#!/bin/sh\necho \"$@\"");
+        Files.setPosixFilePermissions(
+                directory.resolve("runtime/bin/java"), PosixFilePermissions.fromString("rwx------"));
+        write("runtime/release", "JAVA_VERSION=\"25\"");
+        write("cache/jdk", "JAVA_VERSION=\"25\"");
+        for (String cache : List.of("agent", "client", "dev")) {
+            write("cache/" + cache + ".aot", "");
+        }
+        write("lib/classpath", "lib/praetor.jar");
+        write("proc/meminfo", "MemTotal:       67108864 kB");
+        write("proc/self/cgroup", "0::/");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "agent -config-file=client.hcl -data-dir=servers, client",
+        "agent -server-port=8400, client",
+        "agent -server=false, client",
+        "agent -server=false -config-dir servers, client",
+        "agent -hcl server=false -config-dir servers, client",
+        "agent -hcl verify_server_hostname=true, client",
+        "agent -config-dir retired, client",
+        "agent --config-dir servers -config-file client.hcl, agent",
+        "agent -config-file=servers/server.json, agent",
+        "agent -config-file=/dev/null, agent",
+        "agent -hcl server=true, agent",
+        "agent -server, agent",
+        "agent -dev, dev",
+        "init -run, agent",
+        "join -run @server.token, agent",
+        "join -run @client.token, client",
+        "join -run $(cat client.token), client",
+        "join -run -config-dir retired @deleted.token, client",
+        "join -run -, agent"
+    })
+    void usesTheCacheOfTheRole(String arguments, String cache) throws IOException {
+        write("client.hcl", "# server = true\n// server = true\nports { server = 8300 }");
+        write("servers/server.json", "{\"data_dir\": \"/data\", \"server\": true}");
+        write("retired/a.hcl", "server = true");
+        write("retired/b.hcl", "server = false");
+        write("retired/c.hcl.bak", "server = true");
+        write("server.token", token(true));
+        write("client.token", token(false));
+        assertThat(launch("", arguments))
+                .contains("/cache/" + cache + ".aot ")
+                .doesNotContain("--make-cache")
+                .hasLineCount(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "agent, 100, max, 36, Serial, true",
+        "agent, 128, max, 64, Serial, true",
+        "agent, 4096, max, 2048, Serial, false",
+        "agent -dev, 4096, max, 2048, Serial, false",
+        "agent -server, 200, 10000, 100, Serial, true",
+        "agent -server, 1024, 50000, 512, Serial, false",
+        "agent -server, 2048, 10000, 1024, G1, true",
+        "agent -server, 65000, 400000, 31744, G1, false"
+    })
+    void followsTheLimits(String arguments, long memory, String quota, int heap, String collector, boolean c1Only)
+            throws IOException {
+        write("cgroup/memory.max", Long.toString(memory << 20));
+        write("cgroup/cpu.max", quota + " 100000");
+        String options = launch("", arguments);
+        assertThat(options)
+                .contains("-Xmx" + heap + "m ", "+Use" + collector + "GC", "-XX:AOTCache=")
+                .hasLineCount(1);
+        assertThat(options.contains(C1_ONLY)).as(options).isEqualTo(c1Only);
+    }
+
+    @Test
+    void usesTheLowestLimitOfAnyAncestor() throws IOException {
+        write("proc/self/cgroup", "0::/a.slice/b.slice/praetor.service");
+        write("cgroup/a.slice/memory.max", Long.toString(600 << 20));
+        write("cgroup/a.slice/b.slice/memory.max", "max");
+        write("cgroup/a.slice/b.slice/cpu.max", "2000 10000");
+        write("cgroup/a.slice/b.slice/praetor.service/memory.max", Long.toString(900 << 20));
+        assertThat(launch("", "agent -server")).contains("-Xmx300m ", C1_ONLY);
+    }
+
+    /** Without a cgroup namespace, a container sees the host's path, but its own cgroup is mounted at the root. */
+    @Test
+    void readsCgroupsVersion1() throws IOException {
+        write("proc/self/cgroup", "5:cpuset:/\n4:memory:/docker/a:b\n3:cpu,cpuacct:/docker/a:b\n0::/");
+        write("cgroup/memory/memory.limit_in_bytes", "9223372036854771712");
+        write("cgroup/cpu/cpu.cfs_quota_us", "-1");
+        write("cgroup/cpu/cpu.cfs_period_us", "100000");
+        assertThat(launch("", "agent -server")).doesNotContain("-Xmx", C1_ONLY);
+        write("cgroup/memory/memory.limit_in_bytes", Long.toString(600 << 20));
+        write("cgroup/cpu/cpu.cfs_quota_us", "10000");
+        assertThat(launch("", "agent -server")).contains("-Xmx300m ", C1_ONLY);
+    }
+
+    @Test
+    void worksWithoutProc() throws IOException {
+        Files.move(directory.resolve("proc"), directory.resolve("elsewhere"));
+        assertThat(launch("", "agent -server"))
+                .contains("+UseG1GC")
+                .doesNotContain("-Xmx")
+                .hasLineCount(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-Xmx512m, Serial", "-Xmx1G, G1", "-XX:MaxHeapSize=536870912, Serial", "-XX:MaxRAMPercentage=75.0, G1",
+        "-Xmx256m -XX:MaxRAMPercentage=75, Serial", "-Xms800m, G1", "-Xmx1g -XX:+UseSerialGC, Serial",
+                "-Xmxlarge, Serial"
+    })
+    void yieldsToTheHeapOfTheUser(String options, String collector) throws IOException {
+        write("cgroup/memory.max", Long.toString(1L << 30));
+        assertThat(launch(options, "agent -server"))
+                .contains("+Use" + collector + "GC")
+                .doesNotContain("-Xmx")
+                .hasLineCount(1);
+    }
+
+    @Test
+    void warnsBelowTheMinimumAndStarts() throws IOException {
+        write("cgroup/memory.max", Long.toString(64 << 20));
+        write("cgroup/cpu.max", "5000 100000");
+        assertThat(launch("", "agent"))
+                .contains("memory limit is 64 MiB, but a client agent needs at least 96 MiB")
+                .contains("CPU limit is 50m, but an agent needs at least 100m", "Main agent");
+        assertThat(launch("", "agent -server")).contains("a server agent needs at least 192 MiB");
+        assertThat(launch("", "members")).hasLineCount(1);
+    }
+
+    private static String token(boolean server) {
+        return new JoinToken(server, "dc1", "consul", List.of("127.0.0.1:8501"), "00".repeat(32), "00".repeat(32))
+                .encode();
+    }
+
+    private void write(String name, String text) throws IOException {
+        Path file = directory.resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text + "\n");
+    }
+
+    private String launch(String javaOptions, String arguments) {
+        return ExternalProgram.runToExit(
+                        Duration.ofSeconds(60),
+                        directory,
+                        Map.of("PRAETOR_JAVA_OPTIONS", "", "JAVA_TOOL_OPTIONS", javaOptions),
+                        List.of("sh", "-c", "sh praetor " + arguments))
+                .assertSuccess();
+    }
+}
