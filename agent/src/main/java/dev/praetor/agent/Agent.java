@@ -39,6 +39,8 @@ import dev.praetor.agent.http.handler.snapshot.SnapshotEndpoint;
 import dev.praetor.agent.http.handler.ui.UiEndpoints;
 import dev.praetor.agent.http.page.WebUi;
 import dev.praetor.agent.join.EnrolledAgent;
+import dev.praetor.agent.join.GrpcAddressEndpoint;
+import dev.praetor.agent.join.MembershipJobs;
 import dev.praetor.agent.limit.RateLimit;
 import dev.praetor.agent.local.ConfiguredDefinitionException;
 import dev.praetor.agent.local.DefinitionStore;
@@ -132,6 +134,7 @@ public final class Agent implements AutoCloseable {
     private final SelfDescription description;
     private final GracefulLeave gracefulLeave;
     private final Runnable stopRenewals;
+    private final MembershipJobs membership;
 
     private Agent(RuntimeConfig config, String nodeId, AgentTls tls, DnsSettings dnsSettings, HostContext host) {
         this.config = config;
@@ -153,8 +156,9 @@ public final class Agent implements AutoCloseable {
         Path dataDirectory = config.node().dataDirectory();
         Router meteredRouter =
                 new MeteredRouter(new DeferredCore(core), metrics, config.node().name());
-        stopRenewals =
-                new EnrolledAgent(() -> current, meteredRouter, this::consensus, tls, tokens, clock).start(blocking);
+        EnrolledAgent enrolled = new EnrolledAgent(() -> current, meteredRouter, this::consensus, tls, tokens, clock);
+        stopRenewals = enrolled.start(blocking);
+        membership = new MembershipJobs(enrolled);
         store = dataDirectory == null ? DefinitionStore.NONE : new FileStore(dataDirectory);
         SecureRandom random = new SecureRandom();
         local = new LocalComponents(
@@ -234,6 +238,7 @@ public final class Agent implements AutoCloseable {
                 host.time(),
                 metrics);
         mesh.register(routes, guard);
+        new GrpcAddressEndpoint(config, tls).register(routes, guard);
         new ExplainConnection(
                         api, mesh::statuses, clock, IntentionDefault.of(config).allow())
                 .register(routes, guard);
@@ -288,7 +293,7 @@ public final class Agent implements AutoCloseable {
                 http.loops(),
                 config,
                 tls::grpc,
-                () -> core.created().publicMethods(new DnsQuery(dnsServer), mesh),
+                () -> core.created().publicMethods(new DnsQuery(dnsServer, tokens::ofGrpcDns), mesh),
                 () -> core.created().peerPort(),
                 metrics);
         watches = new AgentWatches(new InternalCalls(routes), tokens::ofRequests, timers);
@@ -374,6 +379,7 @@ public final class Agent implements AutoCloseable {
         }
         watches.replace(configured);
         gossip.created().join(ready);
+        membership.start(gossip.created(), blocking);
         log.info("started state syncer");
         log.info("Consul agent running!");
     }
@@ -546,6 +552,7 @@ public final class Agent implements AutoCloseable {
         http.stopListening();
         watches.close();
         stopRenewals.run();
+        membership.stop();
         local.close();
         coordinates.close();
         meshCertificates.close();

@@ -50,6 +50,8 @@ import dev.praetor.cli.command.join.InitCommand;
 import dev.praetor.cli.command.join.JoinTokenCreateCommand;
 import dev.praetor.cli.command.join.JoinTokenDeleteCommand;
 import dev.praetor.cli.command.join.JoinTokenListCommand;
+import dev.praetor.cli.command.join.SetupDnsCommand;
+import dev.praetor.cli.command.join.SetupGrpcCommand;
 import dev.praetor.cli.command.join.TokenJoinCommand;
 import dev.praetor.cli.command.kv.KvDeleteCommand;
 import dev.praetor.cli.command.kv.KvExportCommand;
@@ -291,6 +293,15 @@ final class Commands {
                 """, subcommandHelp("services"));
             case "services deregister" -> new ServicesDeregisterCommand();
             case "services register" -> new ServicesRegisterCommand();
+            case "setup" -> new GroupCommand("""
+                Usage: praetor setup <subcommand> [options]
+
+                  Enables features of a cluster that "praetor init" created.
+
+                  Run a subcommand with -h for details.
+                """, subcommandHelp("setup"));
+            case "setup dns" -> new SetupDnsCommand();
+            case "setup grpc" -> new SetupGrpcCommand();
             case "snapshot" -> new GroupCommand("""
                 Usage: praetor snapshot <subcommand> [options] [args]
 

@@ -23,6 +23,7 @@ public final class AgentTokens {
     private volatile Map<AgentToken, StoredToken> tokensByKind = Map.of();
     private @Nullable TokenFile file;
     private volatile String enrolled = "";
+    private volatile boolean enrolledForDns;
     private volatile Runnable changed = () -> {};
 
     /**
@@ -140,6 +141,16 @@ public final class AgentTokens {
         notifyIfChanged(before);
     }
 
+    /** Returns the token that the servers issued to this agent, or an empty string. */
+    public String enrolled() {
+        return enrolled;
+    }
+
+    /** Sets whether the enrolled token applies to DNS queries when there is no DNS token. */
+    public void useEnrolledForDns(boolean enabled) {
+        enrolledForDns = enabled;
+    }
+
     private void persist(Map<AgentToken, StoredToken> updated) throws IOException {
         TokenFile target = file;
         if (target == null) {
@@ -181,6 +192,11 @@ public final class AgentTokens {
 
     /** Returns the token for DNS queries. */
     public String ofDns() {
+        return enrolledForDns && secret(AgentToken.DNS).isEmpty() ? enrolled : ofGrpcDns();
+    }
+
+    /** Returns the token for DNS queries over gRPC that have none. Other machines can reach that port. */
+    public String ofGrpcDns() {
         return secretOrDefault(AgentToken.DNS);
     }
 

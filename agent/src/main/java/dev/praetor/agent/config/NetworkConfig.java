@@ -37,6 +37,11 @@ public record NetworkConfig(
     /** Port numbers; -1 disables a port. */
     public record Ports(int http, int https, int grpc, int grpcTls, int dns, int serfLan, int serfWan, int server) {}
 
+    /** Returns whether a listener on these addresses accepts connections to the advertised address. */
+    public boolean isReachable(List<String> addresses) {
+        return addresses.stream().anyMatch(each -> Ip.isAny(each) || each.equals(advertise) || each.equals(bind));
+    }
+
     /** Returns a copy with another HTTP port. Unlike in a config file, 0 selects a free port. */
     NetworkConfig withHttpPort(int port) {
         Ports changed = new Ports(

@@ -65,11 +65,12 @@ final class TlsBuilder {
 
     /**
      * Before Consul 1.14, {@code ports.grpc} used TLS when it had a certificate. Such a configuration must not silently
-     * open a plaintext port.
+     * open a plaintext port. A configuration from {@code init} or {@code join} cannot be that old.
      */
     static void checkGrpcPort(Settings settings, TlsConfig tls) throws ConfigException {
         if (settings.number("ports.grpc", -1) > 0
                 && !settings.has("ports.grpc_tls")
+                && !settings.has("enrollment.directory")
                 && !tls.grpc().certificateFile().isEmpty()) {
             throw new ConfigException(
                     "the `ports.grpc` listener no longer supports TLS. Use `ports.grpc_tls` instead. This message is"

@@ -8,10 +8,11 @@ import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.dns.DnsProto;
 import java.net.InetAddress;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The gRPC {@code Query} method, which handles a DNS message like the DNS server (wire-grpc.md section 7.5). */
-public record DnsQuery(DnsServer dns) implements Method {
+public record DnsQuery(DnsServer dns, Supplier<String> defaultToken) implements Method {
 
     /** The size of a DNS header in bytes. */
     private static final int HEADER_BYTES = 12;
@@ -34,7 +35,7 @@ public record DnsQuery(DnsServer dns) implements Method {
                 query.msg(),
                 protocol == DnsProto.TCP,
                 client == null ? InetAddress.getLoopbackAddress() : client,
-                request.token(),
+                request.token().isEmpty() ? defaultToken.get() : request.token(),
                 response -> finish(response, responder));
     }
 

@@ -77,12 +77,12 @@ public final class DnsServer implements AutoCloseable {
      * Handles a message from another transport.
      *
      * @param tcp whether the TCP size limit applies
-     * @param with the token for catalog reads; empty for the DNS token
+     * @param with the token for catalog reads
      * @param callback receives the response, or {@code null} if there is none, on any thread
      */
     public void respond(
             byte[] message, boolean tcp, InetAddress client, String with, Consumer<byte @Nullable []> callback) {
-        Supplier<Resolver> source = with.isEmpty()
+        Supplier<Resolver> source = with.equals(token.get())
                 ? () -> Objects.requireNonNull(resolver)
                 : () -> Objects.requireNonNull(resolvers).apply(() -> with);
         listener.respond(message, tcp, client, source, response -> {

@@ -83,8 +83,7 @@ final class ClusterSettings {
             conflicts.add("tls.https.cert_file must not be set, because joining machines trust only the cluster CA");
         }
         NetworkConfig network = existing.network();
-        List<String> reachable = List.of(network.advertise(), network.bind(), "0.0.0.0", "::");
-        if (settings.has("addresses.https") && network.https().stream().noneMatch(reachable::contains)) {
+        if (settings.has("addresses.https") && !network.isReachable(network.https())) {
             conflicts.add("addresses.https must include " + network.advertise() + ", so that other machines can join");
         }
     }
@@ -160,13 +159,18 @@ final class ClusterSettings {
         if (settings.text("data_dir", "").equals(directory.defaultDataDirectory())) {
             root.put("data_dir", directory.defaultDataDirectory());
         }
+        GrpcSettings grpc = GrpcSettings.missingFrom(existing, GrpcSettings.hasDefaultHttp(existing));
+        Map<String, Object> ports = new TreeMap<>(grpc.ports());
+        Map<String, Object> addresses = new TreeMap<>(grpc.addresses());
         if (httpsPort(existing) == HTTPS_PORT) {
-            root.put("ports", Map.of("https", (long) HTTPS_PORT));
+            ports.put("https", (long) HTTPS_PORT);
         }
         if (!settings.has("addresses.https")) {
             String bind = directory.flagSettings().getOrDefault("bind_addr", settings.text("bind_addr", "0.0.0.0"));
-            root.put("addresses", Map.of("https", bind.equals("[::]") ? "::" : bind));
+            addresses.put("https", bind.equals("[::]") ? "::" : bind);
         }
+        root.put("ports", ports);
+        root.put("addresses", addresses);
         return root;
     }
 }

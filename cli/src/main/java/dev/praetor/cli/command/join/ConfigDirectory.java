@@ -87,7 +87,7 @@ record ConfigDirectory(Path path, Map<String, String> flagSettings) {
     }
 
     /** The flags are loaded as defaults, so that a file that would override them later is noticed now. */
-    private RuntimeConfig load(Map<String, Object> defaults) throws SetupException {
+    RuntimeConfig load(Map<String, Object> defaults) throws SetupException {
         Map<String, Object> settings = new TreeMap<>(defaults);
         settings.putAll(flagSettings);
         List<String> paths = Files.exists(path) ? List.of(path.toString()) : List.of();
@@ -132,7 +132,7 @@ record ConfigDirectory(Path path, Map<String, String> flagSettings) {
         }
     }
 
-    private static void requireAbsent(Path file) throws SetupException {
+    static void requireAbsent(Path file) throws SetupException {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             throw new SetupException(file + " already exists; move it away first");
         }
@@ -168,9 +168,7 @@ record ConfigDirectory(Path path, Map<String, String> flagSettings) {
             if (!managementToken.isEmpty()) {
                 PrivateFiles.write(managementTokenFile(), (managementToken + "\n").getBytes(UTF_8));
             }
-            PrivateFiles.write(
-                    clusterFile(),
-                    (new String(JsonWriter.indent(json(settings), "  "), UTF_8).strip() + "\n").getBytes(UTF_8));
+            PrivateFiles.write(clusterFile(), format(settings));
             giveToAgentUser(dataDirectory(config));
         } catch (IOException | PkiException e) {
             String reason = e instanceof IOException failure ? FileErrors.reason(failure) : e.getMessage();
@@ -213,6 +211,10 @@ record ConfigDirectory(Path path, Map<String, String> flagSettings) {
         } catch (IOException e) {
             return "; remove the incomplete files before you try again";
         }
+    }
+
+    static byte[] format(Map<String, Object> settings) {
+        return (new String(JsonWriter.indent(json(settings), "  "), UTF_8).strip() + "\n").getBytes(UTF_8);
     }
 
     private static byte[] json(Map<String, Object> settings) {

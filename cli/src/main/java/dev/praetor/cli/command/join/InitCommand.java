@@ -2,11 +2,13 @@ package dev.praetor.cli.command.join;
 
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.join.CredentialFiles;
+import dev.praetor.agent.join.MembershipFiles;
 import dev.praetor.base.pki.KeySpec;
 import dev.praetor.base.pki.SigningKey;
 import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.command.Command;
 import dev.praetor.cli.flag.FlagSet;
+import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Help;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.join.ClusterAuthority;
@@ -25,6 +27,8 @@ public final class InitCommand implements Command {
     private static final int GOSSIP_KEY_BYTES = 32;
 
     private final SetupFlags flags = new SetupFlags();
+    private final Setting<Boolean> dns =
+            flags.flags().bool("dns", "Enables DNS on all agents. " + SetupDnsCommand.EFFECT);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
@@ -39,7 +43,7 @@ public final class InitCommand implements Command {
         return flags.execute(terminal, directory -> initialize(directory, terminal));
     }
 
-    private static void initialize(ConfigDirectory directory, Terminal terminal) throws SetupException {
+    private void initialize(ConfigDirectory directory, Terminal terminal) throws SetupException {
         RuntimeConfig config = directory.prepareFirstServer();
         Instant now = Instant.now();
         ClusterAuthority authority = NodeCertificates.newAuthority(
@@ -64,12 +68,21 @@ public final class InitCommand implements Command {
                 files -> {
                     files.writeCredentials(chain, key);
                     files.writeSeed(seed);
+                    if (dns.get()) {
+                        new MembershipFiles(files.directory()).requestDns();
+                    }
                 });
         terminal.out()
                 .println(
                         "Set up " + node.name() + " as the first server of datacenter " + authority.datacenter() + ".");
         terminal.out().println("CA certificate:   " + directory.caFile());
         terminal.out().println("Management token: " + directory.managementTokenFile());
+        terminal.out()
+                .println("DNS:              "
+                        + (dns.get()
+                                ? "enabled. " + SetupDnsCommand.EFFECT
+                                : "disabled, because DNS queries carry no ACL token. To allow them, run:"
+                                        + " praetor setup dns"));
     }
 
     private static String gossipKey() {

@@ -74,7 +74,13 @@ final class SetupFlags {
             } else if (!run.get()) {
                 throw new SetupException(
                         target.clusterFile() + " exists, so this machine is already set up; start it with"
-                                + " praetor agent -config-dir " + target.path());
+                                + " praetor agent -config-dir " + target.path()
+                                + "\n"
+                                + "To start over, stop the agent, delete cluster.json, cluster/, ca.pem and any"
+                                + " management.token from "
+                                + target.path()
+                                + ", empty the data directory, and run this command again. A server loses its copy of"
+                                + " the cluster's data, and join needs an unused token.");
             }
         } catch (SetupException e) {
             terminal.error().println("Error: " + e.getMessage());

@@ -107,13 +107,45 @@ class SetupCommandsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        client_addr = "127.0.1.1"            | 8502 | 127.0.1.1 127.0.0.1
+        client_addr = "0.0.0.0"              | 8502 | 0.0.0.0
+        addresses { grpc_tls = "127.0.0.9" } | 8502 | 127.0.0.9
+        ports { grpc = 9502 }                | 9502 | 127.0.0.1
+        ports { grpc = -1 }                  | -1   | 127.0.0.1
+        ports { http = 9500 }                | -1   | 127.0.0.1
+        """)
+    void initOpensTheGrpcPortsThatAreNotConfigured(String setting, int port, String tlsAddresses) throws Exception {
+        Files.writeString(directory.resolve("a.hcl"), setting);
+        assertThat(run("init").error()).isEmpty();
+        assertThat(load().network().ports().grpc()).isEqualTo(port);
+        assertThat(String.join(" ", load().network().grpcTls())).isEqualTo(tlsAddresses);
+    }
+
+    @Test
+    void earlierConfigurationOpensNoPortUntilSetupGrpc() throws Exception {
+        Files.writeString(directory.resolve("cluster.json"), """
+            {"server": true, "data_dir": "data", "advertise_addr": "127.0.0.2", "enrollment": {"directory": "cluster"}}
+            """);
+        assertThat(load().network().grpc()).isEmpty();
+        assertThat(load().network().grpcTls()).containsExactly("127.0.0.1");
+        for (String expected : List.of("Restart the agent", "Nothing changed")) {
+            assertThat(Run.of("127.0.0.1:1", "setup", "grpc", "-config-dir=" + directory)
+                            .out())
+                    .contains(expected);
+            assertThat(load().network().grpc()).containsExactly("127.0.0.1");
+            assertThat(load().network().grpcTls()).containsExactly("0.0.0.0");
+        }
+    }
+
     @Test
     void secondRunChangesNothing() throws IOException {
         assertThat(run("init").code()).isZero();
         String ca = Files.readString(directory.resolve("ca.pem"));
         for (Run again : List.of(run("init"), run("join", token("127.0.0.1:1", "ab".repeat(32))))) {
             assertThat(again.code()).isEqualTo(1);
-            assertThat(again.error()).contains("already set up");
+            assertThat(again.error()).contains("already set up", "To start over");
         }
         assertThat(directory.resolve("ca.pem")).hasContent(ca);
     }

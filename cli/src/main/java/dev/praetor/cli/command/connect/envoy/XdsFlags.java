@@ -14,6 +14,7 @@ import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
+import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.envoy.bootstrap.BootstrapOptions;
 import dev.praetor.envoy.common.Authority;
@@ -27,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +61,22 @@ final class XdsFlags {
         String file = orVariable(caFile, "CONSUL_GRPC_CACERT", terminal);
         String directory = orVariable(caPath, "CONSUL_GRPC_CAPATH", terminal);
         boolean hasCa = !file.isEmpty() || !directory.isEmpty();
-        if (target.isEmpty()) {
+        String clusterCa = "";
+        AgentResponse enrolled = target.isEmpty() ? agent.get(new Target("/v1/praetor/grpc")) : null;
+        if (enrolled != null && enrolled.status() == 200) {
+            Map<String, @Nullable Object> listeners = Fields.object(enrolled.json());
+            String plaintext = Fields.text(listeners, "Plaintext");
+            String tls = Fields.text(listeners, "TLS");
+            if (plaintext.isEmpty() && tls.isEmpty()) {
+                throw new ClientException(
+                        "The agent has no gRPC port for Envoy. On its machine, run \"praetor setup grpc\" and restart"
+                                + " it, or set -grpc-addr");
+            }
+            // A local plaintext connection is preferred, because it outlasts the CA in Envoy's bootstrap file.
+            boolean useTls = !tls.isEmpty() && (hasCa || plaintext.isEmpty());
+            target = useTls ? tls : plaintext;
+            clusterCa = useTls && !hasCa ? Fields.text(listeners, "CA") : "";
+        } else if (target.isEmpty()) {
             boolean hasHttpCa =
                     !http.caFile(terminal).isEmpty() || !http.caPath(terminal).isEmpty();
             target = discover(agent, hasCa || hasHttpCa, terminal);
@@ -69,7 +86,9 @@ final class XdsFlags {
                 ? Message.of("pipe.path", target.substring(UNIX.length()))
                 : resolveHost(target.replaceFirst("(?i)^https?://", "")).address();
         String ca = null;
-        if (unix ? hasCa : target.toLowerCase(Locale.ROOT).startsWith("https://")) {
+        if (!clusterCa.isEmpty()) {
+            ca = clusterCa;
+        } else if (unix ? hasCa : target.toLowerCase(Locale.ROOT).startsWith("https://")) {
             ca = hasCa ? readPem(file, directory) : readPem(http.caFile(terminal), http.caPath(terminal));
             if (ca.isEmpty()) {
                 terminal.error().println("Warning: Envoy will not verify the agent's certificate. Set -grpc-ca-file.");

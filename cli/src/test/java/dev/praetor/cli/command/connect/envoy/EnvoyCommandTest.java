@@ -99,6 +99,19 @@ class EnvoyCommandTest {
     }
 
     @Test
+    void usesTheListenersOfAnEnrolledAgent() {
+        String listeners = "{\"Plaintext\": \"%s\", \"TLS\": \"%s\", \"CA\": \"cluster-ca\"}";
+        agent.respond("GET /v1/praetor/grpc", listeners.formatted("127.0.1.4:6502", "https://127.0.1.4:6503"));
+        assertThat(envoy("-proxy-id p -bootstrap").out())
+                .contains("127.0.1.4", "6502")
+                .doesNotContain("cluster-ca");
+        agent.respond("GET /v1/praetor/grpc", listeners.formatted("", "https://127.0.1.4:6503"));
+        assertThat(envoy("-proxy-id p -bootstrap").out()).contains("6503", "cluster-ca");
+        agent.respond("GET /v1/praetor/grpc", listeners.formatted("", ""));
+        assertThat(envoy("-proxy-id p -bootstrap").error()).contains("praetor setup grpc");
+    }
+
+    @Test
     void fallsBackToTheDefaultPortWithoutAgentRead() {
         agent.respond("GET /v1/agent/self", 403, "Permission denied");
         FakeAgent.CommandResult ended = envoy("-proxy-id p -bootstrap");

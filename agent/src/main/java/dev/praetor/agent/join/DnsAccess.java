@@ -1,0 +1,58 @@
+package dev.praetor.agent.join;
+
+import dev.praetor.agent.cluster.GossipPools;
+import dev.praetor.model.acl.ACLToken;
+import dev.praetor.model.acl.ACLTokenGetRequest;
+import dev.praetor.model.join.DnsPolicy;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.Caller;
+import java.io.IOException;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Uses the agent's token for DNS while it has the {@link DnsPolicy}. It polls, because a blocking query would wake every
+ * agent for each login.
+ */
+record DnsAccess(EnrolledAgent agent, MembershipFiles files, GossipPools gossip) implements Routine {
+
+    private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
+
+    /** Limits a cluster of any size to 50 requests per second. */
+    private static final Duration INTERVAL_PER_MEMBER = Duration.ofMillis(20);
+
+    @Override
+    public Duration runOnce() throws IOException, InterruptedException {
+        ACLToken token = readToken();
+        if (token != null) {
+            boolean enabled =
+                    DnsPolicyLinker.links(token).anyMatch(link -> link.name().equalsIgnoreCase(DnsPolicy.NAME));
+            agent.tokens().useEnrolledForDns(enabled);
+            files.setDnsEnabled(enabled);
+        }
+        return MIN_INTERVAL.plus(
+                INTERVAL_PER_MEMBER.multipliedBy(gossip.pools().lan().aliveMembers()));
+    }
+
+    private @Nullable ACLToken readToken() throws InterruptedException {
+        String secret = agent.tokens().enrolled();
+        if (secret.isEmpty() || gossip.servers().alive().isEmpty()) {
+            return null;
+        }
+        ACLTokenGetRequest request = new ACLTokenGetRequest(
+                secret,
+                ACLTokenGetRequest.SECRET,
+                false,
+                agent.config().get().node().datacenter(),
+                new QueryOptionsBuilder().token(secret).allowStale(true).build());
+        try {
+            return Routine.await(agent.router().call(AclMethods.TOKEN_READ, request, Caller.SELF))
+                    .value()
+                    .token();
+        } catch (IOException e) {
+            // Other components report unreachable servers and replace a lost token.
+            return null;
+        }
+    }
+}
