@@ -24,40 +24,25 @@ public final class ClientFlags {
     private final FlagSet flags = new FlagSet();
     private final Setting<String> address = flags.value(
             "http-addr",
-            "The `address` and port of the Consul HTTP agent. The value can be an IP address or DNS address, but it"
-                    + " must also include the port. This can also be specified via the CONSUL_HTTP_ADDR environment"
-                    + " variable. The default value is http://127.0.0.1:8500. The scheme can also be set to HTTPS by"
-                    + " setting the environment variable CONSUL_HTTP_SSL=true.");
+            "Agent `address` as host:port or a URL. Defaults to CONSUL_HTTP_ADDR, then to http://127.0.0.1:8500."
+                    + " CONSUL_HTTP_SSL=true selects HTTPS.");
     private final Setting<String> token = flags.value(
             "token",
-            "ACL token to use in the request. This can also be specified via the CONSUL_HTTP_TOKEN environment"
-                    + " variable. If unspecified, the query will default to the token of the Consul agent at the HTTP"
-                    + " address.");
+            "Secret of the ACL token to send. Defaults to CONSUL_HTTP_TOKEN, then to the agent's default token.");
     private final Setting<String> tokenFile = flags.value(
-            "token-file",
-            "File containing the ACL token to use in the request instead of one specified via the -token argument or"
-                    + " CONSUL_HTTP_TOKEN environment variable. This can also be specified via the"
-                    + " CONSUL_HTTP_TOKEN_FILE environment variable.");
-    private final Setting<String> caFile = flags.value(
-            "ca-file",
-            "Path to a CA file to use for TLS when communicating with Consul. This can also be specified via the"
-                    + " CONSUL_CACERT environment variable.");
-    private final Setting<String> caPath = flags.value(
-            "ca-path",
-            "Path to a directory of CA certificates to use for TLS when communicating with Consul. This can also be"
-                    + " specified via the CONSUL_CAPATH environment variable.");
+            "token-file", "Reads the ACL token's secret from this file. Defaults to CONSUL_HTTP_TOKEN_FILE.");
+    private final Setting<String> caFile =
+            flags.value("ca-file", "PEM file of CAs that verify the agent's certificate. Defaults to CONSUL_CACERT.");
+    private final Setting<String> caPath =
+            flags.value("ca-path", "Like -ca-file, for a directory of PEM files. Defaults to CONSUL_CAPATH.");
     private final Setting<String> certificate = flags.value(
             "client-cert",
-            "Path to a client cert file to use for TLS when 'verify_incoming' is enabled. This can also be specified"
-                    + " via the CONSUL_CLIENT_CERT environment variable.");
-    private final Setting<String> key = flags.value(
-            "client-key",
-            "Path to a client key file to use for TLS when 'verify_incoming' is enabled. This can also be specified via"
-                    + " the CONSUL_CLIENT_KEY environment variable.");
+            "Certificate file to present to an agent with verify_incoming. Defaults to CONSUL_CLIENT_CERT.");
+    private final Setting<String> key =
+            flags.value("client-key", "Private key file for -client-cert. Defaults to CONSUL_CLIENT_KEY.");
     private final Setting<String> serverName = flags.value(
             "tls-server-name",
-            "The server name to use as the SNI host when connecting via TLS. This can also be specified via the"
-                    + " CONSUL_TLS_SERVER_NAME environment variable.");
+            "Name to send as SNI and to expect in the agent's certificate. Defaults to CONSUL_TLS_SERVER_NAME.");
 
     /** The flags, to be parsed together with the command's own. */
     public FlagSet flags() {

@@ -9,20 +9,13 @@ public final class ScopeFlags {
 
     private final FlagSet serverFlags = new FlagSet();
     private final FlagSet tenancyFlags = new FlagSet();
-    private final Setting<String> datacenter = serverFlags.value(
-            "datacenter",
-            "Name of the datacenter to query. If unspecified, this will default to the datacenter of the queried"
-                    + " agent.");
+    private final Setting<String> datacenter =
+            serverFlags.value("datacenter", "Sends the request to this datacenter instead of the agent's own.");
     private final Setting<Boolean> stale = serverFlags.boolValue(
-            "stale",
-            "Permit any Consul server (non-leader) to respond to this request. This allows for lower latency and higher"
-                    + " throughput, but can result in stale data. This option has no effect on non-read operations. The"
-                    + " default value is false.");
+            "stale", "Lets a follower serve the read. This works without a leader, but the result may be out of date.");
     private final Setting<String> partition = tenancyFlags.value(
             "partition",
-            "Specifies the admin partition to query. If not provided, the admin partition will be inferred from the"
-                    + " request's ACL token, or will default to the `default` admin partition. Admin Partitions are a"
-                    + " Consul Enterprise feature.");
+            "Admin partition, for compatibility with Consul Enterprise. Praetor has only the `default` partition.");
     private final Setting<String> namespace;
 
     /**
@@ -34,9 +27,7 @@ public final class ScopeFlags {
         FlagSet optional = withNamespace ? tenancyFlags : new FlagSet();
         namespace = optional.value(
                 "namespace",
-                "Specifies the namespace to query. If not provided, the namespace will be inferred from the request's"
-                        + " ACL token, or will default to the `default` namespace. Namespaces are a Consul Enterprise"
-                        + " feature.");
+                "Namespace, for compatibility with Consul Enterprise. Praetor has only the `default` namespace.");
     }
 
     /** {@code -datacenter} and {@code -stale}. */

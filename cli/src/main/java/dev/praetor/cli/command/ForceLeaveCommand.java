@@ -16,9 +16,9 @@ import java.util.List;
 public final class ForceLeaveCommand implements Command {
 
     private final FlagSet commandFlags = new FlagSet();
-    private final Setting<Boolean> prune = commandFlags.bool("prune", "Remove agent completely from list of members");
-    private final Setting<Boolean> wan =
-            commandFlags.bool("wan", "Exclusively leave the agent from the WAN serf pool.");
+    private final Setting<Boolean> prune =
+            commandFlags.bool("prune", "Deletes the member instead of listing it as left.");
+    private final Setting<Boolean> wan = commandFlags.bool("wan", "Affects only the WAN pool.");
     private final ClientFlags client = new ClientFlags();
     private final ScopeFlags scope = new ScopeFlags(false);
 

@@ -16,7 +16,8 @@ import java.util.List;
 public final class JoinCommand implements Command {
 
     private final FlagSet commandFlags = new FlagSet();
-    private final Setting<Boolean> wan = commandFlags.bool("wan", "Joins a server to another server in the WAN pool.");
+    private final Setting<Boolean> wan =
+            commandFlags.bool("wan", "Joins the WAN pool instead of the LAN pool. Servers only.");
     private final ClientFlags client = new ClientFlags();
     private final ScopeFlags scope = new ScopeFlags(false);
 

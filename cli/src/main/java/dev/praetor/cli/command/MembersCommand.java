@@ -30,14 +30,12 @@ public final class MembersCommand implements Command {
     private final FlagSet commandFlags = new FlagSet();
     private final Setting<Boolean> detailed =
             commandFlags.bool("detailed", "Provides detailed information about nodes.");
-    private final Setting<Boolean> wan = commandFlags.bool(
-            "wan", "If the agent is in server mode, this can be used to return the other peers in the WAN pool.");
-    private final Setting<String> status = commandFlags.string(
-            "status",
-            ".*",
-            "If provided, output is filtered to only nodes matching the regular expression for status.");
-    private final Setting<String> segment = commandFlags.string(
-            "segment", "_all", "(Enterprise-only) If provided, output is filtered to only nodes inthe given segment.");
+    private final Setting<Boolean> wan =
+            commandFlags.bool("wan", "Lists the WAN pool instead of the LAN pool. Servers only.");
+    private final Setting<String> status =
+            commandFlags.string("status", ".*", "Lists only members whose status matches this regular expression.");
+    private final Setting<String> segment =
+            commandFlags.string("segment", "_all", "Network segment, for compatibility with Consul Enterprise.");
     private final Setting<String> filter = commandFlags.string("filter", "", "Filter to use with the request");
     private final ClientFlags client = new ClientFlags();
     private final ScopeFlags scope = new ScopeFlags(false);

@@ -18,9 +18,9 @@ public final class NodeFilter {
 
     /** Declares the flags in {@code flags}. */
     public NodeFilter(FlagSet flags) {
-        node = flags.string("node", "", "Regular expression to filter on node names.");
-        service = flags.string("service", "", "Regular expression to filter on service instances.");
-        tag = flags.string("tag", "", "Regular expression to filter on service tags. Must be used with -service.");
+        node = flags.string("node", "", "Targets nodes whose name matches this regular expression.");
+        service = flags.string("service", "", "Targets nodes with a service that matches this regular expression.");
+        tag = flags.string("tag", "", "Narrows -service to instances with a tag that matches this regular expression.");
     }
 
     /** Returns an error message if the flags are invalid, or an empty string. */

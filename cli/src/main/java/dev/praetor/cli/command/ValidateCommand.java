@@ -20,11 +20,9 @@ import java.util.Map;
 public final class ValidateCommand implements Command {
 
     private final FlagSet flags = new FlagSet();
-    private final Setting<String> format = flags.string(
-            "config-format",
-            "",
-            "Config files are in this format irrespective of their extension. Must be 'hcl' or 'json'");
-    private final Setting<Boolean> quiet = flags.bool("quiet", "When given, a successful run will produce no output.");
+    private final Setting<String> format =
+            flags.string("config-format", "", "Parses every file as hcl or json, whatever its name.");
+    private final Setting<Boolean> quiet = flags.bool("quiet", "Prints only errors.");
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

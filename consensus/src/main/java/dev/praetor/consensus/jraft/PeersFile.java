@@ -37,8 +37,8 @@ final class PeersFile {
         2. Write the same peers.json into this directory on each of them:
 
            [
-             {"id": "adf4238a-882b-9ddc-4a9d-5b6758e4159e", "address": "10.1.0.1:8300", "non_voter": false},
-             {"id": "8b6dda82-3103-11e7-93ae-92361f002671", "address": "10.1.0.2:8300", "non_voter": false}
+             {"id": "11111111-1111-1111-1111-111111111111", "address": "192.0.2.1:8300", "non_voter": false},
+             {"id": "22222222-2222-2222-2222-222222222222", "address": "192.0.2.2:8300", "non_voter": false}
            ]
 
            Each id is the content of that server's node-id file; non_voter is optional.

@@ -17,13 +17,16 @@ final class HelpShape {
             Pattern.compile("^(?:Subcommands|Available commands are):$", Pattern.MULTILINE);
     private static final Pattern SUBCOMMAND = Pattern.compile("^ {4}([a-z][\\w-]*)(?: {2,}|$)", Pattern.MULTILINE);
 
+    /** Matches a description in the flag list that follows a usage error, up to the flag's default. */
+    private static final Pattern DESCRIPTION = Pattern.compile("(?m)(?<=^ {4}\\t).*?(?=( \\(default .*\\))?$)");
+
     private HelpShape() {}
 
-    /** Returns the reduced form of help output. Output without a usage line is returned unchanged. */
+    /** Returns the reduced form of help output. Other output loses only the descriptions of flags. */
     static String of(String text) {
         Matcher usage = USAGE.matcher(text);
         if (!usage.find()) {
-            return text;
+            return DESCRIPTION.matcher(text).replaceAll("<description>");
         }
         String rest = text.substring(usage.end());
         Matcher subcommands = SUBCOMMANDS.matcher(rest);

@@ -21,23 +21,14 @@ public final class CatalogNodesCommand implements Command {
     private static final int SHORT_ID = 8;
 
     private final FlagSet flags = new FlagSet();
-    private final Setting<Boolean> detailed = flags.bool(
-            "detailed", "Output detailed information about the nodes including their addresses and metadata.");
+    private final Setting<Boolean> detailed = flags.bool("detailed", "Adds each node's tagged addresses and metadata.");
     private final Setting<String> filter = flags.string("filter", "", "Filter to use with the request");
-    private final Setting<String> near = flags.string(
-            "near",
-            "",
-            "Node name to sort the node list in ascending order based on estimated round-trip time from that node. "
-                    + "Passing \"_agent\" will use this agent's node for sorting.");
+    private final Setting<String> near =
+            flags.string("near", "", "Lists the nodes closest to this node first. _agent stands for the agent's node.");
     private final Setting<Map<String, String>> nodeMeta = flags.assignments(
-            "node-meta",
-            "Metadata to filter nodes with the given `key=value` pairs. This flag may be specified multiple times to "
-                    + "filter on multiple sources of metadata.");
-    private final Setting<String> service = flags.string(
-            "service",
-            "",
-            "Service `id or name` to filter nodes. Only nodes which are providing the given service will be "
-                    + "returned.");
+            "node-meta", "Lists only nodes with this `key=value` metadata. Repeat it to require several pairs.");
+    private final Setting<String> service =
+            flags.string("service", "", "Lists only nodes that run the service with this `id or name`.");
     private final CatalogRequests requests = new CatalogRequests(flags, 1);
 
     @Override

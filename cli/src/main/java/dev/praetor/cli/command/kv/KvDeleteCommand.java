@@ -13,14 +13,8 @@ import java.util.List;
 public final class KvDeleteCommand implements Command {
 
     private final FlagSet flags = new FlagSet();
-    private final Setting<Boolean> cas = flags.bool(
-            "cas",
-            "Perform a Check-And-Set operation. Specifying this value also requires the -modify-index flag to be set."
-                    + " The default value is false.");
-    private final Setting<Long> modifyIndex = flags.unsigned(
-            "modify-index",
-            "Unsigned integer representing the ModifyIndex of the key. This is used in combination with the -cas"
-                    + " flag.");
+    private final Setting<Boolean> cas = flags.bool("cas", "Deletes the key only if its index equals -modify-index.");
+    private final Setting<Long> modifyIndex = flags.unsigned("modify-index", "The ModifyIndex that -cas expects.");
     private final Setting<Boolean> recurse =
             flags.bool("recurse", "Deletes all keys that start with the given prefix.");
     private final KvRequests requests = new KvRequests(flags);

@@ -22,24 +22,16 @@ import org.jspecify.annotations.Nullable;
 public final class KvGetCommand implements Command {
 
     private final FlagSet flags = new FlagSet();
-    private final Setting<Boolean> base64 =
-            flags.bool("base64", "Base64 encode the value. The default value is false.");
-    private final Setting<Boolean> detailed = flags.bool(
-            "detailed",
-            "Provide additional metadata about the key in addition to the value such as the ModifyIndex and any flags"
-                    + " that may have been set on the key. The default value is false.");
-    private final Setting<Boolean> keys = flags.bool(
-            "keys",
-            "List keys which start with the given prefix, but not their values. This is especially useful if you only"
-                    + " need the key names themselves. This option is commonly combined with the -separator option. The"
-                    + " default value is false.");
-    private final Setting<Boolean> recurse = flags.bool(
-            "recurse", "Recursively look at all keys prefixed with the given path. The default value is false.");
+    private final Setting<Boolean> base64 = flags.bool("base64", "Prints values in Base64.");
+    private final Setting<Boolean> detailed =
+            flags.bool("detailed", "Also prints the key's indexes, flags and session.");
+    private final Setting<Boolean> keys =
+            flags.bool("keys", "Prints the key names under the prefix, up to the next -separator.");
+    private final Setting<Boolean> recurse = flags.bool("recurse", "Prints every key and value under the prefix.");
     private final Setting<String> separator = flags.string(
             "separator",
             "/",
-            "String to use as a separator between keys. The default value is \"/\", but this option is only taken into"
-                    + " account when paired with the -keys flag.");
+            "With -keys, cuts each name after the next occurrence of this string. Defaults to a slash.");
     private final Setting<String> at = flags.string(
             "at", "", "Reads the state at a past point: an index, an RFC 3339 time, or a duration ago such as 10m.");
     private final KvRequests requests = new KvRequests(flags);

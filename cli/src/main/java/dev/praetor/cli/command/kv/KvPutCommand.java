@@ -16,35 +16,18 @@ import java.util.List;
 public final class KvPutCommand implements Command {
 
     private final FlagSet commandFlags = new FlagSet();
-    private final Setting<Boolean> cas = commandFlags.bool(
-            "cas",
-            "Perform a Check-And-Set operation. Specifying this value also requires the -modify-index flag to be set."
-                    + " The default value is false.");
-    private final Setting<Long> flags = commandFlags.unsigned(
-            "flags",
-            "Unsigned integer value to assign to this key-value pair. This value is not read by Consul, so clients can"
-                    + " use this value however makes sense for their use case. The default value is 0 (no flags).");
+    private final Setting<Boolean> cas =
+            commandFlags.bool("cas", "Writes the key only if its index equals -modify-index.");
+    private final Setting<Long> flags =
+            commandFlags.unsigned("flags", "A 64-bit number to store with the key, for the application's own use.");
     private final Setting<Boolean> base64 =
-            commandFlags.bool("base64", "Treat the data as base 64 encoded. The default value is false.");
-    private final Setting<Long> modifyIndex = commandFlags.unsigned(
-            "modify-index",
-            "Unsigned integer representing the ModifyIndex of the key. This is used in combination with the -cas"
-                    + " flag.");
-    private final Setting<String> session = commandFlags.string(
-            "session",
-            "",
-            "User-defined identifer for this session as a string. This is commonly used with the -acquire and -release"
-                + " operations to build robust locking, but it can be set on any key. The default value is empty (no"
-                + " session).");
-    private final Setting<Boolean> acquire = commandFlags.bool(
-            "acquire",
-            "Obtain a lock on the key. If the key does not exist, this operation will create the key and obtain the"
-                + " lock. The session must already exist and be specified via the -session flag. The default value is"
-                + " false.");
-    private final Setting<Boolean> release = commandFlags.bool(
-            "release",
-            "Forfeit the lock on the key at the given path. This requires the -session flag to be set. The key must be"
-                    + " held by the session in order to be unlocked. The default value is false.");
+            commandFlags.bool("base64", "Decodes the data from Base64 before storing it.");
+    private final Setting<Long> modifyIndex =
+            commandFlags.unsigned("modify-index", "The ModifyIndex that -cas expects.");
+    private final Setting<String> session = commandFlags.string("session", "", "Session ID for -acquire or -release.");
+    private final Setting<Boolean> acquire =
+            commandFlags.bool("acquire", "Locks the key for -session while writing it. Creates a missing key.");
+    private final Setting<Boolean> release = commandFlags.bool("release", "Unlocks a key that -session holds.");
     private final Setting<String> ttl = commandFlags.string(
             "ttl",
             "",

@@ -28,36 +28,25 @@ public final class LockCommand implements Command {
     private final Setting<Long> limit = commandFlags.integer(
             "n",
             1,
-            "Optional limit on the number of concurrent lock holders. The underlying implementation switches from a "
-                    + "lock to a semaphore when the value is greater than 1. The default value is 1.");
+            "Number of processes that may hold the lock at once. Above the default of 1, the lock is a semaphore.");
     private final Setting<Long> monitorRetry = commandFlags.integer(
             "monitor-retry",
             3,
-            "Number of times to retry if Consul returns a 500 error while monitoring the lock. This allows riding out"
-                + " brief periods of unavailability without causing leader elections, but increases the amount of time"
-                + " required to detect a lost lock in some cases. The default value is 3, with a 1s wait between"
-                + " retries. Set this value to 0 to disable retires.");
-    private final Setting<String> name = commandFlags.string(
-            "name",
-            "",
-            "Optional name to associate with the lock session. It not provided, one is generated based on the "
-                    + "provided child command.");
+            "Server errors to tolerate, one second apart, before the lock counts as lost. Defaults to 3. A higher"
+                    + " number survives longer outages but notices a lost lock later.");
+    private final Setting<String> name =
+            commandFlags.string("name", "", "Session name. Derived from the command by default.");
     private final Setting<Boolean> passInput = commandFlags.bool("pass-stdin", "Pass stdin to the child process.");
     private final Setting<Duration> timeout = commandFlags.duration(
             "timeout",
             Duration.ZERO,
-            "Maximum amount of time to wait to acquire the lock, specified as a duration like \"1s\" or \"3h\". The "
-                    + "default value is 0.");
+            "Gives up after waiting this long for the lock, such as 30s. Waits forever by default.");
     private final Setting<Duration> deprecatedTry =
             commandFlags.duration("try", Duration.ZERO, "DEPRECATED. Use -timeout instead.");
-    private final Setting<Boolean> childExitCode = commandFlags.bool(
-            "child-exit-code",
-            "Exit 2 if the child process exited with an error if this is true, otherwise this doesn't propagate an "
-                    + "error from the child. The default value is false.");
-    private final Setting<Boolean> shell = commandFlags.bool(
-            "shell",
-            true,
-            "Use a shell to run the command (can set a custom shell via the SHELL environment variable).");
+    private final Setting<Boolean> childExitCode =
+            commandFlags.bool("child-exit-code", "Exits with status 2 when the command fails.");
+    private final Setting<Boolean> shell =
+            commandFlags.bool("shell", true, "Passes the command to $SHELL instead of running it directly.");
     private final Setting<Boolean> verbose = commandFlags.bool("verbose", "Enable verbose (debugging) output.");
     private final ClientFlags client = new ClientFlags();
     private final ScopeFlags scope = new ScopeFlags(false);

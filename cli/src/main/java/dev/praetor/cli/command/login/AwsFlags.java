@@ -23,39 +23,29 @@ final class AwsFlags {
     AwsFlags(FlagSet flags) {
         autoBearerToken = flags.bool(
                 "aws-auto-bearer-token",
-                "Construct a bearer token and login to the AWS IAM auth method. This requires AWS credentials. AWS"
-                        + " credentials are automatically discovered from standard sources supported by the Go SDK for"
-                        + " AWS. Alternatively, explicit credentials can be passed using the -aws-acesss-key-id and"
-                        + " -aws-secret-access-key flags." + AWS_ONLY_SUFFIX);
+                "Signs a bearer token for an AWS IAM auth method, with the credentials in the -aws flags or the"
+                        + " environment."
+                        + AWS_ONLY_SUFFIX);
         includeEntity = flags.bool(
-                "aws-include-entity",
-                "Include a signed request to get the IAM role or IAM user in the bearer token." + AWS_ONLY_SUFFIX);
+                "aws-include-entity", "Lets the servers look up the caller's IAM role or user." + AWS_ONLY_SUFFIX);
         endpoint = flags.string("aws-sts-endpoint", "", "URL for AWS STS API calls." + AWS_ONLY_SUFFIX);
         region = flags.string(
                 "aws-region",
                 "",
-                "Region for AWS API calls. If set, should match the region of -aws-sts-endpoint. If not provided, the"
-                        + " region will be discovered from standard sources, such as the AWS_REGION environment"
-                        + " variable." + AWS_ONLY_SUFFIX);
+                "AWS region to sign requests for, which must suit -aws-sts-endpoint. Defaults to AWS_REGION."
+                        + AWS_ONLY_SUFFIX);
         serverId = flags.string(
                 "aws-server-id-header-value",
                 "",
-                "If set, an X-Consul-IAM-ServerID header is included in signed AWS API request(s) that form the bearer"
-                        + " token. This value must match the server-side configured value for the auth method in order"
-                        + " to login. This is optional and helps protect against replay attacks." + AWS_ONLY_SUFFIX);
-        keyId = flags.string(
-                "aws-access-key-id",
-                "",
-                "AWS access key id to use. Requires -aws-secret-access-key if specified." + AWS_ONLY_SUFFIX);
-        secretKey = flags.string(
-                "aws-secret-access-key",
-                "",
-                "AWS secret access key to use. Requires -aws-access-key-id if specified." + AWS_ONLY_SUFFIX);
-        sessionToken = flags.string(
-                "aws-session-token",
-                "",
-                "AWS session token to use. Requires -aws-access-key-id and -aws-secret-access-key if specified."
+                "The auth method's ServerIDHeaderValue, if it has one. It keeps the token from being replayed"
+                        + " elsewhere."
                         + AWS_ONLY_SUFFIX);
+        keyId = flags.string(
+                "aws-access-key-id", "", "Access key ID that belongs to -aws-secret-access-key." + AWS_ONLY_SUFFIX);
+        secretKey = flags.string(
+                "aws-secret-access-key", "", "Secret key that belongs to -aws-access-key-id." + AWS_ONLY_SUFFIX);
+        sessionToken = flags.string(
+                "aws-session-token", "", "Session token, if the access key is temporary." + AWS_ONLY_SUFFIX);
     }
 
     boolean autoBearerToken() {

@@ -13,10 +13,7 @@ final class BearerFlags {
     private final AwsFlags aws;
 
     BearerFlags(FlagSet flags) {
-        file = flags.string(
-                "bearer-token-file",
-                "",
-                "Path to a file containing a secret bearer token to use with this auth method.");
+        file = flags.string("bearer-token-file", "", "Reads the credential for the auth method from this file.");
         aws = new AwsFlags(flags);
     }
 

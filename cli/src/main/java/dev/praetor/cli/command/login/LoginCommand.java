@@ -18,15 +18,12 @@ import java.util.Map;
 public final class LoginCommand implements Command {
 
     private final FlagSet flags = new FlagSet();
-    private final Setting<String> method = flags.string("method", "", "Name of the auth method to login to.");
+    private final Setting<String> method = flags.string("method", "", "Auth method that checks the credential.");
     private final Setting<String> sinkFile =
-            flags.string("token-sink-file", "", "The most recent token's SecretID is kept up to date in this file.");
-    private final Setting<Map<String, String>> meta = flags.assignments(
-            "meta",
-            "Metadata to set on the token, formatted as key=value. This flag may be specified multiple times to set"
-                    + " multiple meta fields.");
-    private final Setting<String> type = flags.string(
-            "type", "", "Type of the auth method to login to. This field is optional and defaults to no type.");
+            flags.string("token-sink-file", "", "Writes the new token's secret to this file.");
+    private final Setting<Map<String, String>> meta =
+            flags.assignments("meta", "Adds key=value metadata to the token. Repeatable.");
+    private final Setting<String> type = flags.string("type", "", "Auth method type, such as oidc. Optional.");
     private final Setting<String> callbackAddress = flags.string(
             "oidc-callback-listen-addr",
             "localhost:8550",

@@ -22,39 +22,24 @@ import org.jspecify.annotations.Nullable;
 public final class AutopilotSetConfigCommand implements Command {
 
     private final FlagSet flags = new FlagSet();
-    private final Setting<Boolean> cleanup = flags.boolValue(
-            "cleanup-dead-servers",
-            "Controls whether Consul will automatically remove dead servers when new ones are successfully added. Must"
-                    + " be one of `true|false`.");
+    private final Setting<Boolean> cleanup =
+            flags.boolValue("cleanup-dead-servers", "Whether autopilot removes failed servers: `true|false`.");
     private final Setting<Duration> contact = flags.durationValue(
             "last-contact-threshold",
-            "Controls the maximum amount of time a server can go without contact from the leader before being"
-                    + " considered unhealthy. Must be a duration value such as `200ms`.");
+            "A server is unhealthy after this long without hearing from the leader, such as `200ms`.");
     private final Setting<Long> trailing = flags.unsignedValue(
-            "max-trailing-logs",
-            "Controls the maximum number of log entries that a server can trail the leader by before being considered"
-                    + " unhealthy.");
-    private final Setting<Long> quorum = flags.unsignedValue(
-            "min-quorum",
-            "Sets the minimum number of servers required in a cluster before autopilot is allowed to prune dead"
-                    + " servers.");
+            "max-trailing-logs", "A server is unhealthy when it is more than this many entries behind the leader.");
+    private final Setting<Long> quorum =
+            flags.unsignedValue("min-quorum", "Autopilot never shrinks the cluster below this many servers.");
     private final Setting<Duration> stabilization = flags.durationValue(
-            "server-stabilization-time",
-            "Controls the minimum amount of time a server must be stable in the 'healthy' state before being added to"
-                    + " the cluster. Only takes effect if all servers are running Raft protocol version 3 or higher."
-                    + " Must be a duration value such as `10s`.");
-    private final Setting<String> zone = flags.value(
-            "redundancy-zone-tag",
-            "(Enterprise-only) Controls the node_meta tag name used for separating servers into different redundancy"
-                    + " zones.");
+            "server-stabilization-time", "How long a new server must stay healthy to become a voter, such as `10s`.");
+    private final Setting<String> zone =
+            flags.value("redundancy-zone-tag", "Node metadata key that names each server's redundancy zone.");
     private final Setting<Boolean> migration = flags.boolValue(
             "disable-upgrade-migration",
-            "(Enterprise-only) Controls whether Consul will avoid promoting new servers until it can perform a"
-                    + " migration. Must be one of `true|false`.");
-    private final Setting<String> version = flags.value(
-            "upgrade-version-tag",
-            "(Enterprise-only) The node_meta tag to use for version info when performing upgrade migrations. If left"
-                    + " blank, the Consul version will be used.");
+            "Stored for compatibility with Consul Enterprise, and has no effect: `true|false`.");
+    private final Setting<String> version =
+            flags.value("upgrade-version-tag", "Stored for compatibility with Consul Enterprise, and has no effect.");
     private final ScopedRequests requests = new ScopedRequests(flags, 0);
 
     @Override

@@ -20,33 +20,18 @@ public final class ServicesRegisterCommand implements Command {
     private record Body(String service, byte[] json) {}
 
     private final FlagSet flags = new FlagSet();
-    private final Setting<String> address =
-            flags.string("address", "", "Address of the service to register for arg-based registration.");
-    private final Setting<String> id = flags.string(
-            "id",
-            "",
-            "ID of the service to register for arg-based registration. If this isn't set, it will default to the "
-                    + "-name value.");
+    private final Setting<String> address = flags.string("address", "", "Service address.");
+    private final Setting<String> id = flags.string("id", "", "Service ID. Defaults to -name.");
     private final Setting<String> kind = flags.string("kind", "", "The services 'kind'");
-    private final Setting<Map<String, String>> meta = flags.assignments(
-            "meta",
-            "Metadata to set on the service, formatted as key=value. This flag may be specified multiple times to "
-                    + "set multiple meta fields.");
-    private final Setting<String> name =
-            flags.string("name", "", "Name of the service to register for arg-based registration.");
-    private final Setting<Long> port =
-            flags.integer("port", 0, "Port of the service to register for arg-based registration.");
-    private final Setting<String> socket = flags.string(
-            "socket",
-            "",
-            "Path to the Unix domain socket to register for arg-based registration (conflicts with address and "
-                    + "port).");
-    private final Setting<List<String>> tags = flags.list(
-            "tag", "Tag to add to the service. This flag can be specified multiple times to set multiple tags.");
-    private final Setting<Map<String, String>> taggedAddresses = flags.assignments(
-            "tagged-address",
-            "Tagged address to set on the service, formatted as key=value. This flag may be specified multiple times "
-                    + "to set multiple addresses.");
+    private final Setting<Map<String, String>> meta =
+            flags.assignments("meta", "Adds key=value metadata to the service. Repeatable.");
+    private final Setting<String> name = flags.string("name", "", "Service name.");
+    private final Setting<Long> port = flags.integer("port", 0, "Service port.");
+    private final Setting<String> socket =
+            flags.string("socket", "", "Unix socket of the service, instead of -address and -port.");
+    private final Setting<List<String>> tags = flags.list("tag", "Adds a tag. Repeatable.");
+    private final Setting<Map<String, String>> taggedAddresses =
+            flags.assignments("tagged-address", "Adds a tagged address as name=address. Repeatable.");
     private final ScopedRequests requests = new ScopedRequests(flags, 2);
 
     @Override

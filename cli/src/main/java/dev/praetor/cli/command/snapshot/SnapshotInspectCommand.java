@@ -14,14 +14,12 @@ public final class SnapshotInspectCommand implements Command {
 
     private final FlagSet flags = new FlagSet();
     private final Setting<String> format = flags.string("format", "pretty", "Output format {pretty|json}");
-    private final Setting<Boolean> details = flags.bool(
-            "kvdetails", false, "Provides a detailed KV space usage breakdown for any KV data that's been stored.");
-    private final Setting<Long> depth = flags.integer(
-            "kvdepth",
-            2,
-            "Can only be used with -kvdetails. The key prefix depth used to breakdown KV store data. Defaults to 2.");
-    private final Setting<String> filter = flags.string(
-            "kvfilter", "", "Can only be used with -kvdetails. Limits KV key breakdown using this prefix filter.");
+    private final Setting<Boolean> details =
+            flags.bool("kvdetails", false, "Also reports the size of the keys, by prefix.");
+    private final Setting<Long> depth =
+            flags.integer("kvdepth", 2, "Number of path segments by which -kvdetails groups keys. Defaults to 2.");
+    private final Setting<String> filter =
+            flags.string("kvfilter", "", "Restricts -kvdetails to keys with this prefix.");
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -22,8 +22,7 @@ public final class PolicyCreateCommand implements Command {
 
     static final String META =
             "Indicates that policy metadata such as the content hash and raft indices should be shown for each entry";
-    static final String RULES = "The policy rules. May be prefixed with '@' to indicate that the value is a file path"
-            + " to load the rules from. '-' may also be given to indicate that the rules are available on stdin";
+    static final String RULES = "Rules as text, @FILE to read a file, or - to read standard input.";
     static final String DATACENTERS =
             "Datacenter that the policy should be valid within. This flag may be specified multiple times";
 
