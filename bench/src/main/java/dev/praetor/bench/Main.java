@@ -9,6 +9,7 @@ import dev.praetor.bench.scenario.Commands;
 import dev.praetor.bench.scenario.EtcdWrites;
 import dev.praetor.bench.scenario.GossipPool;
 import dev.praetor.bench.scenario.Load;
+import dev.praetor.bench.scenario.Production;
 import dev.praetor.bench.scenario.Scenario;
 import dev.praetor.bench.scenario.Scenarios;
 import dev.praetor.bench.scenario.Start;
@@ -36,6 +37,7 @@ public final class Main {
         }
         Table table =
                 new Table(options.subjects().stream().map(Options.Subject::name).toList());
+        List<String> failed = measureProduction(options, table);
         if (options.servers() == 0) {
             measureBinaries(options, table);
         }
@@ -62,15 +64,41 @@ public final class Main {
             etcd.compare(subject, table.results(subject), options.servers(), load(options))
                     .print(System.out);
         }
+        if (!failed.isEmpty()) {
+            System.err.println("FAILED: " + String.join(", ", failed));
+            System.exit(1);
+        }
+    }
+
+    /** Returns the names of the runs that failed. */
+    private static List<String> measureProduction(Options options, Table table) throws InterruptedException {
+        List<String> failed = new ArrayList<>();
+        for (Production scenario : Production.values()) {
+            if (!options.isSelected(scenario.label())) {
+                continue;
+            }
+            for (Options.Subject subject : options.executables()) {
+                String run = scenario.label() + " on " + subject.name();
+                System.err.println(run);
+                Production.Outcome outcome = scenario.measure(subject.location(), options.production());
+                table.add(subject.name(), outcome.results());
+                if (!outcome.passed()) {
+                    failed.add(run);
+                }
+            }
+        }
+        return failed;
     }
 
     /** Runs the scenarios that need an executable and cannot use a running agent. */
     private static void measureBinaries(Options options, Table table) throws IOException, InterruptedException {
-        List<Options.Subject> executables =
-                options.subjects().stream().filter(subject -> !subject.remote()).toList();
+        List<Options.Subject> executables = options.executables();
         for (Options.Subject executable : executables) {
             if (options.isSelected("start")) {
                 table.add(executable.name(), Start.measure(executable.location(), options.durable()));
+            }
+            if (options.isSelected("start-limited") && options.cgroup() != null) {
+                table.add(executable.name(), Start.measureLimited(executable.location(), options.cgroup()));
             }
             if (options.isSelected("client-memory")) {
                 table.add(executable.name(), ClientMemory.measure(executable.location()));
@@ -81,9 +109,12 @@ public final class Main {
                 }
             }
         }
-        if (options.isSelected("commands")) {
+        for (boolean https : List.of(false, true)) {
+            if (!options.isSelected(https ? "commands-https" : "commands")) {
+                continue;
+            }
             List<List<Measurement>> results = Commands.measure(
-                    executables.stream().map(Options.Subject::location).toList());
+                    executables.stream().map(Options.Subject::location).toList(), https);
             for (int each = 0; each < executables.size(); each++) {
                 table.add(executables.get(each).name(), results.get(each));
             }
@@ -107,8 +138,10 @@ public final class Main {
             return new Target.Remote(subject.address());
         }
         if (options.servers() > 0) {
+            List<String> hcl = scenario.recordsHistory() ? List.of() : List.of("history { enabled = false }");
             return Servers.start(
-                    subject.location(), options.servers(), scenario.encryptsRpc(), scenario.recordsHistory());
+                    subject.location(),
+                    new Servers.Settings(options.servers(), 0, scenario.encryptsRpc(), false, hcl, null));
         }
         if (scenario.isAudited()) {
             return AgentProcess.startWithAudit(subject.location(), options.durable());

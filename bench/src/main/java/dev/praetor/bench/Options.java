@@ -1,7 +1,9 @@
 package dev.praetor.bench;
 
 import dev.praetor.bench.scenario.EtcdWrites;
+import dev.praetor.bench.scenario.Production;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param kills the number of times to kill the leader
  * @param steady the duration of the fault-free load
  * @param etcd the etcd executables to compare writes with, if any
+ * @param cgroup the parent cgroup for CPU limits, if any
  */
 record Options(
         List<Subject> subjects,
@@ -34,16 +37,21 @@ record Options(
         int keys,
         int kills,
         Duration steady,
-        @Nullable EtcdWrites etcd) {
+        @Nullable EtcdWrites etcd,
+        Production.Settings production,
+        @Nullable Path cgroup) {
 
     static final String USAGE = """
         Usage: bench [options] SUBJECT [SUBJECT]
           SUBJECT        an executable that accepts Consul's agent flags, or the host:port of a running agent
           -scenarios=A,B run only these scenarios (default all)
+                         production load, only if named: production for both production/small and production/large,
+                           production-dns, production-clients, production-endurance
                          any subject: kv-get, kv-put, kv-list-1000, health-service-10, dns-srv-3, dnsperf-srv-3,
                            dns-a-3, dns-query-a-3, key-watchers, flap-100-instances, flap-100-instances-early, checks-200,
                            events-1000-instances (run it with -watchers=10000)
-                         executables only: start, commands, client-memory, streams-2000, dc-kv-get,
+                         executables only: start, start-limited (only if named), commands, commands-https,
+                           client-memory, streams-2000, dc-kv-get,
                            dc-kv-get-consistent, dc-health-service-10, dc-health-service-10-consistent, dc-copying,
                            acl-kv-get, acl-health-service-10, acl-watchers-1, acl-watchers-50, acl-tokens,
                            audit-kv-get, backup-put, kv-put-no-history, history-1m,
@@ -57,9 +65,12 @@ record Options(
                            costly/template-expansion, costly/body-elements, costly/transaction-trees,
                            costly/intention-names, costly/cache-keys, costly/unknown-tokens, costly/policy-versions,
                            costly/explain-segment, costly/stream-names
-          -seconds=N     measurement time of each loop, in seconds (default 5)
-          -warmup=N      warm-up time of each loop for both subjects, in seconds (default 3 times -seconds);
-                         a JIT-compiled subject reaches full speed after 10 to 20 seconds of load
+          -seconds=N     measurement time of each loop, in seconds (default 5; production: 60)
+          -warmup=N      warm-up time of each loop for both subjects, in seconds (default 3 times -seconds;
+                         production: 60); a JIT-compiled subject reaches full speed after 10 to 20 seconds of load
+          -endurance=N   duration of production-endurance, in seconds (default 600)
+          -scale=F       factor for the amount of data in the production scenarios (default 1)
+          -cgroup=DIR    a writable cgroup with the cpu controller, in which start-limited creates its own
           -watchers=N    number of blocking queries on one key (default 4000)
           -rounds=N      number of unmeasured writes that wake all watchers first (default 40)
           -durable       run one bootstrapped server with a data directory instead of -dev
@@ -74,9 +85,17 @@ record Options(
           -steady=N      duration of steady, in seconds (default 300)\
         """;
 
+    private static final Duration PRODUCTION_TIME = Duration.ofMinutes(1);
+
     /** Consul needs minutes or gigabytes for each of these. */
     private static final Set<String> ONLY_BY_NAME = Set.of(
-            "gossip-600", "gossip-2000", "mesh-3000", "peering-1000", "gateway-routes-1000", "put-64-no-history");
+            "gossip-600",
+            "gossip-2000",
+            "mesh-3000",
+            "peering-1000",
+            "gateway-routes-1000",
+            "put-64-no-history",
+            "start-limited");
 
     /** A system under test. {@code location} is an address if {@code remote} is set, and an executable otherwise. */
     record Subject(String name, String location, boolean remote) {
@@ -87,9 +106,14 @@ record Options(
         }
     }
 
+    /** Returns the subjects that the benchmark starts itself. */
+    List<Subject> executables() {
+        return subjects.stream().filter(subject -> !subject.remote()).toList();
+    }
+
     /** Returns whether a scenario is selected, either by name or by group (the part of its name before the slash). */
     boolean isSelected(String scenario) {
-        return (scenarios.isEmpty() && !ONLY_BY_NAME.contains(scenario))
+        return (scenarios.isEmpty() && !ONLY_BY_NAME.contains(scenario) && !scenario.startsWith("production"))
                 || scenarios.contains(scenario)
                 || scenarios.contains(scenario.replaceFirst("/.*", ""));
     }
@@ -98,7 +122,7 @@ record Options(
     static Options parse(List<String> arguments) {
         List<Subject> subjects = new ArrayList<>();
         Set<String> scenarios = Set.of();
-        Duration time = Duration.ofSeconds(5);
+        int seconds = -1;
         int warmUp = -1;
         int watchers = 4000;
         int warmUpRounds = 40;
@@ -108,12 +132,15 @@ record Options(
         int kills = 10;
         Duration steady = Duration.ofMinutes(5);
         EtcdWrites etcd = null;
+        Duration endurance = Duration.ofMinutes(10);
+        double scale = 1;
+        Path cgroup = null;
         for (String argument : arguments) {
             String value = argument.substring(argument.indexOf('=') + 1);
             if (argument.startsWith("-scenarios=")) {
                 scenarios = Set.of(value.split(","));
             } else if (argument.startsWith("-seconds=")) {
-                time = Duration.ofSeconds(Integer.parseInt(value));
+                seconds = Integer.parseInt(value);
             } else if (argument.startsWith("-warmup=")) {
                 warmUp = Integer.parseInt(value);
             } else if (argument.startsWith("-watchers=")) {
@@ -130,6 +157,12 @@ record Options(
                 steady = Duration.ofSeconds(Integer.parseInt(value));
             } else if (argument.startsWith("-etcd=")) {
                 etcd = EtcdWrites.parse(value);
+            } else if (argument.startsWith("-endurance=")) {
+                endurance = Duration.ofSeconds(Integer.parseInt(value));
+            } else if (argument.startsWith("-scale=")) {
+                scale = Double.parseDouble(value);
+            } else if (argument.startsWith("-cgroup=")) {
+                cgroup = Path.of(value);
             } else if (argument.equals("-durable")) {
                 durable = true;
             } else if (argument.startsWith("-")) {
@@ -141,6 +174,10 @@ record Options(
         if (subjects.isEmpty() || subjects.size() > 2) {
             throw new IllegalArgumentException("expected one or two subjects, got " + subjects.size());
         }
+        if (scenarios.contains("start-limited") && cgroup == null) {
+            throw new IllegalArgumentException("start-limited requires -cgroup");
+        }
+        Duration time = Duration.ofSeconds(seconds < 0 ? 5 : seconds);
         Duration warmUpTime = warmUp < 0 ? time.multipliedBy(3) : Duration.ofSeconds(warmUp);
         return new Options(
                 withUniqueNames(subjects),
@@ -154,7 +191,13 @@ record Options(
                 keys,
                 kills,
                 steady,
-                etcd);
+                etcd,
+                new Production.Settings(
+                        warmUp < 0 ? PRODUCTION_TIME : warmUpTime,
+                        seconds < 0 ? PRODUCTION_TIME : time,
+                        endurance,
+                        scale),
+                cgroup);
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.praetor.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.bench.scenario.Load;
+import dev.praetor.bench.scenario.Production;
 import dev.praetor.bench.scenario.Scenario;
 import dev.praetor.bench.scenario.Scenarios;
 import java.time.Duration;
@@ -31,6 +32,20 @@ class OptionsTest {
         assertThat(Options.parse(List.of("-scenarios=peering-1000", "./praetor"))
                         .isSelected("peering-1000"))
                 .isTrue();
+    }
+
+    @Test
+    void productionRunsOnlyIfNamedAndWarmsUpForOneMinute() {
+        Options all = Options.parse(List.of("./praetor"));
+        assertThat(Production.values()).noneMatch(each -> all.isSelected(each.label()));
+
+        Options named = Options.parse(List.of("-scenarios=production", "-seconds=7", "./praetor"));
+        assertThat(Production.values())
+                .filteredOn(each -> named.isSelected(each.label()))
+                .containsExactly(Production.SMALL, Production.LARGE);
+        assertThat(named.production())
+                .isEqualTo(new Production.Settings(
+                        Duration.ofMinutes(1), Duration.ofSeconds(7), Duration.ofMinutes(10), 1));
     }
 
     @Test

@@ -197,8 +197,7 @@ public final class DnsLoad implements Closeable {
             }
             latencies.add(System.nanoTime() - client.sentNanos[id]);
             client.sentNanos[id] = 0;
-            boolean successful = (received.get(3) & 0xF) == 0 && received.getShort(6) != 0;
-            failed += successful ? 0 : 1;
+            failed += DnsQueries.hasAnswers(received) ? 0 : 1;
             if (sendNext) {
                 send(client);
             }

@@ -1,6 +1,7 @@
 package dev.praetor.bench.load;
 
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /** Encodes DNS queries (RFC 1035). */
@@ -10,7 +11,7 @@ public final class DnsQueries {
     private static final int SRV = 33;
 
     /** The UDP payload size that current resolvers advertise. */
-    private static final int EDNS_BYTES = 1232;
+    static final int EDNS_BYTES = 1232;
 
     private DnsQueries() {}
 
@@ -22,6 +23,11 @@ public final class DnsQueries {
     /** A query for the SRV records of a name, with EDNS. */
     public static byte[] srv(String name) {
         return query(name, SRV);
+    }
+
+    /** Returns whether a response reports success and has at least one answer record. */
+    static boolean hasAnswers(ByteBuffer response) {
+        return (response.get(3) & 0xF) == 0 && response.getShort(6) != 0;
     }
 
     private static byte[] query(String name, int type) {

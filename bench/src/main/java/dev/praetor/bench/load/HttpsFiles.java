@@ -54,7 +54,7 @@ public record HttpsFiles(Path directory) {
         return new HttpsFiles(directory);
     }
 
-    private Path caFile() {
+    public Path caFile() {
         return directory.resolve("consul-agent-ca.pem");
     }
 
@@ -69,15 +69,15 @@ public record HttpsFiles(Path directory) {
                         clientCertificates);
     }
 
-    /** Returns the configuration fragment for mutual TLS between servers. */
-    public String rpcConfiguration() {
+    /** Returns the configuration fragment for RPC with mutual TLS. The role is "server" or "client". */
+    public String rpcConfiguration(String role) {
         return """
             "tls": {"internal_rpc": {"ca_file": "%s", "cert_file": "%s", "key_file": "%s", "verify_incoming": true,
                                      "verify_outgoing": true, "verify_server_hostname": true}}\
             """.formatted(
                         caFile(),
-                        directory.resolve("dc1-server-consul-0.pem"),
-                        directory.resolve("dc1-server-consul-0-key.pem"));
+                        directory.resolve("dc1-" + role + "-consul-0.pem"),
+                        directory.resolve("dc1-" + role + "-consul-0-key.pem"));
     }
 
     /** Returns the TLS identity for clients, which present their certificate on request. */

@@ -34,7 +34,7 @@ final class ResponseParser {
     private int status;
     private long index;
 
-    /** Creates a parser that either keeps or skips response bodies. */
+    /** Creates a parser that either keeps or skips the bodies of successful responses. */
     ResponseParser(boolean keepBody) {
         this.keepBody = keepBody;
     }
@@ -152,7 +152,7 @@ final class ResponseParser {
 
     private void copy(ByteBuffer in) {
         int count = (int) Math.min(remaining, in.remaining());
-        if (keepBody) {
+        if (keepBody || status != 200) {
             body.write(in.array(), in.arrayOffset() + in.position(), count);
         }
         in.position(in.position() + count);

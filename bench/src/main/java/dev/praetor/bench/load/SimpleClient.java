@@ -8,11 +8,11 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 
-/** A blocking HTTP client on a single connection, used to set up scenarios. Not thread-safe. */
+/** A blocking HTTP client on a single connection. Not thread-safe. */
 public final class SimpleClient implements Closeable {
 
     private final Socket socket = new Socket();
-    private final ResponseParser parser = new ResponseParser(true);
+    private final ResponseParser parser;
     private final byte[] buffer = new byte[64 * 1024];
 
     /** Opens a connection with no timeout. */
@@ -22,6 +22,16 @@ public final class SimpleClient implements Closeable {
 
     /** Opens a connection with a connect and read timeout. Zero means no timeout. */
     public SimpleClient(InetSocketAddress address, Duration timeout) throws IOException {
+        this(address, timeout, true);
+    }
+
+    /** Opens a connection that discards the bodies of successful responses. */
+    public static SimpleClient discarding(InetSocketAddress address, Duration timeout) throws IOException {
+        return new SimpleClient(address, timeout, false);
+    }
+
+    private SimpleClient(InetSocketAddress address, Duration timeout, boolean keepBody) throws IOException {
+        parser = new ResponseParser(keepBody);
         socket.setTcpNoDelay(true);
         socket.connect(address, (int) timeout.toMillis());
         socket.setSoTimeout((int) timeout.toMillis());

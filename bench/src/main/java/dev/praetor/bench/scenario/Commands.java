@@ -1,13 +1,14 @@
 package dev.praetor.bench.scenario;
 
+import dev.praetor.bench.load.Https;
 import dev.praetor.bench.report.Measurement;
 import dev.praetor.bench.subject.AgentProcess;
+import dev.praetor.bench.subject.ProcessMetrics;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Measures the median wall-clock time of short CLI commands, which scripts run by the hundred. */
+/** Measures the median wall-clock time and mean CPU time of short CLI commands. */
 public final class Commands {
 
     private static final int RUNS = 41;
@@ -22,13 +23,15 @@ public final class Commands {
      *
      * @return the results of each executable, in argument order
      */
-    public static List<List<Measurement>> measure(List<String> executables) throws IOException, InterruptedException {
+    public static List<List<Measurement>> measure(List<String> executables, boolean https)
+            throws IOException, InterruptedException {
         List<AgentProcess> agents = new ArrayList<>();
         try {
             for (String executable : executables) {
-                agents.add(AgentProcess.start(executable, false));
+                agents.add(AgentProcess.start(
+                        executable, false, https ? Https.Access.EVERYBODY : Https.Access.NONE, false));
             }
-            return measureInterleaved(executables, agents);
+            return measureInterleaved(https ? "commands-https" : "commands", executables, agents, https ? 2 : 1);
         } finally {
             for (AgentProcess agent : agents) {
                 agent.close();
@@ -36,33 +39,45 @@ public final class Commands {
         }
     }
 
-    private static List<List<Measurement>> measureInterleaved(List<String> executables, List<AgentProcess> agents)
+    private static List<List<Measurement>> measureInterleaved(
+            String scenario, List<String> executables, List<AgentProcess> agents, double budget)
             throws IOException, InterruptedException {
         List<List<Measurement>> results = new ArrayList<>();
         executables.forEach(_ -> results.add(new ArrayList<>()));
         for (String command : COMMANDS) {
             double[][] times = new double[executables.size()][RUNS];
+            long[] cpuMicros = new long[executables.size()];
             for (int run = 0; run < RUNS; run++) {
                 for (int each = 0; each < executables.size(); each++) {
-                    times[each][run] = timeCommand(
-                            executables.get(each), command, agents.get(each).address());
+                    long before = ProcessMetrics.self().childCpuMicros();
+                    times[each][run] = timeCommand(executables.get(each), command, agents.get(each));
+                    cpuMicros[each] += ProcessMetrics.self().childCpuMicros() - before;
                 }
             }
-            String name = "commands: " + command.replace(" bench/command", "");
+            String name = scenario + ": " + command.replace(" bench/command", "");
             for (int each = 0; each < executables.size(); each++) {
-                results.get(each).add(new Measurement(name, "ms", Start.median(times[each]), 1));
+                results.get(each).add(new Measurement(name, "ms", Start.median(times[each]), budget));
+                results.get(each).add(new Measurement(name + ", CPU", "ms", cpuMicros[each] / 1e3 / RUNS, budget));
             }
         }
         return results;
     }
 
-    private static double timeCommand(String executable, String command, InetSocketAddress agent)
+    private static double timeCommand(String executable, String command, AgentProcess agent)
             throws IOException, InterruptedException {
         List<String> line = new ArrayList<>(List.of(executable));
         line.addAll(List.of(command.split(" ", -1)));
         ProcessBuilder builder =
                 new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().put("CONSUL_HTTP_ADDR", agent.getAddress().getHostAddress() + ":" + agent.getPort());
+        builder.environment()
+                .put("CONSUL_HTTP_ADDR", "127.0.0.1:" + agent.address().getPort());
+        agent.https().ifPresent(https -> {
+            builder.environment()
+                    .put(
+                            "CONSUL_HTTP_ADDR",
+                            "https://127.0.0.1:" + https.address().getPort());
+            builder.environment().put("CONSUL_CACERT", https.files().caFile().toString());
+        });
         long started = System.nanoTime();
         int status = builder.start().waitFor();
         double millis = (System.nanoTime() - started) / 1e6;

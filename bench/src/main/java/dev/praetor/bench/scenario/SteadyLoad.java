@@ -6,6 +6,7 @@ import dev.praetor.bench.report.Measurement;
 import dev.praetor.bench.subject.Target;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -18,8 +19,6 @@ import java.util.regex.Pattern;
  */
 record SteadyLoad(String name, ClosedLoop load) implements Scenario {
 
-    private static final Pattern TERM = Pattern.compile("\"term\": ?\"(\\d+)\"");
-
     @Override
     public List<Measurement> run(Target target) throws IOException {
         long before = term(target.address());
@@ -30,13 +29,18 @@ record SteadyLoad(String name, ClosedLoop load) implements Scenario {
 
     /** Returns a server's Raft term. */
     static long term(InetSocketAddress server) throws IOException {
-        try (SimpleClient client = new SimpleClient(server)) {
+        return raftStat(server, "term");
+    }
+
+    /** Returns one of a server's Raft statistics. */
+    static long raftStat(InetSocketAddress server, String name) throws IOException {
+        try (SimpleClient client = new SimpleClient(server, Duration.ofMinutes(1))) {
             String body = client.mustCall(Requests.get("/v1/agent/self")).body();
-            Matcher term = TERM.matcher(body);
-            if (!term.find()) {
-                throw new IOException("no Raft term in agent/self");
+            Matcher value = Pattern.compile("\"" + name + "\": ?\"(\\d+)\"").matcher(body);
+            if (!value.find()) {
+                throw new IOException("no Raft " + name + " in agent/self");
             }
-            return Long.parseLong(term.group(1));
+            return Long.parseLong(value.group(1));
         }
     }
 }

@@ -28,7 +28,7 @@ public final class AgentProcess implements Target {
     private static final int LOG_TAIL_CHARS = 2000;
 
     /** The default token is the management token, so only the measured requests need to carry one. */
-    private static final String ACL_CONFIG = """
+    static final String ACL_CONFIG = """
         {"enabled": true, "default_policy": "deny", "enable_token_replication": true,
          "tokens": {"initial_management": "%1$s", "default": "%1$s", "replication": "%1$s"}}\
         """.formatted("b5a1f0de-0000-4000-8000-000000000000");

@@ -18,19 +18,33 @@ public record ProcessMetrics(List<Long> pids) {
     /** The tick rate of {@code /proc/PID/stat}. USER_HZ is 100 on every Linux that Java runs on. */
     private static final long TICKS_PER_SECOND = 100;
 
-    /** Returns the total CPU time of all threads in microseconds, with a resolution of 10 ms. */
-    public long cpuMicros() throws IOException {
-        long sum = 0;
-        for (long pid : pids) {
-            sum += cpuMicros(pid);
-        }
-        return sum;
+    private static final int UTIME = 11;
+    private static final int CUTIME = 13;
+
+    /** Returns the metrics of the load generator. */
+    public static ProcessMetrics self() {
+        return new ProcessMetrics(List.of(ProcessHandle.current().pid()));
     }
 
-    private static long cpuMicros(long pid) throws IOException {
-        String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
-        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-        return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) * (1_000_000 / TICKS_PER_SECOND);
+    /** Returns the total CPU time of all threads in microseconds, with a resolution of 10 ms. */
+    public long cpuMicros() throws IOException {
+        return statMicros(UTIME);
+    }
+
+    /** Returns the CPU time of the child processes that have exited, in microseconds. */
+    public long childCpuMicros() throws IOException {
+        return statMicros(CUTIME);
+    }
+
+    /** Sums a user time field and the kernel time field that follows it. */
+    private long statMicros(int field) throws IOException {
+        long ticks = 0;
+        for (long pid : pids) {
+            String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
+            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+            ticks += Long.parseLong(fields[field]) + Long.parseLong(fields[field + 1]);
+        }
+        return ticks * (1_000_000 / TICKS_PER_SECOND);
     }
 
     /** Returns the exact CPU time in nanoseconds of each running thread, by its directory in {@code /proc}. */

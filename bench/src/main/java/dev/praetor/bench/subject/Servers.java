@@ -11,60 +11,97 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster of durable servers, each a process on its own loopback address. Closing it stops the processes and deletes
- * their files. Not thread-safe.
+ * A cluster of durable servers and optional client agents, each a process on its own loopback address. Closing it stops
+ * the processes and deletes their files. Not thread-safe.
  */
 public final class Servers implements Target {
 
-    private static final long START_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(120);
+    private static final long START_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(300);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
     private static final int HTTP = 28500;
     private static final int SERVER = 28300;
     private static final int DNS = 28600;
     private static final int LOG_TAIL_CHARS = 2000;
+    private static final String GOSSIP_KEY = Base64.getEncoder().encodeToString(new byte[32]);
 
     private final String executable;
     private final Path directory;
     private final List<String> addresses;
     private final List<Process> processes = new ArrayList<>();
-    private String tlsConfiguration = "\"tls\": {}";
-    private boolean history;
+    private final Settings settings;
+    private final List<CpuLimit> limits = new ArrayList<>();
     private int leader;
+    private int killedServer;
 
-    private Servers(String executable, Path directory, List<String> addresses) {
+    /**
+     * The shape of a cluster.
+     *
+     * @param tls whether the agents use mutual TLS for RPC and Raft
+     * @param secured whether ACLs and gossip encryption are enabled; requests without a token have full access
+     * @param hcl additional configuration fragments
+     * @param cgroup the parent of the cgroups that limit each agent to a tenth of a core, or null for no limit
+     */
+    public record Settings(
+            int servers,
+            int clients,
+            boolean tls,
+            boolean secured,
+            List<String> hcl,
+            @Nullable Path cgroup) {}
+
+    private Servers(String executable, Settings settings) throws IOException {
         this.executable = executable;
-        this.directory = directory;
-        this.addresses = addresses;
+        this.settings = settings;
+        addresses = freeAddresses(settings.servers() + settings.clients());
+        directory = Files.createTempDirectory("praetor-bench");
     }
 
     /**
-     * Starts the servers and returns once all of them accept writes.
+     * Starts the agents and returns once all of them accept writes.
      *
-     * @param tls whether the servers use mutual TLS for RPC and Raft
-     * @param history false to disable the history journal, which only Praetor accepts
-     * @throws IOException if a server exits or there is no leader within two minutes; the message includes the end of a
-     *     log
+     * @throws IOException if an agent exits or there is no leader within five minutes; the message includes the end of
+     *     a log
      */
-    public static Servers start(String executable, int count, boolean tls, boolean history)
+    public static Servers start(String executable, Settings settings) throws IOException, InterruptedException {
+        return start(executable, settings, true);
+    }
+
+    /** Starts the agents and returns once all of them report a leader. */
+    public static Servers startUntilLeader(String executable, Settings settings)
             throws IOException, InterruptedException {
-        Servers servers = new Servers(executable, Files.createTempDirectory("praetor-bench"), freeAddresses(count));
+        return start(executable, settings, false);
+    }
+
+    private static Servers start(String executable, Settings settings, boolean writable)
+            throws IOException, InterruptedException {
+        Servers servers = new Servers(executable, settings);
         try {
-            servers.history = history;
-            if (tls) {
-                servers.tlsConfiguration =
-                        HttpsFiles.create(executable, servers.directory).rpcConfiguration();
+            if (settings.tls()) {
+                HttpsFiles.create(executable, servers.directory);
             }
-            for (int number = 0; number < count; number++) {
+            for (int number = 0; number < servers.addresses.size(); number++) {
+                if (number == settings.servers()) {
+                    // A client agent would cache the absence of the initial token.
+                    servers.awaitWritable();
+                }
                 servers.processes.add(servers.launch(number));
             }
-            servers.awaitWritable();
+            // Poll slowly, because the requests use the CPU of the starting agents.
+            servers.awaitAll("report a leader", 250, number -> servers.leaderAccordingTo(number) >= 0);
+            if (writable) {
+                servers.awaitWritable();
+            }
             servers.leader = servers.findLeader();
             return servers;
         } catch (IOException | InterruptedException failure) {
@@ -90,13 +127,14 @@ public final class Servers implements Target {
     }
 
     private Process launch(int number) throws IOException {
+        boolean server = number < settings.servers();
         Path serverDirectory = Files.createDirectories(directory.resolve("s" + number));
         Path configuration = serverDirectory.resolve("agent.json");
         Files.writeString(configuration, """
             {"node_name": "bench-%1$d", "bind_addr": "%2$s", "client_addr": "%2$s", "log_level": "warn",
              "disable_update_check": true, "data_dir": "%3$s", "performance": {"raft_multiplier": 1},
              "ports": {"http": %4$d, "server": %5$d, "serf_lan": %6$d, "serf_wan": %7$d, "dns": %8$d, "grpc": -1,
-                       "grpc_tls": -1}, %9$s}
+                       "grpc_tls": -1}, %9$s, "acl": %10$s}
             """.formatted(
                         number,
                         addresses.get(number),
@@ -106,17 +144,28 @@ public final class Servers implements Target {
                         SERVER + 1,
                         SERVER + 2,
                         DNS,
-                        tlsConfiguration));
-        List<String> command =
-                new ArrayList<>(List.of(executable, "agent", "-server", "-config-file", configuration.toString()));
-        if (!history) {
-            command.add("-hcl=history { enabled = false }");
+                        settings.tls()
+                                ? new HttpsFiles(directory).rpcConfiguration(server ? "server" : "client")
+                                : "\"tls\": {}",
+                        settings.secured() ? AgentProcess.ACL_CONFIG : "{}"));
+        List<String> command = new ArrayList<>();
+        if (settings.cgroup() != null) {
+            limits.add(CpuLimit.tenthOfCore(settings.cgroup()));
+            command.addAll(limits.getLast().commandPrefix());
         }
-        if (addresses.size() == 1) {
-            command.add("-bootstrap");
-        } else {
-            command.add("-bootstrap-expect=" + addresses.size());
-            addresses.forEach(address -> command.add("-retry-join=" + address + ":" + (SERVER + 1)));
+        command.addAll(List.of(executable, "agent", "-config-file", configuration.toString()));
+        settings.hcl().forEach(fragment -> command.add("-hcl=" + fragment));
+        if (settings.secured()) {
+            command.add("-encrypt=" + GOSSIP_KEY);
+        }
+        if (server) {
+            command.add("-server");
+            command.add(settings.servers() == 1 ? "-bootstrap" : "-bootstrap-expect=" + settings.servers());
+        }
+        if (addresses.size() > 1) {
+            addresses
+                    .subList(0, settings.servers())
+                    .forEach(address -> command.add("-retry-join=" + address + ":" + (SERVER + 1)));
         }
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)
@@ -125,19 +174,23 @@ public final class Servers implements Target {
                 .start();
     }
 
-    /** Waits until every server accepts a write. */
+    /** Waits until every agent accepts a write. */
     public void awaitWritable() throws IOException, InterruptedException {
+        awaitAll("accept a write", 20, this::acceptsWrites);
+    }
+
+    private void awaitAll(String action, int pollMillis, IntPredicate ready) throws IOException, InterruptedException {
         long started = System.nanoTime();
-        for (int number = 0; number < addresses.size(); number++) {
-            while (!acceptsWrites(number)) {
+        for (int number = 0; number < processes.size(); number++) {
+            while (!ready.test(number)) {
                 if (!processes.get(number).isAlive()) {
-                    throw new IOException("a server exited with status "
+                    throw new IOException("an agent exited with status "
                             + processes.get(number).exitValue() + "\n" + logTail(number));
                 }
                 if (System.nanoTime() - started > START_TIMEOUT_NANOS) {
-                    throw new IOException("a server did not accept a write within two minutes\n" + logTail(number));
+                    throw new IOException("an agent did not " + action + " within five minutes\n" + logTail(number));
                 }
-                TimeUnit.MILLISECONDS.sleep(20);
+                TimeUnit.MILLISECONDS.sleep(pollMillis);
             }
         }
     }
@@ -196,7 +249,7 @@ public final class Servers implements Target {
 
     @Override
     public List<InetSocketAddress> followers() {
-        return IntStream.range(0, addresses.size())
+        return IntStream.range(0, settings.servers())
                 .filter(number -> number != leader)
                 .mapToObj(this::http)
                 .toList();
@@ -209,8 +262,39 @@ public final class Servers implements Target {
 
     @Override
     public Optional<ProcessMetrics> process() {
-        return Optional.of(
-                new ProcessMetrics(processes.stream().map(Process::pid).toList()));
+        return Optional.of(process(servers()));
+    }
+
+    /** Returns the processes of the agents with the given HTTP addresses. */
+    public ProcessMetrics process(List<InetSocketAddress> agents) {
+        return new ProcessMetrics(
+                agents.stream().map(agent -> processes.get(number(agent)).pid()).toList());
+    }
+
+    /** Returns the HTTP addresses of the servers. */
+    public List<InetSocketAddress> servers() {
+        return IntStream.range(0, settings.servers()).mapToObj(this::http).toList();
+    }
+
+    /** Returns the HTTP addresses of the client agents. */
+    public List<InetSocketAddress> clients() {
+        return IntStream.range(settings.servers(), addresses.size())
+                .mapToObj(this::http)
+                .toList();
+    }
+
+    private int number(InetSocketAddress agent) {
+        return addresses.indexOf(agent.getHostString());
+    }
+
+    /** Drains a follower, kills it with SIGKILL, and returns its HTTP address. */
+    public InetSocketAddress killFollower(Consumer<InetSocketAddress> drain) throws IOException, InterruptedException {
+        leader = findLeader();
+        InetSocketAddress follower = followers().getFirst();
+        drain.accept(follower);
+        killedServer = number(follower);
+        AgentProcess.kill(processes.get(killedServer));
+        return follower;
     }
 
     /**
@@ -220,14 +304,15 @@ public final class Servers implements Target {
      */
     public long killLeader() throws IOException, InterruptedException {
         leader = findLeader();
+        killedServer = leader;
         long killed = System.nanoTime();
         processes.get(leader).destroyForcibly().waitFor();
         return killed;
     }
 
-    /** Restarts the killed leader and returns once all servers accept writes. */
+    /** Restarts the last killed server and returns once all servers accept writes. */
     public void restartKilled() throws IOException, InterruptedException {
-        processes.set(leader, launch(leader));
+        processes.set(killedServer, launch(killedServer));
         awaitWritable();
         leader = findLeader();
     }
@@ -236,6 +321,9 @@ public final class Servers implements Target {
     public void close() throws IOException {
         for (Process process : processes) {
             AgentProcess.kill(process);
+        }
+        for (CpuLimit limit : limits) {
+            limit.close();
         }
         AgentProcess.deleteRecursively(directory);
     }

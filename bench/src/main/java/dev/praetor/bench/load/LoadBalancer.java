@@ -1,0 +1,128 @@
+package dev.praetor.bench.load;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Sends each request to a random agent on a pooled connection, and counts the failures. Thread-safe. */
+public final class LoadBalancer implements Closeable {
+
+    private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(90);
+    private static final int DNS_TIMEOUT_MILLIS = 5000;
+    private static final int LOGGED_FAILURES = 5;
+
+    private final List<InetSocketAddress> agents;
+    private final Map<InetSocketAddress, Deque<SimpleClient>> idle = new ConcurrentHashMap<>();
+    private final Set<SimpleClient> open = ConcurrentHashMap.newKeySet();
+    private final AtomicLong failures = new AtomicLong();
+    private volatile boolean closed;
+
+    public LoadBalancer(List<InetSocketAddress> agents) {
+        this.agents = List.copyOf(agents);
+        agents.forEach(this::enable);
+    }
+
+    /** Takes an agent out of rotation. Its requests in flight move to another agent if their connection breaks. */
+    public void disable(InetSocketAddress agent) {
+        idle.remove(agent);
+    }
+
+    /** Puts an agent back into rotation, with new connections. */
+    public void enable(InetSocketAddress agent) {
+        idle.put(agent, new ConcurrentLinkedDeque<>());
+    }
+
+    /** Sends an HTTP request. Returns the response if its status is 200. */
+    public Optional<SimpleClient.Result> call(byte[] request) {
+        while (!closed) {
+            InetSocketAddress agent = randomAgent();
+            Deque<SimpleClient> pool = idle.get(agent);
+            if (pool == null) {
+                continue;
+            }
+            try {
+                return Optional.of(call(agent, pool, request));
+            } catch (IOException failure) {
+                if (!closed && (failure instanceof RequestRejectedException || idle.containsKey(agent))) {
+                    fail(agent, failure);
+                    break;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private SimpleClient.Result call(InetSocketAddress agent, Deque<SimpleClient> pool, byte[] request)
+            throws IOException {
+        SimpleClient client = pool.poll();
+        if (client == null) {
+            client = SimpleClient.discarding(agent, HTTP_TIMEOUT);
+            open.add(client);
+        }
+        try {
+            SimpleClient.Result result = client.mustCall(request);
+            pool.push(client);
+            return result;
+        } catch (IOException failure) {
+            open.remove(client);
+            client.close();
+            throw failure;
+        }
+    }
+
+    /** Sends a DNS query from a new socket, as a stub resolver does. All agents must use the same DNS port. */
+    public void resolve(int port, byte[] query) {
+        InetSocketAddress agent = new InetSocketAddress(randomAgent().getAddress(), port);
+        try (DatagramSocket socket = new DatagramSocket()) {
+            socket.setSoTimeout(DNS_TIMEOUT_MILLIS);
+            socket.send(new DatagramPacket(query, query.length, agent));
+            byte[] response = new byte[DnsQueries.EDNS_BYTES];
+            socket.receive(new DatagramPacket(response, response.length));
+            if (!DnsQueries.hasAnswers(ByteBuffer.wrap(response))) {
+                throw new IOException("the DNS response has no answer records");
+            }
+        } catch (IOException failure) {
+            fail(agent, failure);
+        }
+    }
+
+    private InetSocketAddress randomAgent() {
+        return agents.get(ThreadLocalRandom.current().nextInt(agents.size()));
+    }
+
+    private void fail(InetSocketAddress agent, IOException failure) {
+        if (failures.incrementAndGet() <= LOGGED_FAILURES) {
+            System.err.println("a request to " + agent + " failed: " + failure.getMessage());
+        }
+    }
+
+    public long failures() {
+        return failures.get();
+    }
+
+    public boolean isClosed() {
+        return closed;
+    }
+
+    /** Aborts the requests in flight without counting them as failures. */
+    @Override
+    public void close() throws IOException {
+        closed = true;
+        for (SimpleClient client : open) {
+            client.close();
+        }
+    }
+}

@@ -1,0 +1,214 @@
+package dev.praetor.bench.scenario;
+
+import dev.praetor.bench.load.Latencies;
+import dev.praetor.bench.load.LoadBalancer;
+import dev.praetor.bench.load.OpenLoop;
+import dev.praetor.bench.load.SimpleClient;
+import dev.praetor.bench.report.Measurement;
+import dev.praetor.bench.subject.ProcessMetrics;
+import dev.praetor.bench.subject.Servers;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+
+/**
+ * A mixed load at a fixed rate on three durable servers with ACLs, RPC TLS and gossip encryption. GC pauses, elections
+ * and failed requests count from the start of the fill; CPU and latency count after the warm-up.
+ */
+public enum Production {
+    SMALL("production/small", 500, 0.8),
+    LARGE("production/large", 5000, 0.5),
+    /** SRV queries replace the health queries. */
+    DNS("production-dns", 500, 0.8),
+    /** Requests go through three client agents. */
+    CLIENTS("production-clients", 500, 0.8),
+    /** Includes {@link Maintenance}, and fails on any election or failed request. */
+    ENDURANCE("production-endurance", 5000, Double.NaN);
+
+    private static final int SERVERS = 3;
+    private static final int RATE = 600;
+    private static final int WRITE_RATE = RATE / 4;
+    private static final int DISCOVERY_PERCENT = 30;
+    private static final int MAX_IN_FLIGHT = 256;
+    private static final int WATCHERS = 200;
+    private static final int FILL_CLIENTS = 8;
+    private static final int MAX_FILL_FAILURES = 100;
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final String label;
+    private final int nodes;
+    private final double memoryBudget;
+
+    /**
+     * The length and size of a run.
+     *
+     * @param endurance the minimum duration of the endurance load, which has no warm-up
+     * @param scale the factor for the amount of data
+     */
+    public record Settings(Duration warmUp, Duration time, Duration endurance, double scale) {}
+
+    /** The results of a run, and whether it met its requirements. */
+    public record Outcome(List<Measurement> results, boolean passed) {}
+
+    Production(String label, int nodes, double memoryBudget) {
+        this.label = label;
+        this.nodes = nodes;
+        this.memoryBudget = memoryBudget;
+    }
+
+    /** Returns the name used on the command line. */
+    public String label() {
+        return label;
+    }
+
+    /** Runs the scenario on a new cluster. If the run aborts, the outcome has the results so far. */
+    public Outcome measure(String executable, Settings settings) throws InterruptedException {
+        ProductionData data = new ProductionData(Math.max(3, (int) (nodes * settings.scale())));
+        List<Measurement> results = new ArrayList<>();
+        try (Servers cluster = Servers.start(executable, clusterSettings(settings));
+                MetricsPoller metrics = new MetricsPoller(cluster.servers());
+                LoadBalancer balancer = new LoadBalancer(this == CLIENTS ? cluster.clients() : cluster.servers())) {
+            long firstTerm = term(cluster);
+            ProductionData.createToken(cluster.address());
+            results.add(result("fill", "s", fill(data, balancer), this == LARGE ? 0.5 : Double.NaN));
+            System.err.println("  filled, with " + (term(cluster) - firstTerm) + " elections");
+            for (int watcher = 0; watcher < WATCHERS; watcher++) {
+                int number = watcher;
+                Thread.ofPlatform().daemon().start(() -> watch(data, balancer, number));
+            }
+            results.addAll(applyLoad(data, settings, cluster, balancer, metrics));
+            results.add(result(
+                    "resident memory per server", "MB", megabytesEach(cluster, cluster.servers()), memoryBudget));
+            if (this == CLIENTS) {
+                results.add(result(
+                        "resident memory per client agent",
+                        "MB",
+                        megabytesEach(cluster, cluster.clients()),
+                        Double.NaN));
+            }
+            results.add(result("longest GC pause", "ms", metrics.finish(), Double.NaN));
+            long elections = term(cluster) - firstTerm;
+            long failures = balancer.failures();
+            results.add(result("elections", "", (double) elections, Double.NaN));
+            results.add(result("failed requests", "", (double) failures, Double.NaN));
+            return new Outcome(results, this != ENDURANCE || (elections == 0 && failures == 0));
+        } catch (IOException failure) {
+            System.err.println(label + " aborted: " + failure);
+            return new Outcome(results, false);
+        }
+    }
+
+    private Servers.Settings clusterSettings(Settings settings) {
+        // All connections come from one address.
+        List<String> hcl = new ArrayList<>(List.of("limits { http_max_conns_per_client = 1000 }"));
+        if (this == ENDURANCE) {
+            hcl.addAll(Maintenance.configuration(settings.endurance(), WRITE_RATE));
+        }
+        return new Servers.Settings(SERVERS, this == CLIENTS ? 3 : 0, true, true, hcl, null);
+    }
+
+    /** Writes the data, retrying failed transactions, and returns the time in seconds. */
+    private static double fill(ProductionData data, LoadBalancer balancer) throws IOException {
+        long started = System.nanoTime();
+        try (ExecutorService threads = Executors.newFixedThreadPool(FILL_CLIENTS)) {
+            IntStream.range(0, data.transactions())
+                    .forEach(number -> threads.execute(() -> {
+                        while (balancer.failures() < MAX_FILL_FAILURES
+                                && balancer.call(data.transaction(number)).isEmpty()) {
+                            LockSupport.parkNanos(RETRY_NANOS);
+                        }
+                    }));
+        }
+        if (balancer.failures() >= MAX_FILL_FAILURES) {
+            throw new IOException(balancer.failures() + " transactions failed during the fill");
+        }
+        return (System.nanoTime() - started) / 1e9;
+    }
+
+    private static void watch(ProductionData data, LoadBalancer balancer, int watcher) {
+        long index = 0;
+        while (!balancer.isClosed()) {
+            Optional<SimpleClient.Result> response = balancer.call(data.blockingQuery(watcher, index));
+            if (response.isPresent()) {
+                index = response.get().index();
+            } else {
+                LockSupport.parkNanos(RETRY_NANOS);
+            }
+        }
+    }
+
+    private List<Measurement> applyLoad(
+            ProductionData data, Settings settings, Servers cluster, LoadBalancer balancer, MetricsPoller metrics)
+            throws IOException, InterruptedException {
+        List<Measurement> results = new ArrayList<>();
+        Duration warmUp = this == ENDURANCE ? Duration.ZERO : settings.warmUp();
+        int dnsPort = cluster.dnsAddress().getPort();
+        try (OpenLoop load =
+                new OpenLoop(RATE, MAX_IN_FLIGHT, warmUp, number -> send(data, balancer, dnsPort, number))) {
+            Latencies latencies;
+            if (this == ENDURANCE) {
+                load.sleepUntil(settings.endurance().dividedBy(10));
+                results.addAll(new Maintenance(cluster, balancer, metrics).run(label));
+                load.sleepUntil(settings.endurance());
+                latencies = load.finish();
+            } else {
+                load.sleepUntil(warmUp);
+                double agentsBefore = cpuMicros(cluster);
+                double generatorBefore = (double) ProcessMetrics.self().cpuMicros();
+                load.sleepUntil(warmUp.plus(settings.time()));
+                latencies = load.finish();
+                double generator = ProcessMetrics.self().cpuMicros() - generatorBefore;
+                results.add(
+                        result("CPU per request", "us", (cpuMicros(cluster) - agentsBefore) / latencies.count(), 0.4));
+                results.add(result("generator CPU per request", "us", generator / latencies.count(), Double.NaN));
+            }
+            results.add(result("p50", "ms", latencies.percentileNanos(0.5) / 1e6, Double.NaN));
+            results.add(result("p99", "ms", latencies.percentileNanos(0.99) / 1e6, 0.5));
+            results.add(result("p99.9", "ms", latencies.percentileNanos(0.999) / 1e6, 0.5));
+        }
+        return results;
+    }
+
+    /** Sends a request that depends only on its number, so that every subject gets the same sequence. */
+    private void send(ProductionData data, LoadBalancer balancer, int dnsPort, long number) {
+        RandomGenerator random = new SplittableRandom(number);
+        if (random.nextInt(100) >= DISCOVERY_PERCENT) {
+            balancer.call(data.readOrWrite(random));
+        } else if (this == DNS) {
+            balancer.resolve(dnsPort, data.dnsQuery(random));
+        } else {
+            balancer.call(data.healthQuery(random));
+        }
+    }
+
+    private static double cpuMicros(Servers cluster) throws IOException {
+        return (double) cluster.process(cluster.servers()).cpuMicros()
+                + cluster.process(cluster.clients()).cpuMicros();
+    }
+
+    private static double megabytesEach(Servers cluster, List<InetSocketAddress> agents) throws IOException {
+        return cluster.process(agents).residentBytes() / 1e6 / agents.size();
+    }
+
+    private static long term(Servers cluster) throws IOException {
+        long term = 0;
+        for (InetSocketAddress server : cluster.servers()) {
+            term = Math.max(term, SteadyLoad.term(server));
+        }
+        return term;
+    }
+
+    private Measurement result(String name, String unit, double value, double budget) {
+        return new Measurement(label + ": " + name, unit, value, budget);
+    }
+}
