@@ -24,13 +24,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes what this cluster exports. A service is encoded once for all peers. Confined to the streams' executor. */
+/** Encodes what this cluster exports. A service is encoded once for all peers. Confined to the leader's executor. */
 final class ExportCatalog {
 
     private static final byte[] NO_INSTANCES = {};
-
-    /** About 100 typical instances. */
-    private static final int MAX_SMALL_BYTES = 16 * 1024;
 
     private final String datacenter;
     private final Map<String, EncodedService> services = new HashMap<>();
@@ -81,12 +78,6 @@ final class ExportCatalog {
         EncodedService service =
                 services.computeIfPresent(lowercaseName, (name, earlier) -> encode(state, name, earlier));
         return service == null ? null : service.resource();
-    }
-
-    /** Returns whether a change to a service is cheap enough to export on an event loop. */
-    boolean isSmall(String lowercaseName) {
-        return !isInfrastructure(lowercaseName)
-                && services.getOrDefault(lowercaseName, EncodedService.EMPTY).resource().length <= MAX_SMALL_BYTES;
     }
 
     /** Forgets the services that are no longer exported. */

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Turns one stream's resources into log commands, and enforces the peer's memory limit. It skips a resource that
- * changes nothing, so a reconnection writes only the differences. Confined to the streams' executor.
+ * changes nothing, so a reconnection writes only the differences. Confined to the leader's executor.
  *
  * <p>A peer sends all instances of a service whenever one changes. The importer remembers the services that change, and
  * decodes and writes only their changed instances. The caller must therefore propose every command, in order, and drop

@@ -10,7 +10,7 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages of a stream on their way from its event loop to the streams' executor. Bounded in bytes. Thread-safe.
+ * The messages of a stream on their way from its event loop to the leader's executor. Bounded in bytes. Thread-safe.
  */
 final class Inbox implements ResponseListener {
 

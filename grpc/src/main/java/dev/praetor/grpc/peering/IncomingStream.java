@@ -6,7 +6,6 @@ import dev.praetor.grpc.Responder;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import java.time.Duration;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** The accepting end of a replication stream. Receives its messages on the connection's event loop. */
@@ -49,11 +48,6 @@ final class IncomingStream implements Consumer<byte[]>, PeerLink {
             openDeadline.cancel();
             streams.accept(open, this, inbox);
         }
-    }
-
-    @Override
-    public Executor loop() {
-        return responder.loop();
     }
 
     @Override

@@ -12,7 +12,6 @@ import dev.praetor.model.peering.SecretsWrite;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.peering.LeaderTerm;
 import dev.praetor.server.peering.PeerStreams;
-import dev.praetor.server.peering.StreamExecutor;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogTables;
@@ -34,13 +33,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All replication streams of one leader term. Public methods are thread-safe; the rest runs on the streams' executor.
+ * All replication streams of one leader term. Public methods are thread-safe; the rest runs on the leader's executor.
  */
 public final class LeaderStreams implements PeerStreams {
 
@@ -70,11 +68,8 @@ public final class LeaderStreams implements PeerStreams {
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private volatile boolean closed;
 
-    /** The event loop of the stream, if there was exactly one in the last pass. */
-    private volatile @Nullable Executor onlyLoop;
-
     public LeaderStreams(ServerContext context, Executor executor, long term) {
-        leader = new LeaderTerm(context, new StreamExecutor(executor), term);
+        leader = new LeaderTerm(context, executor, term);
         connector = new PeerConnector(context.timers());
         catalog = new ExportCatalog(context.datacenter());
     }
@@ -110,20 +105,9 @@ public final class LeaderStreams implements PeerStreams {
                         || instance.service().connect().connectNative());
     }
 
-    /** A single change for a single peer goes straight to the loop that sends it, which saves waking a thread. */
     private void schedule() {
-        if (!scheduled.compareAndSet(false, true)) {
-            return;
-        }
-        Executor loop = onlyLoop;
-        if (loop == null || changed.size() > 1 || reconfigured.get()) {
-            leader.executor().execute(() -> pass(false));
-            return;
-        }
-        try {
-            loop.execute(() -> leader.executor().executeHereIfIdle(() -> pass(true)));
-        } catch (RejectedExecutionException stopped) {
-            leader.executor().execute(() -> pass(false));
+        if (scheduled.compareAndSet(false, true)) {
+            leader.executor().execute(this::pass);
         }
     }
 
@@ -132,24 +116,15 @@ public final class LeaderStreams implements PeerStreams {
         schedule();
     }
 
-    /** Takes the changes before the state is read, so that a later commit always causes another pass. */
-    private void pass(boolean onEventLoop) {
+    /** Takes the changes before it reads the state, so that a later commit always causes another pass. */
+    private void pass() {
         scheduled.set(false);
-        boolean all = reconfigured.getAndSet(false);
-        List<String> names = List.copyOf(changed);
-        names.forEach(changed::remove);
-        if (onEventLoop && (all || names.size() != 1 || !catalog.isSmall(names.getFirst()))) {
-            leader.executor().execute(() -> export(names, all));
-        } else {
-            export(names, all);
-        }
-    }
-
-    private void export(List<String> names, boolean offersChanged) {
         if (closed) {
             return;
         }
-        boolean all = offersChanged;
+        boolean all = reconfigured.getAndSet(false);
+        List<String> names = List.copyOf(changed);
+        names.forEach(changed::remove);
         StateSnapshot state = leader.state();
         for (String name : names) {
             all |= catalog.isInfrastructure(name);
@@ -167,7 +142,6 @@ public final class LeaderStreams implements PeerStreams {
             }
             catalog.retain(exported);
         }
-        onlyLoop = sessions.size() == 1 ? sessions.values().iterator().next().loop() : null;
         List.copyOf(sessions.values()).forEach(PeerSession::flush);
     }
 

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * What a stream has yet to send. It keeps the latest version of each resource instead of a queue of versions, so a slow
- * peer costs no memory. Pure; confined to the streams' executor.
+ * peer costs no memory. Pure; confined to the leader's executor.
  */
 final class Outbox {
 

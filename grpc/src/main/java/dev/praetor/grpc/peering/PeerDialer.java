@@ -12,12 +12,11 @@ import dev.praetor.state.peering.PeeringTables;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps one stream open to a peer, trying its addresses in turn. Confined to the streams' executor. */
+/** Keeps one stream open to a peer, trying its addresses in turn. Confined to the leader's executor. */
 final class PeerDialer {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.peering");
@@ -46,11 +45,6 @@ final class PeerDialer {
 
     private record Link(PeerConnector.Connection connection, ClientConnection.RequestStream stream)
             implements PeerLink {
-
-        @Override
-        public Executor loop() {
-            return connection.channel().eventLoop();
-        }
 
         @Override
         public void send(byte[] messages, Runnable written) {

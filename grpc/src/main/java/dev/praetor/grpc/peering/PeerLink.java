@@ -1,13 +1,9 @@
 package dev.praetor.grpc.peering;
 
 import dev.praetor.grpc.Status;
-import java.util.concurrent.Executor;
 
 /** The sending side of a replication stream, on either end. Thread-safe. */
 interface PeerLink {
-
-    /** Returns the connection's event loop, which may serve other connections too. */
-    Executor loop();
 
     /** Sends framed messages and runs an action once they are written. Only one batch may be outstanding. */
     void send(byte[] messages, Runnable written);

@@ -17,14 +17,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One replication stream after its opening message, on either end. Confined to the streams' executor.
+ * One replication stream after its opening message, on either end. Confined to the leader's executor.
  *
  * <p>It sends a heartbeat every two seconds. A peer that does the same is considered lost after a few seconds of
  * silence, so that the stream is replaced before TCP gives up. Consul sends one every 15 seconds and gets two minutes.
@@ -94,10 +93,8 @@ final class PeerSession {
         if (peering.dials()) {
             outbox.add(Envelope.of(new Ack(peering.peerId(), "", StreamProto.ADDRESSES_URL, null)));
         }
-        // Only a dialed connection has an event loop that serves nothing but peering.
-        Executor receiver = peering.dials() ? leader.executor()::executeHere : leader.executor();
         // This raises the inbox's limit, so it must precede the subscriptions.
-        inbox.onNews(() -> receiver.execute(this::receive));
+        inbox.onNews(() -> leader.executor().execute(this::receive));
         flush();
     }
 
@@ -109,10 +106,6 @@ final class PeerSession {
     /** Returns the outbox. Call {@link #flush} after changing it. */
     Outbox outbox() {
         return outbox;
-    }
-
-    Executor loop() {
-        return link.loop();
     }
 
     Duration silence() {
@@ -272,13 +265,10 @@ final class PeerSession {
 
     /** The peer never repeats a resource, so a failed write ends the stream. The next stream sends everything again. */
     private void propose(Command command, long bytes, Runnable applied) {
-        // A single small update pauses nothing, so its acknowledgment can wait for the next message or heartbeat.
-        boolean lazily =
-                proposals == 0 && bytes < MAX_PROPOSED_BYTES && command.type().equals(PeeringStateModule.SYNC);
         proposals++;
         activity.proposalStarted();
         proposedBytes += bytes;
-        Consumer<String> done = error -> {
+        leader.propose(command, error -> {
             proposals--;
             proposedBytes -= bytes;
             if (!error.isEmpty()) {
@@ -288,12 +278,7 @@ final class PeerSession {
                 receive();
             }
             activity.proposalFinished();
-        };
-        if (lazily) {
-            leader.proposeLazily(command, done);
-        } else {
-            leader.propose(command, done);
-        }
+        });
     }
 
     private void markConnected() {

@@ -22,7 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Exchanges an establishment secret, trying the peer's addresses in turn. Runs on the streams' executor. */
+/** Exchanges an establishment secret, trying the peer's addresses in turn. Runs on the leader's executor. */
 final class SecretExchanger {
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(150);

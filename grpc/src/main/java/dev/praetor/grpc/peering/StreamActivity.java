@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The state of a peering's stream, across reconnections. Written on the streams' executor and read anywhere. */
+/** The state of a peering's stream, across reconnections. Written on the leader's executor and read anywhere. */
 final class StreamActivity {
 
     volatile boolean connected;
@@ -22,7 +22,7 @@ final class StreamActivity {
     volatile @Nullable Instant lastReceive;
     volatile @Nullable Instant lastSend;
 
-    /** The unfinished proposals of all streams. Confined to the streams' executor, like the next field. */
+    /** The unfinished proposals of all streams. Confined to the leader's executor, like the next field. */
     private int proposals;
 
     private final List<Runnable> awaitingProposals = new ArrayList<>(0);

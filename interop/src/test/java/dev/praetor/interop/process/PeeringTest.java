@@ -213,14 +213,6 @@ final class PeeringTest {
         awaitInstances(importer, "a:1", "b:2", "c:1", "web:80");
         body(exporter.put("/v1/catalog/deregister", "{\"Node\": \"n1\", \"ServiceID\": \"a\"}"));
         awaitInstances(importer, "b:2", "c:1", "web:80");
-
-        // Once a service is this large, its changes are no longer exported on an event loop.
-        String large =
-                "{\"ID\": \"c\", \"Service\": \"web\", \"Tags\": [\"" + "t".repeat(20_000) + "\"], \"Port\": %d}";
-        for (int port : List.of(3, 4)) {
-            register(exporter, large.formatted(port), "critical");
-            awaitInstances(importer, "b:2", "c:" + port, "web:80");
-        }
     }
 
     private static void awaitInstances(TestAgent importer, String... idsAndPorts) {

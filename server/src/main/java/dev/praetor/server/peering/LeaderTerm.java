@@ -10,8 +10,12 @@ import java.time.Instant;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** What the streams of one leader term share. */
-public record LeaderTerm(ServerContext context, StreamExecutor executor, long term) {
+/**
+ * What the streams of one leader term share.
+ *
+ * @param executor runs one task at a time
+ */
+public record LeaderTerm(ServerContext context, Executor executor, long term) {
 
     public StateSnapshot state() {
         return context.consensus().snapshot();
@@ -28,18 +32,8 @@ public record LeaderTerm(ServerContext context, StreamExecutor executor, long te
 
     /** Proposes a command. The callback runs on the executor with the error, or an empty string. */
     public void propose(Command command, Consumer<String> done) {
-        propose(command, executor, done);
-    }
-
-    /** Like {@link #propose}, but a success is reported only before the executor's next task. */
-    public void proposeLazily(Command command, Consumer<String> done) {
-        propose(command, executor::defer, done);
-    }
-
-    private void propose(Command command, Executor onSuccess, Consumer<String> done) {
-        context.consensus().apply(command, term).whenDone(outcome -> {
-            String error = Submission.error(outcome);
-            (error.isEmpty() ? onSuccess : executor).execute(() -> done.accept(error));
-        });
+        context.consensus()
+                .apply(command, term)
+                .whenDone(outcome -> executor.execute(() -> done.accept(Submission.error(outcome))));
     }
 }
