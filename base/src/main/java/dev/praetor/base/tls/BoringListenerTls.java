@@ -5,16 +5,12 @@ import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
-import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSslContextOption;
-import io.netty.handler.ssl.ReferenceCountedOpenSslContext;
-import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
-import io.netty.internal.tcnative.SSL;
 import io.netty.util.ReferenceCountUtil;
 import java.lang.ref.Cleaner;
 import java.lang.ref.Reference;
@@ -22,11 +18,10 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLException;
-import org.jspecify.annotations.Nullable;
 
 /**
- * BoringSSL TLS for a listener. Like {@link TlsEngines}, it never resumes a session if it verifies clients.
- * Thread-safe.
+ * BoringSSL TLS for a listener that does not request client certificates. It would reject Ed25519 client certificates,
+ * which other implementations accept. Thread-safe.
  *
  * <p>It uses native memory. Each connection retains the context, which is freed once this object is unreachable, some
  * time after a reload replaces it.
@@ -54,35 +49,20 @@ final class BoringListenerTls implements ListenerTls {
     /** The TLS 1.2 session cache size. In TLS 1.3, clients store the sessions. */
     private static final int SESSION_CACHE_SIZE = 1000;
 
-    /** The JDK's limit on a handshake message. */
-    private static final int MAX_CHAIN_BYTES = 32_768;
-
     private final SslContext context;
-    private final boolean resumesSessions;
 
-    private BoringListenerTls(SslContext context, boolean resumesSessions) {
-        this.resumesSessions = resumesSessions;
+    private BoringListenerTls(SslContext context) {
         this.context = context;
         CLEANER.register(this, () -> ReferenceCountUtil.release(context));
     }
 
-    /** Whether BoringSSL supports a configuration. It signs only with RSA and EC keys. */
-    static boolean supports(Identity identity, boolean clientCertificates) {
-        return List.of("RSA", "EC").contains(identity.key().getAlgorithm())
-                && (!clientCertificates || BoringSignatures.isAvailable());
+    /** Whether BoringSSL supports an identity. It signs only with RSA and EC keys. */
+    static boolean supports(Identity identity) {
+        return List.of("RSA", "EC").contains(identity.key().getAlgorithm());
     }
 
-    /**
-     * See {@link ServerTls#of} for the other parameters.
-     *
-     * @param clients {@code null} to request no client certificate
-     */
-    static BoringListenerTls of(
-            Identity identity,
-            @Nullable ClientTrust clients,
-            List<String> protocols,
-            List<String> suites,
-            String protocol)
+    /** See {@link ServerTls#of} for the parameters. */
+    static BoringListenerTls of(Identity identity, List<String> protocols, List<String> suites, String protocol)
             throws TlsException {
         List<String> offered = new ArrayList<>(TLS_13_SUITES);
         offered.addAll(suites.isEmpty() ? DEFAULT_TLS_12_SUITES : suites);
@@ -90,8 +70,7 @@ final class BoringListenerTls implements ListenerTls {
             SslContext context = SslContextBuilder.forServer(
                             identity.key(), identity.chain().toArray(new X509Certificate[0]))
                     .sslProvider(SslProvider.OPENSSL_REFCNT)
-                    .trustManager(clients == null ? new TrustAll() : new BoringClientTrust(clients))
-                    .clientAuth(clients == null ? ClientAuth.NONE : ClientAuth.REQUIRE)
+                    .trustManager(new TrustAll())
                     .protocols(protocols)
                     .ciphers(offered, SupportedCipherSuiteFilter.INSTANCE)
                     .applicationProtocolConfig(new ApplicationProtocolConfig(
@@ -100,16 +79,9 @@ final class BoringListenerTls implements ListenerTls {
                             SelectedListenerFailureBehavior.ACCEPT,
                             protocol))
                     .sessionCacheSize(SESSION_CACHE_SIZE)
-                    .option(OpenSslContextOption.MAX_CERTIFICATE_LIST_BYTES, MAX_CHAIN_BYTES)
                     .option(OpenSslContextOption.USE_TASKS, false)
                     .build();
-            BoringListenerTls listener = new BoringListenerTls(context, clients == null);
-            if (clients != null) {
-                ReferenceCountedOpenSslContext boring = (ReferenceCountedOpenSslContext) context;
-                boring.sessionContext().setSessionCacheEnabled(false);
-                BoringSignatures.enable(boring);
-            }
-            return listener;
+            return new BoringListenerTls(context);
         } catch (SSLException e) {
             throw new TlsException("tls: " + e.getMessage(), e);
         }
@@ -118,12 +90,7 @@ final class BoringListenerTls implements ListenerTls {
     @Override
     public SslHandler handler(ByteBufAllocator allocator) {
         try {
-            SslHandler handler = context.newHandler(allocator);
-            if (!resumesSessions) {
-                // Netty enables session tickets on each engine, whatever the context says.
-                SSL.setOptions(((ReferenceCountedOpenSslEngine) handler.engine()).sslPointer(), SSL.SSL_OP_NO_TICKET);
-            }
-            return handler;
+            return context.newHandler(allocator);
         } finally {
             Reference.reachabilityFence(this);
         }

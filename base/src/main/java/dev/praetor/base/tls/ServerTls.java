@@ -39,8 +39,8 @@ public final class ServerTls {
     /**
      * Creates a configuration.
      *
-     * @param library the preferred implementation. The JDK is used if BoringSSL does not support the
-     *     configuration, as with a server key that is neither RSA nor EC
+     * @param library the preferred implementation. The JDK is always used if client certificates are required or the
+     *     key is neither RSA nor EC, because BoringSSL supports no other keys
      * @param identity {@code null} to fail every handshake
      * @param trusted the CAs for client certificates
      * @param protocols the JDK's version names, lowest first
@@ -61,13 +61,13 @@ public final class ServerTls {
         if (identity == null) {
             return new ServerTls(null);
         }
-        ClientTrust trust = clientCertificates ? ClientTrust.of(trusted) : null;
-        if (library == TlsLibrary.BORINGSSL && BoringListenerTls.supports(identity, clientCertificates)) {
-            return new ServerTls(BoringListenerTls.of(identity, trust, protocols, suites, protocol));
-        }
-        if (trust != null) {
+        if (clientCertificates) {
+            ClientTrust trust = ClientTrust.of(trusted);
             return new ServerTls(
                     new JdkListenerTls(TlsEngines.verifyingWith(identity, trust, protocols, suites), true, protocol));
+        }
+        if (library == TlsLibrary.BORINGSSL && BoringListenerTls.supports(identity)) {
+            return new ServerTls(BoringListenerTls.of(identity, protocols, suites, protocol));
         }
         return new ServerTls(new JdkListenerTls(TlsEngines.resuming(identity, protocols, suites), false, protocol));
     }

@@ -59,8 +59,7 @@ public final class TlsFailure {
         if (message.startsWith("Remote host terminated the handshake")) {
             return "EOF";
         }
-        if (message.contains("Empty client certificate chain")
-                || message.contains("PEER_DID_NOT_RETURN_A_CERTIFICATE")) {
+        if (message.contains("Empty client certificate chain")) {
             return NO_CERTIFICATE;
         }
         Matcher alert = ALERT.matcher(message);

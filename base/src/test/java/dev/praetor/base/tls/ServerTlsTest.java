@@ -161,8 +161,9 @@ class ServerTlsTest {
     }
 
     @Test
-    void verifiesClientsWithThePreferredLibrary() throws TlsException {
-        assertThat(handler(listener(VERSIONS, true)).engine() instanceof ReferenceCountedOpenSslEngine)
+    void usesThePreferredLibraryUnlessItVerifiesClients() throws TlsException {
+        assertThat(handler(listener(VERSIONS, true)).engine()).isNotInstanceOf(ReferenceCountedOpenSslEngine.class);
+        assertThat(handler(listener(VERSIONS, false)).engine() instanceof ReferenceCountedOpenSslEngine)
                 .isEqualTo(library == TlsLibrary.BORINGSSL);
     }
 

@@ -15,8 +15,5 @@ class TlsLibraryTest {
             architectures = {"amd64", "aarch64"})
     void loadsBoringSslOnLinux() {
         assertThat(TlsLibrary.fastest()).isEqualTo(TlsLibrary.BORINGSSL);
-        assertThat(BoringSignatures.isAvailable())
-                .as("client certificates with BoringSSL")
-                .isTrue();
     }
 }
