@@ -113,6 +113,14 @@ groups:
           summary: "The service mesh root certificate of {{ $labels.job }} has less than 30 days left"
           description: See "Rotate the root" in mesh.md.
 
+      - alert: PraetorLongGcPause
+        expr: consul_runtime_max_gc_pause_ns > 300e6
+        labels:
+          severity: warning
+        annotations:
+          summary: "Garbage collection paused {{ $labels.instance }} for more than 300 ms"
+          description: On a server, long pauses cause leader elections. Run "praetor doctor".
+
       - alert: PraetorClientRpcFailing
         expr: rate(consul_client_rpc_failed[5m]) > 0
         for: 10m

@@ -1,45 +1,47 @@
 package dev.praetor.agent.telemetry;
 
 import dev.praetor.base.metrics.Gauge;
+import dev.praetor.base.metrics.GcPauses;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.metrics.Sample;
-import java.lang.management.GarbageCollectorMXBean;
-import java.lang.management.ManagementFactory;
+import dev.praetor.base.time.Clock;
+import org.jspecify.annotations.Nullable;
 
-/**
- * GC metrics: {@code runtime.total_gc_runs}, {@code runtime.total_gc_pause_ns} and {@code runtime.gc_pause_ns}. The JVM
- * reports only totals, so pause time is split evenly among the collections since the last sample. Used by the collector
- * thread.
- */
+/** GC pause metrics. Individual pauses are recorded from the first {@link #collect} on. Thread-safe. */
 final class GcTelemetry {
 
     private static final double NANOS_PER_MILLI = 1e6;
 
     private final Gauge runs;
-    private final Gauge pauses;
+    private final Gauge total;
+    private final Gauge longest;
     private final Sample pause;
-    private long lastRuns;
-    private long lastMillis;
+    private @Nullable GcPauses pauses;
+    private boolean closed;
 
     GcTelemetry(Metrics metrics) {
         runs = metrics.gauge("runtime.total_gc_runs");
-        pauses = metrics.gauge("runtime.total_gc_pause_ns");
+        total = metrics.gauge("runtime.total_gc_pause_ns");
+        longest = metrics.gauge("runtime.max_gc_pause_ns");
         pause = metrics.sample("runtime.gc_pause_ns");
     }
 
-    void collect() {
-        long count = 0;
-        long millis = 0;
-        for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
-            count += Math.max(0, collector.getCollectionCount());
-            millis += Math.max(0, collector.getCollectionTime());
+    synchronized void collect() {
+        if (closed) {
+            return;
         }
-        runs.set((double) count);
-        pauses.set(millis * NANOS_PER_MILLI);
-        for (long run = lastRuns; run < count; run++) {
-            pause.add((millis - lastMillis) * NANOS_PER_MILLI / (count - lastRuns));
+        if (pauses == null) {
+            pauses = GcPauses.observe(Clock.SYSTEM, millis -> pause.add(millis * NANOS_PER_MILLI));
         }
-        lastRuns = count;
-        lastMillis = millis;
+        runs.set((double) GcPauses.count());
+        total.set(GcPauses.totalMillis() * NANOS_PER_MILLI);
+        longest.set(pauses.longestRecentMillis() * NANOS_PER_MILLI);
+    }
+
+    synchronized void close() {
+        closed = true;
+        if (pauses != null) {
+            pauses.close();
+        }
     }
 }

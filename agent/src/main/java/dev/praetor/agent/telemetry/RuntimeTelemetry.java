@@ -26,6 +26,7 @@ public final class RuntimeTelemetry implements Runnable {
         threads = metrics.gauge("runtime.num_goroutines");
         version = metrics.gauge("version", new Label("version", release), new Label("pre_release", ""));
         collections = new GcTelemetry(metrics);
+        metrics.onClose(collections::close);
         metrics.collector(this);
     }
 

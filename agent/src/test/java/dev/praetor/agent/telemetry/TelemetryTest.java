@@ -280,5 +280,11 @@ class TelemetryTest {
         assertThat(metrics.isWatched()).isFalse();
         assertThat(json()).contains("runtime.alloc_bytes", "runtime.total_gc_runs");
         assertThat(metrics.isWatched()).isTrue();
+
+        System.gc();
+        await().untilAsserted(() -> assertThat(json())
+                .contains("runtime.gc_pause_ns")
+                .containsPattern("runtime.max_gc_pause_ns\",\"Value\":[1-9]"));
+        metrics.close();
     }
 }

@@ -31,6 +31,7 @@ public final class Metrics implements AutoCloseable {
     private final ConcurrentMap<Id, Sample> samples = new ConcurrentHashMap<>();
     private final NamedMetrics named;
     private final TaskFailureCollector taskFailures = new TaskFailureCollector();
+    private final List<Runnable> closeTasks = new CopyOnWriteArrayList<>();
     private final List<Runnable> collectors = new CopyOnWriteArrayList<>();
     private final List<Consumer<byte[]>> listeners = new CopyOnWriteArrayList<>();
     private volatile MetricNames names;
@@ -101,6 +102,11 @@ public final class Metrics implements AutoCloseable {
     /** Whether the metrics have ever been read or are exported. Until then, collectors may skip expensive setup. */
     public boolean isWatched() {
         return requested || retentionMillis > 0 || sinks != null;
+    }
+
+    /** Registers a task that releases a collector's resources when the metrics are closed. */
+    public void onClose(Runnable task) {
+        closeTasks.add(task);
     }
 
     private void collect() {
@@ -234,6 +240,7 @@ public final class Metrics implements AutoCloseable {
     /** Stops interval rotation and closes the sinks. */
     @Override
     public void close() {
+        closeTasks.forEach(Runnable::run);
         Timers.Timeout pending = next;
         if (pending != null) {
             pending.cancel();

@@ -2,7 +2,6 @@ package dev.praetor.base.metrics;
 
 import dev.praetor.base.go.GoFloat;
 import java.io.IOException;
-import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
 import java.nio.file.Files;
@@ -57,12 +56,8 @@ final class ProcessMetricsCollector {
     }
 
     private static void collections(Consumer out) {
-        long count = 0;
-        long millis = 0;
-        for (GarbageCollectorMXBean each : ManagementFactory.getGarbageCollectorMXBeans()) {
-            count += Math.max(0, each.getCollectionCount());
-            millis += Math.max(0, each.getCollectionTime());
-        }
+        long count = GcPauses.count();
+        long millis = GcPauses.totalMillis();
         out.accept(
                 "summary",
                 "go_gc_duration_seconds",

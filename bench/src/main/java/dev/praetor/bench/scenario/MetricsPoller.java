@@ -34,6 +34,8 @@ final class MetricsPoller implements AutoCloseable {
     MetricsPoller(List<InetSocketAddress> servers) {
         threads = Executors.newScheduledThreadPool(servers.size());
         for (InetSocketAddress server : servers) {
+            // Praetor records individual pauses only once its metrics have been read.
+            poll(server);
             threads.scheduleAtFixedRate(() -> poll(server), millisUntilPoll(), INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
