@@ -143,6 +143,8 @@ final class CommandNames {
         {"tls", "Creates a CA and TLS certificates for agents"},
         {"tls ca", "Creates certificate authorities (CAs)"},
         {"tls ca create", "Creates a CA certificate and key"},
+        {"tls ca export", "Prints the cluster CA certificate"},
+        {"tls ca rotate", "Rotates the cluster CA"},
         {"tls cert", "Creates TLS certificates"},
         {"tls cert create", "Creates a certificate and key signed by a CA"},
         {"troubleshoot", "Diagnoses Envoy proxies and network ports"},
@@ -155,8 +157,13 @@ final class CommandNames {
     };
 
     /** The subcommands that Praetor adds to groups of Consul's free edition. */
-    private static final Set<String> EXTENSIONS =
-            Set.of("connect explain", "connect proxies", "operator raft recover", "snapshot agent");
+    private static final Set<String> EXTENSIONS = Set.of(
+            "connect explain",
+            "connect proxies",
+            "operator raft recover",
+            "snapshot agent",
+            "tls ca export",
+            "tls ca rotate");
 
     private CommandNames() {}
 

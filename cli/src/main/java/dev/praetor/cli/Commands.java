@@ -78,6 +78,8 @@ import dev.praetor.cli.command.snapshot.SnapshotInspectCommand;
 import dev.praetor.cli.command.snapshot.SnapshotRestoreCommand;
 import dev.praetor.cli.command.snapshot.SnapshotSaveCommand;
 import dev.praetor.cli.command.tls.TlsCaCreateCommand;
+import dev.praetor.cli.command.tls.TlsCaExportCommand;
+import dev.praetor.cli.command.tls.TlsCaRotateCommand;
 import dev.praetor.cli.command.tls.TlsCertCreateCommand;
 import dev.praetor.cli.command.troubleshoot.TroubleshootPortsCommand;
 import dev.praetor.cli.command.troubleshoot.TroubleshootProxyCommand;
@@ -342,6 +344,8 @@ final class Commands {
                   Run a subcommand with -h for details.
                 """, subcommandHelp("tls ca"));
             case "tls ca create" -> new TlsCaCreateCommand();
+            case "tls ca export" -> new TlsCaExportCommand();
+            case "tls ca rotate" -> new TlsCaRotateCommand();
             case "tls cert" -> new GroupCommand("""
                 Usage: praetor tls cert <subcommand> [options]
 

@@ -42,6 +42,8 @@ import dev.praetor.model.federation.FederationState;
 import dev.praetor.model.federation.FederationStateRequest;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.history.EraseRequestCodec;
+import dev.praetor.model.join.CaRotationCodec;
+import dev.praetor.model.join.CaRotationCommand;
 import dev.praetor.model.join.EnrolledNode;
 import dev.praetor.model.join.EnrollmentCommand;
 import dev.praetor.model.join.JoinTokenCommand;
@@ -171,6 +173,7 @@ public final class Commands {
                 new Command(
                         JoinStateModule.ENROLLMENT,
                         EnrollmentCommand.remove(new EnrolledNode("n", "id", true, 8501, 7))),
+                new Command(JoinStateModule.CA_ROTATION, CaRotationCommand.start("ca/done", CaRotationCodec.ZERO)),
                 new Command(PeeringStateModule.WRITE, PeeringWriteCodec.ZERO),
                 new Command(PeeringStateModule.DELETE, new PeeringId("id")),
                 new Command(PeeringStateModule.TERMINATE, new PeeringId("id")),

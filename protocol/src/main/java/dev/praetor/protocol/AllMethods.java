@@ -18,6 +18,7 @@ public final class AllMethods {
                     AclMethods.class,
                     BackupMethods.class,
                     CatalogMethods.class,
+                    ClusterCaMethods.class,
                     ConfigMethods.class,
                     ConnectCaMethods.class,
                     CoordinateMethods.class,

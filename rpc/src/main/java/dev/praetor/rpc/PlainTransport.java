@@ -1,6 +1,7 @@
 package dev.praetor.rpc;
 
 import dev.praetor.base.tls.TlsFailure;
+import io.netty.channel.Channel;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
@@ -42,6 +43,11 @@ final class PlainTransport implements TransportSecurity {
     @Override
     public String reason(SSLException failure) {
         return TlsFailure.describe(failure);
+    }
+
+    @Override
+    public @Nullable String admit(Channel channel, SSLSession session) {
+        return null;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.praetor.rpc;
 
+import io.netty.channel.Channel;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
@@ -49,6 +50,15 @@ public interface TransportSecurity {
      * {@code *}.
      */
     SSLEngine newGatewayEngine(ServerAddress server) throws SSLException;
+
+    /**
+     * Checks the peer of an inbound or outbound connection for revocation, after the handshake. The channel is closed if
+     * the peer is revoked later.
+     *
+     * @return the reason for rejecting the peer, or {@code null} to accept it
+     */
+    @Nullable
+    String admit(Channel channel, SSLSession session);
 
     /** Describes an inbound or outbound TLS failure for the log. */
     String reason(SSLException failure);

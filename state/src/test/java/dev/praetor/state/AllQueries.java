@@ -25,6 +25,7 @@ import dev.praetor.state.coordinate.ListNodeCoordinates;
 import dev.praetor.state.federation.GetFederationState;
 import dev.praetor.state.federation.ListFederationStates;
 import dev.praetor.state.interest.Query;
+import dev.praetor.state.join.GetClusterTrust;
 import dev.praetor.state.kv.GetKey;
 import dev.praetor.state.kv.ListEntries;
 import dev.praetor.state.kv.ListKeyNames;
@@ -83,6 +84,7 @@ final class AllQueries {
         }
         queries.add(new ListNodes());
         queries.add(new ListCoordinates());
+        queries.add(new GetClusterTrust());
         queries.add(new ListNodeInfos());
         queries.add(new ListAllCheckServiceNodes());
         queries.add(new SummarizeCatalog());

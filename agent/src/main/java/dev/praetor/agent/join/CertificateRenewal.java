@@ -9,20 +9,25 @@ import dev.praetor.base.pki.Validity;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.join.ClusterAuthority;
+import dev.praetor.model.join.ClusterTrust;
 import dev.praetor.model.join.EnrolledNode;
 import dev.praetor.protocol.JoinMethods;
 import dev.praetor.server.join.NodeCertificates;
+import dev.praetor.server.join.NodeClaim;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.join.JoinTables;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces the agent's key and certificate at half-life, when it is not valid yet, and when its address has changed.
- * Owned by one thread.
+ * Replaces the agent's key and certificate at half-life, when it is not valid yet, and when its address or the CA has
+ * changed. Thread-safe.
  */
 final class CertificateRenewal implements Routine {
 
@@ -36,7 +41,7 @@ final class CertificateRenewal implements Routine {
     private final EnrolledAgent agent;
     private final CredentialFiles files;
 
-    /** Servers may omit an address, so a missing address causes only one renewal per start. */
+    /** Servers may omit an address or the index, so a missing one causes only one renewal per start. */
     private boolean renewed;
 
     CertificateRenewal(EnrolledAgent agent, CredentialFiles files) {
@@ -45,14 +50,19 @@ final class CertificateRenewal implements Routine {
     }
 
     @Override
-    public Duration runOnce() throws IOException, InterruptedException {
+    public synchronized Duration runOnce() throws IOException, InterruptedException {
+        ClusterTrust trust = files.trustFile().read();
+        if (!Objects.equals(trust, agent.tls().clusterTrust())) {
+            loadFiles();
+        }
         CredentialFiles.Credentials credentials = files.readCredentialsValidAt(agent.now());
         Certificate certificate = credentials.certificate();
         ensureLoaded(certificate);
         if (!agent.now().isBefore(halfLife(certificate))
                 || Validity.isPostdated(certificate.notBefore(), agent.now())
-                || (!renewed && lacksAddress(certificate))) {
-            certificate = renew(credentials);
+                || (trust != null && trust.requiresReissue(certificate))
+                || (!renewed && (lacksAddress(certificate) || lacksIndex(certificate)))) {
+            certificate = renew(credentials, trust);
             ensureLoaded(certificate);
         }
         long millis = Duration.between(agent.now(), halfLife(certificate)).toMillis();
@@ -66,6 +76,12 @@ final class CertificateRenewal implements Routine {
                         .dividedBy(2));
     }
 
+    /** Without the index, servers enforce a revocation only while they have a leader. */
+    private static boolean lacksIndex(Certificate certificate) {
+        NodeClaim claim = NodeClaim.of(certificate.names().uris());
+        return claim != null && claim.index().isEmpty();
+    }
+
     private boolean lacksAddress(Certificate certificate) {
         return !certificate
                 .names()
@@ -73,7 +89,8 @@ final class CertificateRenewal implements Routine {
                 .containsAll(CredentialFiles.addresses(agent.config().get()));
     }
 
-    private Certificate renew(CredentialFiles.Credentials current) throws IOException, InterruptedException {
+    private Certificate renew(CredentialFiles.Credentials current, @Nullable ClusterTrust trust)
+            throws IOException, InterruptedException {
         RuntimeConfig config = agent.config().get();
         if (!config.node().server() && agent.now().isAfter(current.certificate().notAfter())) {
             throw new IOException("the certificate expired at "
@@ -83,6 +100,7 @@ final class CertificateRenewal implements Routine {
         String chain = config.node().server()
                 ? signLocally(current.certificate(), key, config)
                 : agent.call(JoinMethods.RENEW, current, CredentialFiles.signingRequest(key, config));
+        requireCurrentCa(Certificate.parseAll(chain), current.certificate(), trust);
         if (!config.node().server()) {
             files.keepAsSpare();
         }
@@ -92,6 +110,16 @@ final class CertificateRenewal implements Routine {
         loadFiles();
         log.atInfo().addKeyValue("expires", certificate.notAfter()).log("renewed the agent's certificate");
         return certificate;
+    }
+
+    /** A server that is behind may sign with a CA that the others have retired. */
+    private static void requireCurrentCa(List<Certificate> chain, Certificate current, @Nullable ClusterTrust trust)
+            throws IOException {
+        boolean fromNewest =
+                trust != null && chain.getFirst().isIssuedBy(trust.cas().getFirst());
+        if (!fromNewest && chain.stream().noneMatch(current::isIssuedBy)) {
+            throw new IOException("the signing server has not received the current cluster CA yet");
+        }
     }
 
     /** A server has the CA's key, so it needs neither a quorum nor a certificate that is still valid. */

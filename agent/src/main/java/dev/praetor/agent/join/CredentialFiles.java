@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.local.PrivateFiles;
+import dev.praetor.agent.tls.TrustFile;
 import dev.praetor.base.file.DurableFile;
 import dev.praetor.base.go.FileErrors;
 import dev.praetor.base.go.GoAddress;
@@ -27,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,11 @@ public record CredentialFiles(Path directory) {
      * @param certificate the leaf
      */
     public record Credentials(SigningKey key, Certificate certificate) {
+
+        /** Returns the URI that names the node and its enrollment. */
+        Optional<String> nodeUri() {
+            return certificate.names().uris().stream().findFirst();
+        }
 
         boolean isValidAt(Instant now) {
             return !Validity.isPostdated(certificate.notBefore(), now) && !now.isAfter(certificate.notAfter());
@@ -78,6 +85,10 @@ public record CredentialFiles(Path directory) {
         return directory.resolve("agent-key.pem");
     }
 
+    TrustFile trustFile() {
+        return new TrustFile(directory);
+    }
+
     private Path spareFile() {
         return directory.resolve("agent-key.spare.pem");
     }
@@ -106,11 +117,7 @@ public record CredentialFiles(Path directory) {
             return current;
         }
         Credentials spare = parse(spareFile());
-        if (!spare.isValidAt(now)
-                || !spare.certificate()
-                        .names()
-                        .uris()
-                        .equals(current.certificate().names().uris())) {
+        if (!spare.isValidAt(now) || !spare.nodeUri().equals(current.nodeUri())) {
             return current;
         }
         byte[] invalid = read(certificateFile()).getBytes(UTF_8);

@@ -48,7 +48,10 @@ public record EnrolledAgent(
         List<Future<?>> jobs = new ArrayList<>();
         jobs.add(blocking.submit(() -> token.repeat("failed to replace the agent's ACL token")));
         jobs.add(blocking.submit(() -> certificate.repeat("failed to renew the agent's certificate")));
+        RotationFollower rotations = new RotationFollower(this, files, certificate);
+        jobs.add(blocking.submit(() -> rotations.repeat("failed to follow the cluster CA rotation")));
         if (config.get().node().server()) {
+            jobs.add(blocking.submit(() -> new RevocationCheck(this).repeat("failed to check for removed nodes")));
             jobs.add(blocking.submit(() -> new ClusterCaManager(this, files).repeat("failed to store the cluster CA")));
         }
         return () -> jobs.forEach(job -> job.cancel(true));

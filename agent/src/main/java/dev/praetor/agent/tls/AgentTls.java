@@ -10,7 +10,10 @@ import dev.praetor.base.tls.ServerTls;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.base.tls.TlsLibrary;
 import dev.praetor.model.connect.CARoot;
+import dev.praetor.model.join.ClusterTrust;
 import dev.praetor.rpc.TransportSecurity;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +67,12 @@ public final class AgentTls {
     }
 
     /** The contents of the configured files. */
-    private record Configured(RuntimeConfig config, Material internal, Material grpc, Material https) {}
+    private record Configured(
+            RuntimeConfig config,
+            Material internal,
+            Material grpc,
+            Material https,
+            @Nullable ClusterTrust trust) {}
 
     /** The TLS configurations that result from the files and the cluster's material. */
     private record Loaded(
@@ -75,6 +83,8 @@ public final class AgentTls {
             CheckTls checks,
             InternalTls internal,
             List<CertificateExpiry> expiries) {}
+
+    private final NodeConnections connections = new NodeConnections();
 
     /** Written under this object's lock. */
     private volatile Loaded loaded;
@@ -117,6 +127,15 @@ public final class AgentTls {
     /** Returns the configured CAs of the server port as PEM. */
     public List<String> internalCas() {
         return loaded.configured().internal().cas().stream().map(PemText::of).toList();
+    }
+
+    /** Returns the loaded {@link TrustFile}, or null. */
+    public @Nullable ClusterTrust clusterTrust() {
+        return loaded.configured().trust();
+    }
+
+    public NodeConnections connections() {
+        return connections;
     }
 
     private Loaded current() {
@@ -165,7 +184,7 @@ public final class AgentTls {
      * opens.
      */
     public TransportSecurity internal() {
-        return new LiveTransport(() -> current().internal());
+        return new LiveTransport(() -> current().internal(), connections);
     }
 
     /** Returns whether a server may advertise TLS with the {@code use_tls} tag. */
@@ -176,11 +195,24 @@ public final class AgentTls {
     private static Configured read(RuntimeConfig runtimeConfig) throws TlsException {
         TlsConfig config = runtimeConfig.tls();
         boolean enrolls = enrolls(runtimeConfig);
+        ClusterTrust trust = readTrust(runtimeConfig);
+        // A listener with its own ca_file does not use the cluster CA.
+        String clusterCa = config.internalRpc().caFile();
         return new Configured(
                 runtimeConfig,
-                material(config.internalRpc(), enrolls),
-                material(config.grpc(), enrolls),
-                material(config.https(), enrolls));
+                material(config.internalRpc(), enrolls, trust),
+                material(config.grpc(), enrolls, config.grpc().caFile().equals(clusterCa) ? trust : null),
+                material(config.https(), enrolls, config.https().caFile().equals(clusterCa) ? trust : null),
+                trust);
+    }
+
+    private static @Nullable ClusterTrust readTrust(RuntimeConfig config) throws TlsException {
+        String directory = config.settings().text("enrollment.directory", "");
+        try {
+            return directory.isEmpty() ? null : new TrustFile(Path.of(directory)).read();
+        } catch (IOException e) {
+            throw new TlsException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     /** Returns whether the agent gets its certificate from the servers. */
@@ -237,7 +269,8 @@ public final class AgentTls {
         return configured.endsWith(".") ? configured.substring(0, configured.length() - 1) : configured;
     }
 
-    private static Material material(TlsConfig.Listener listener, boolean enrolls) throws TlsException {
+    private static Material material(TlsConfig.Listener listener, boolean enrolls, @Nullable ClusterTrust trust)
+            throws TlsException {
         Identity identity = null;
         if (listener.hasCertificate()) {
             try {
@@ -260,6 +293,6 @@ public final class AgentTls {
             throw new TlsException("VerifyIncoming requires either a Cert and Key pair in the configuration file, or"
                     + " auto_encrypt/auto_config be enabled");
         }
-        return new Material(identity, cas);
+        return new Material(identity, trust == null ? cas : TrustFile.amend(cas, trust));
     }
 }

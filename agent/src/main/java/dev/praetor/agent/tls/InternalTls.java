@@ -11,6 +11,7 @@ import dev.praetor.base.tls.TrustAll;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.TransportSecurity;
 import dev.praetor.rpc.TransportSecurity.Start;
+import io.netty.channel.Channel;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -228,6 +229,12 @@ public final class InternalTls implements TransportSecurity {
 
     private String serverHostname(String ofDatacenter) {
         return "server." + ofDatacenter + "." + domain;
+    }
+
+    /** Revocations outlive a set of certificates, so {@link LiveTransport} checks them. */
+    @Override
+    public @Nullable String admit(Channel channel, SSLSession session) {
+        return null;
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.praetor.agent.tls;
 
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.TransportSecurity;
+import io.netty.channel.Channel;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -12,11 +13,13 @@ import org.jspecify.annotations.Nullable;
 public final class LiveTransport implements TransportSecurity {
 
     private final Supplier<? extends TransportSecurity> current;
+    private final NodeConnections connections;
 
     /**
      * @param current called for each connection; must not block
      */
-    public LiveTransport(Supplier<? extends TransportSecurity> current) {
+    public LiveTransport(Supplier<? extends TransportSecurity> current, NodeConnections connections) {
+        this.connections = connections;
         this.current = current;
     }
 
@@ -48,6 +51,11 @@ public final class LiveTransport implements TransportSecurity {
     @Override
     public SSLEngine newGatewayEngine(ServerAddress server) throws SSLException {
         return current.get().newGatewayEngine(server);
+    }
+
+    @Override
+    public @Nullable String admit(Channel channel, SSLSession session) {
+        return connections.admit(channel, session);
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.praetor.base.tls.CertificateAuthority;
 import dev.praetor.base.tls.CertificateContent;
 import dev.praetor.base.tls.EphemeralCa;
 import dev.praetor.base.tls.Identity;
+import dev.praetor.base.tls.PemText;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.Loops;
@@ -30,9 +31,11 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.SimpleChannelInboundHandler;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +60,8 @@ class InternalTlsTest {
     private final Identity client = ca.issue("client.dc1.consul", "client.dc1.consul");
     private final Loops loops = Loops.create(1);
     private final List<String> lines = new CopyOnWriteArrayList<>();
+    private final NodeConnections connections = new NodeConnections();
+
     private LogSystem.Attachment log;
     private @Nullable ServerPort port;
     private volatile TransportSecurity serverSecurity = TransportSecurity.PLAIN;
@@ -93,7 +98,11 @@ class InternalTlsTest {
                 PortProtocol.RAFT,
                 (channel, origin) -> channel.writeAndFlush(Unpooled.copiedBuffer("raft", StandardCharsets.UTF_8)));
         port = new ServerPort(
-                loops, services, () -> PortLimits.DEFAULT, new LiveTransport(() -> serverSecurity), RpcObserver.NONE);
+                loops,
+                services,
+                () -> PortLimits.DEFAULT,
+                new LiveTransport(() -> serverSecurity, connections),
+                RpcObserver.NONE);
         address = port.bind(new InetSocketAddress("127.0.0.1", 0));
     }
 
@@ -152,6 +161,66 @@ class InternalTlsTest {
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
             outcome.complete(String.valueOf(cause.getMessage()));
         }
+    }
+
+    private InternalTls enrolled(String node) throws TlsException {
+        KeyPair keys = CertificateAuthority.newKeys();
+        X509Certificate certificate = ca.sign(
+                EphemeralCa.content(node)
+                        .dnsName("server.dc1.consul")
+                        .uri("praetor://node/" + node + "/id")
+                        .build(),
+                keys.getPublic());
+        return tls(
+                "incoming hostname",
+                Identity.of(
+                        PemText.of(certificate).getBytes(StandardCharsets.UTF_8),
+                        PemText.ofPrivate(keys).getBytes(StandardCharsets.UTF_8)),
+                ca);
+    }
+
+    @Test
+    void revokedNodeIsRejectedInBothDirections() throws Exception {
+        serverSecurity = enrolled("s1");
+        InternalTls other = enrolled("s3");
+        NodeConnections outbound = new NodeConnections();
+
+        connections.enforce(claim -> claim.name().equals("s2"));
+        outbound.enforce(claim -> claim.name().equals("s1"));
+
+        assertThat(raft(other)).isEqualTo("raft");
+        assertThat(raft(enrolled("s2"))).isNotEqualTo("raft");
+        assertLogged("the certificate of node \"s2\" is revoked");
+        assertThat(raft(new LiveTransport(() -> other, outbound)))
+                .contains("the certificate of node \"s1\" is revoked");
+    }
+
+    @Test
+    void revocationClosesAnOpenConnection() throws Exception {
+        serverSecurity = enrolled("s1");
+        CompletableFuture<Channel> served = new CompletableFuture<>();
+        new Dialer(loops, enrolled("s2"))
+                .dial(new ServerAddress("dc1", "n", address, true), PortProtocol.RAFT, new DialListener() {
+                    @Override
+                    public void connected(Channel channel) {
+                        channel.pipeline().addLast(new SimpleChannelInboundHandler<ByteBuf>() {
+                            @Override
+                            protected void channelRead0(ChannelHandlerContext context, ByteBuf greeting) {
+                                served.complete(channel);
+                            }
+                        });
+                    }
+
+                    @Override
+                    public void failed(CallFailedException cause) {
+                        served.completeExceptionally(cause);
+                    }
+                });
+        Channel channel = served.get(30, TimeUnit.SECONDS);
+
+        connections.enforce(claim -> claim.name().equals("s2"));
+
+        await().until(() -> !channel.isOpen());
     }
 
     private void assertLogged(String... fragments) {

@@ -58,7 +58,11 @@ public final class ServerTrust extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        throw new CertificateException("hostname verification requires a connection");
+        if (verifyHostname) {
+            throw new CertificateException("hostname verification requires a connection");
+        }
+        checkLeaf(chain[0], null);
+        cas.verifyChain(chain, platform -> platform.checkServerTrusted(chain, type));
     }
 
     /** Checks the leaf certificate. A connection without a peer host matches no name. */

@@ -44,6 +44,9 @@ public record Feature(String name) {
     /** The names of ACL tokens, and the name formats of auth methods. */
     public static final Feature TOKEN_NAMES = new Feature("token-names");
 
+    /** Rotation of the cluster CA. */
+    public static final Feature CA_ROTATION = new Feature("ca-rotation");
+
     public boolean isGated() {
         return !equals(BASELINE);
     }

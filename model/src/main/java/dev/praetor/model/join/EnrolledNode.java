@@ -29,6 +29,10 @@ public record EnrolledNode(
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,252}");
 
+    public EnrolledNode withModifyIndex(long index) {
+        return new EnrolledNode(name, id, server, httpsPort, index);
+    }
+
     /** Returns why a node with this name cannot be enrolled, or null. Names appear in certificates and ACL rules. */
     public static @Nullable String nameError(String name) {
         return NAME.matcher(name).matches()

@@ -42,7 +42,7 @@ public record EnrollmentCommand(
     }
 
     public static EnrollmentCommand configure(Duration certTtl) {
-        return new EnrollmentCommand(CONFIGURE, new ClusterAuthority("", "", "", "", certTtl, 0), null, null, "");
+        return new EnrollmentCommand(CONFIGURE, new ClusterAuthority("", "", "", "", certTtl, 0, ""), null, null, "");
     }
 
     public static EnrollmentCommand join(EnrolledNode node, ACLToken token, String joinTokenId) {

@@ -16,6 +16,8 @@ public final class JoinErrors {
 
     public static final String NO_AUTHORITY = CONFLICT + "this cluster was not created with praetor init";
 
+    public static final String OTHER_PHASE = CONFLICT + "the CA rotation is in another phase; try again";
+
     private JoinErrors() {}
 
     public static String notEnrolled(String node) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A request that an enrolled node has signed with the key of its current certificate.
  *
  * @param certificate the current certificate, as PEM
- * @param csr the signing request of a renewal; otherwise empty
+ * @param csr the signing request of a renewal, or the confirmed step of a CA rotation; otherwise empty
  * @param unixSeconds when the request was signed
  */
 @GoStruct("NodeProof")

@@ -63,6 +63,11 @@ final class ConnectionSetup {
                 fail(done.cause());
                 return;
             }
+            String revoked = security.admit(channel, tls.engine().getSession());
+            if (revoked != null) {
+                fail(new SSLException(revoked));
+                return;
+            }
             sendProtocolByte();
         });
         // The TLS byte is sent in plaintext, so write it before adding the handler.

@@ -45,6 +45,11 @@ final class Dispatch {
     boolean accept(Channel channel, PortProtocol protocol, @Nullable SSLSession session) {
         CallOrigin origin =
                 new CallOrigin((InetSocketAddress) channel.remoteAddress(), protocol == PortProtocol.INSECURE);
+        String revoked = session == null ? null : security.admit(channel, session);
+        if (revoked != null) {
+            LOG.atWarn().addKeyValue("conn", origin.from()).log(revoked);
+            return false;
+        }
         String rejection = protocol == PortProtocol.RAFT ? security.serverRejection(session) : null;
         if (rejection != null) {
             LOG.atWarn()

@@ -3,6 +3,7 @@ package dev.praetor.rpc.support;
 import dev.praetor.base.tls.TlsFailure;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.TransportSecurity;
+import io.netty.channel.Channel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -132,6 +133,11 @@ public record TestTls(SSLContext incoming, SSLContext outgoing, boolean isRequir
     @Override
     public String reason(SSLException failure) {
         return TlsFailure.describe(failure);
+    }
+
+    @Override
+    public @Nullable String admit(Channel channel, SSLSession session) {
+        return null;
     }
 
     @Override

@@ -39,6 +39,7 @@ final class QuotaExemptions {
             // Joining a larger server is a way out of a full store.
             JoinStateModule.JOIN_TOKEN,
             JoinStateModule.ENROLLMENT,
+            JoinStateModule.CA_ROTATION,
             PeeringStateModule.TRUST_BUNDLE,
             PeeringStateModule.DELETE,
             PeeringStateModule.TERMINATE,

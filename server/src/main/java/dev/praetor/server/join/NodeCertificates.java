@@ -11,18 +11,21 @@ import dev.praetor.base.pki.SigningKey;
 import dev.praetor.base.pki.SubjectKey;
 import dev.praetor.base.pki.SubjectNames;
 import dev.praetor.base.tls.CertificateAuthority;
+import dev.praetor.model.join.CaRotation;
 import dev.praetor.model.join.ClusterAuthority;
 import dev.praetor.model.join.EnrolledNode;
 import dev.praetor.model.join.JoinErrors;
 import dev.praetor.model.join.NodeProof;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.state.join.JoinTables;
+import dev.praetor.state.join.RotationTables;
 import dev.praetor.state.table.StateReader;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -37,15 +40,14 @@ public final class NodeCertificates {
     /** The clock difference between agents that certificates and proofs tolerate. */
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
 
-    /** The CA cannot be rotated, so it must outlive the cluster. */
+    /** Rotation is not automatic, so the CA must outlive the cluster. */
     private static final Duration AUTHORITY_LIFETIME = Duration.ofDays(50 * 365L);
 
-    private static final String NODE_URI = "praetor://node/";
     private static final List<InetAddress> LOOPBACK = List.of(GoAddress.of("127.0.0.1"), GoAddress.of("::1"));
 
     private NodeCertificates() {}
 
-    /** Creates the CA of a new cluster. It is valid from 1970, in case the clock is ahead. */
+    /** Creates a CA. It is valid from 1970, in case the clock is ahead. */
     public static ClusterAuthority newAuthority(String datacenter, String domain, Duration certTtl, Instant now) {
         SigningKey key = SigningKey.generate(KeySpec.DEFAULT);
         UUID id = UUID.randomUUID();
@@ -54,15 +56,18 @@ public final class NodeCertificates {
                 "Praetor Cluster CA " + id,
                 "praetor://cluster/" + id,
                 new Issuer.Terms(CertificateAuthority.newSerial(), Instant.EPOCH, now.plus(AUTHORITY_LIFETIME)));
-        return new ClusterAuthority(root.pem(), key.pem(), datacenter, domain, certTtl, 0);
+        return new ClusterAuthority(root.pem(), key.pem(), datacenter, domain, certTtl, 0, "");
     }
 
-    /** Returns a node's new certificate followed by the CA's, as PEM. */
+    /**
+     * Returns a node's new certificate, the cross-signed ones and the CA's, as PEM. OpenSSL follows the first issuer that
+     * it finds, so the order matters to clients that trust only an earlier CA.
+     */
     public static String issue(
             ClusterAuthority authority, EnrolledNode node, SubjectKey key, List<InetAddress> addresses, Instant now) {
         Certificate root = Certificate.parse(authority.certificate());
         SubjectNames names = new SubjectNames(
-                List.of(NODE_URI + node.name() + "/" + node.id()),
+                NodeClaim.uris(node),
                 List.of(
                         (node.server() ? "server." : "client.") + authority.datacenter() + "." + authority.domain(),
                         "localhost"),
@@ -75,7 +80,29 @@ public final class NodeCertificates {
         return Issuer.of(root, SigningKey.parse(authority.privateKey()))
                         .leaf(key, names, terms)
                         .pem()
-                + root.pem();
+                + crossSigned(authority)
+                        .takeWhile(link -> !link.notAfter().isBefore(terms.notAfter()))
+                        .map(Certificate::pem)
+                        .collect(Collectors.joining())
+                + authority.certificate();
+    }
+
+    static Stream<Certificate> crossSigned(ClusterAuthority authority) {
+        return authority.crossSigned().isEmpty()
+                ? Stream.empty()
+                : Certificate.parseAll(authority.crossSigned()).stream();
+    }
+
+    /**
+     * Returns the CAs that the cluster trusts, newest first.
+     *
+     * @throws RpcException if there is none
+     */
+    public static List<Certificate> trusted(StateReader state) {
+        CaRotation rotation = RotationTables.rotation(state);
+        return rotation == null
+                ? List.of(Certificate.parse(authority(state).certificate()))
+                : rotation.trust().cas();
     }
 
     private static <T extends Comparable<T>> T earlier(T first, T second) {
@@ -101,11 +128,11 @@ public final class NodeCertificates {
      * @throws RpcException if the proof is invalid or the node is no longer enrolled
      */
     public static EnrolledNode authenticate(StateReader state, String method, NodeProof proof, Instant now) {
-        ClusterAuthority authority = authority(state);
+        List<Certificate> cas = trusted(state);
         Bytes signature = proof.signature();
         try {
             Certificate certificate = Certificate.parse(proof.certificate());
-            if (!certificate.isIssuedBy(Certificate.parse(authority.certificate()))) {
+            if (cas.stream().noneMatch(certificate::isIssuedBy)) {
                 throw denied("the certificate was not issued by this cluster's CA");
             }
             if (signature == null || !certificate.key().verifies(proof.message(method), signature.array())) {
@@ -131,16 +158,13 @@ public final class NodeCertificates {
      * @throws RpcException if the node is not enrolled
      */
     public static EnrolledNode holder(StateReader state, Certificate certificate) {
-        List<String> uris = certificate.names().uris();
-        String uri = uris.isEmpty() ? "" : uris.getFirst();
-        int slash = uri.lastIndexOf('/');
-        if (!uri.startsWith(NODE_URI) || slash < NODE_URI.length()) {
+        NodeClaim claim = NodeClaim.of(certificate.names().uris());
+        if (claim == null) {
             throw denied("the certificate does not name a node");
         }
-        String name = uri.substring(NODE_URI.length(), slash);
-        EnrolledNode node = JoinTables.node(state, name);
-        if (node == null || !node.id().equals(uri.substring(slash + 1))) {
-            throw new RpcException(JoinErrors.notEnrolled(name));
+        EnrolledNode node = JoinTables.node(state, claim.name());
+        if (node == null || !node.id().equals(claim.id())) {
+            throw new RpcException(JoinErrors.notEnrolled(claim.name()));
         }
         return node;
     }

@@ -10,6 +10,7 @@ import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.backup.BackupModule;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.endpoint.Responses;
+import dev.praetor.server.join.ClusterCaReport;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
@@ -102,6 +103,8 @@ public final class RecoveryModule implements ServerModule {
         findings.add(context.quota().usage().finding());
         MeshRootCheck.of(CaTables.activeRoot(context.consensus().snapshot()), now)
                 .ifPresent(findings::add);
+        findings.addAll(ClusterCaReport.findings(
+                context.consensus().snapshot(), context.pools().lan().members(), now));
         return findings;
     }
 }

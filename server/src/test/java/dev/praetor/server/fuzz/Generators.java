@@ -276,6 +276,7 @@ final class Generators {
                     "PEERING_TRUST_BUNDLE_WRITE",
                     "PEERING_SECRETS_WRITE",
                     "PEERING_SYNC" -> new Input(PeeringInputs.of(type.name(), random), null);
+            case "CA_ROTATION" -> new Input(JoinInputs.rotation(random), null);
             case "JOIN_TOKEN" -> new Input(JoinInputs.token(random), null);
             case "ENROLLMENT" -> new Input(JoinInputs.enrollment(random), null);
             case "FEDERATION_STATE" -> commandAndCall(FederationMethods.APPLY, federationState());

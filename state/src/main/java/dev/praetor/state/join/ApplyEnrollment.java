@@ -87,9 +87,7 @@ final class ApplyEnrollment implements CommandHandler<EnrollmentCommand> {
     /** Writes the token first, because only that step can fail. */
     private static void enroll(EnrolledNode node, ACLToken token, Transaction transaction) {
         writeToken(token, transaction);
-        transaction.put(
-                JoinTables.NODES,
-                new EnrolledNode(node.name(), node.id(), node.server(), node.httpsPort(), transaction.index()));
+        transaction.put(JoinTables.NODES, node.withModifyIndex(transaction.index()));
     }
 
     private static String replaceToken(EnrolledNode node, ACLToken token, Transaction transaction) {
@@ -122,7 +120,7 @@ final class ApplyEnrollment implements CommandHandler<EnrollmentCommand> {
         transaction.remove(AclTables.TOKENS, AclTables.key(node.id()));
     }
 
-    private static <T> T required(@Nullable T part) {
+    static <T> T required(@Nullable T part) {
         if (part == null) {
             throw new CommandRejectedException("the enrollment command is incomplete");
         }

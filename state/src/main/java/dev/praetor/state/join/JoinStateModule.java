@@ -1,6 +1,7 @@
 package dev.praetor.state.join;
 
 import dev.praetor.model.feature.Feature;
+import dev.praetor.model.join.CaRotationCommandCodec;
 import dev.praetor.model.join.EnrollmentCommandCodec;
 import dev.praetor.model.join.JoinTokenCommandCodec;
 import dev.praetor.state.command.CommandType;
@@ -18,13 +19,23 @@ public final class JoinStateModule {
     public static final CommandType ENROLLMENT = CommandType.of(
             "ENROLLMENT", 114, Feature.JOIN, EnrollmentCommandCodec.INSTANCE, new ApplyEnrollment(), "fsm.enrollment");
 
+    public static final CommandType CA_ROTATION = CommandType.of(
+            "CA_ROTATION",
+            125,
+            Feature.CA_ROTATION,
+            CaRotationCommandCodec.INSTANCE,
+            new ApplyCaRotation(),
+            "fsm.ca_rotation");
+
     /** The tables describe this cluster's machines, not its data, so they are independent of user snapshots. */
     public static final StateModule MODULE = new StateModule(
             List.of(
                     TableDescriptor.preserved(JoinTables.AUTHORITY),
                     TableDescriptor.preserved(JoinTables.TOKENS),
-                    TableDescriptor.preserved(JoinTables.NODES)),
-            List.of(JOIN_TOKEN, ENROLLMENT));
+                    TableDescriptor.preserved(JoinTables.NODES),
+                    TableDescriptor.preserved(RotationTables.ROTATION),
+                    TableDescriptor.preserved(RotationTables.CONFIRMED)),
+            List.of(JOIN_TOKEN, ENROLLMENT, CA_ROTATION));
 
     private JoinStateModule() {}
 }

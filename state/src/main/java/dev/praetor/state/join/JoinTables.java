@@ -51,7 +51,7 @@ public final class JoinTables {
         return new KeyBuilder().text(id).build();
     }
 
-    static byte[] nodeKey(String name) {
+    public static byte[] nodeKey(String name) {
         return new KeyBuilder().name(name).build();
     }
 

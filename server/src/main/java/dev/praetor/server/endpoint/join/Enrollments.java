@@ -22,6 +22,7 @@ import dev.praetor.protocol.JoinMethods;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.auth.NodeTokens;
 import dev.praetor.server.join.NodeCertificates;
+import dev.praetor.server.join.QuorumGuard;
 import dev.praetor.server.members.ServerMember;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.state.StateSnapshot;
@@ -61,10 +62,16 @@ record Enrollments(ServerContext context) {
         validate(request, token.server());
         String id = EnrolledNode.newId(request.node(), UUID.randomUUID());
         EnrolledNode node = new EnrolledNode(request.node(), id, token.server(), request.httpsPort(), 0);
-        // Sign first, so that an invalid request does not use up the token.
-        return offload(() -> sign(state, node, request.csr()))
-                .then(certificate -> propose(EnrollmentCommand.join(node, newToken(node), token.id()))
-                        .map(agentToken -> enrolled(node, token, certificate, agentToken)));
+        // Check the request first, so that an invalid one does not use up the token.
+        return offload(() -> parse(request.csr()))
+                .then(csr -> propose(EnrollmentCommand.join(node, newToken(node), token.id()))
+                        .then(agentToken -> offload(() -> enrolled(node, token, signFirst(node, csr), agentToken))));
+    }
+
+    /** The certificate contains an index at which the node is enrolled, which is known only after the commit. */
+    private String signFirst(EnrolledNode node, SigningRequest csr) {
+        StateSnapshot state = context.proposals().state();
+        return sign(state, node.withModifyIndex(state.index()), csr);
     }
 
     private void validate(JoinRequest request, boolean server) {
@@ -81,6 +88,10 @@ record Enrollments(ServerContext context) {
                 throw new RpcException(JoinErrors.CONFLICT + "node name " + GoQuote.quote(request.node())
                         + " belongs to a live member; choose another with -node");
             }
+        }
+        String objection = new QuorumGuard(context).objection(request.node());
+        if (objection != null) {
+            throw new RpcException(JoinErrors.CONFLICT + objection);
         }
     }
 
@@ -102,7 +113,7 @@ record Enrollments(ServerContext context) {
     /** Uses only local state, so it works without a quorum. */
     Reply<String> renew(NodeProof proof) {
         StateSnapshot state = context.proposals().state();
-        return offload(() -> sign(state, authenticate(state, JoinMethods.RENEW.name(), proof), proof.csr()));
+        return offload(() -> sign(state, authenticate(state, JoinMethods.RENEW.name(), proof), parse(proof.csr())));
     }
 
     Reply<String> agentToken(NodeProof proof) {
@@ -116,7 +127,7 @@ record Enrollments(ServerContext context) {
                 });
     }
 
-    private <T> Reply<T> offload(Callable<T> task) {
+    <T> Reply<T> offload(Callable<T> task) {
         try {
             return Reply.by(context.tools().readExecutor(), task);
         } catch (RejectedExecutionException full) {
@@ -124,13 +135,13 @@ record Enrollments(ServerContext context) {
         }
     }
 
-    private EnrolledNode authenticate(StateSnapshot state, String method, NodeProof proof) {
+    EnrolledNode authenticate(StateSnapshot state, String method, NodeProof proof) {
         requireLength("Certificate", proof.certificate());
         requireLength("CSR", proof.csr());
         return NodeCertificates.authenticate(state, method, proof, now());
     }
 
-    private String sign(StateSnapshot state, EnrolledNode node, String csr) {
+    private static SigningRequest parse(String csr) {
         requireLength("CSR", csr);
         SigningRequest request;
         try {
@@ -139,11 +150,16 @@ record Enrollments(ServerContext context) {
         } catch (PkiException e) {
             throw new RpcException(JoinErrors.INVALID + "CSR: " + e.getMessage());
         }
-        List<InetAddress> addresses = new ArrayList<>(request.names().addresses());
+        List<InetAddress> addresses = request.names().addresses();
         if (addresses.size() > NodeCertificates.MAX_ADDRESSES) {
             throw new RpcException(JoinErrors.INVALID + "the CSR has " + addresses.size()
                     + " IP addresses; the limit is " + NodeCertificates.MAX_ADDRESSES);
         }
+        return request;
+    }
+
+    private String sign(StateSnapshot state, EnrolledNode node, SigningRequest request) {
+        List<InetAddress> addresses = new ArrayList<>(request.names().addresses());
         if (!node.server()) {
             // HTTPS clients that connect by address could otherwise mistake this node for a server.
             servers().forEach(server -> addresses.removeIf(server.address().getAddress()::equals));

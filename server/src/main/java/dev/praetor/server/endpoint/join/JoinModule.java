@@ -14,6 +14,7 @@ public final class JoinModule implements ServerModule {
     public void register(ModuleRegistry registry, ServerContext context) {
         JoinTokens tokens = new JoinTokens(context);
         Enrollments nodes = new Enrollments(context);
+        new CaRotations(context, nodes).register(registry);
         registry.leaderTask("orphaned_tokens", _ -> new OrphanedTokenReaper(context.consensus()));
         registry.method(
                 JoinMethods.TOKEN_CREATE, (request, _) -> tokens.create(request).map(Responses::unshared));

@@ -14,6 +14,7 @@ import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.StoredPermissions;
+import dev.praetor.server.join.QuorumGuard;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.join.JoinStateModule;
 import dev.praetor.state.join.JoinTables;
@@ -26,8 +27,10 @@ public final class CatalogRemove implements ServiceMethod<RemoveRequest, RemoveR
 
     private final RemovalTools tools;
     private final InstanceRemoval instances;
+    private final QuorumGuard quorum;
 
-    public CatalogRemove(RemovalTools tools) {
+    public CatalogRemove(RemovalTools tools, QuorumGuard quorum) {
+        this.quorum = quorum;
         this.tools = tools;
         this.instances = new InstanceRemoval(tools);
     }
@@ -63,6 +66,10 @@ public final class CatalogRemove implements ServiceMethod<RemoveRequest, RemoveR
             return removeFromCatalog(node, owner, permissions);
         }
         permissions.require(Resource.NODE, Access.WRITE, enrolled.name());
+        String objection = quorum.objection(node);
+        if (objection != null) {
+            return Reply.of(RemoveReply.refused("Cannot remove the node: " + objection));
+        }
         // A node that has left is no longer in the catalog, but can still renew its certificate.
         return tools.proposals()
                 .propose(JoinStateModule.ENROLLMENT, EnrollmentCommand.remove(enrolled), "")

@@ -2,6 +2,7 @@ package dev.praetor.server.endpoint.removal;
 
 import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.server.endpoint.Proposals;
+import dev.praetor.server.join.QuorumGuard;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
@@ -14,8 +15,10 @@ public final class RemovalModule implements ServerModule {
         Proposals proposals = context.proposals();
         registry.method(
                 CatalogMethods.REMOVE,
-                new CatalogRemove(new RemovalTools(
-                        proposals, context.pools(), context.events(), context.clock(), context.datacenter())));
+                new CatalogRemove(
+                        new RemovalTools(
+                                proposals, context.pools(), context.events(), context.clock(), context.datacenter()),
+                        new QuorumGuard(context)));
         registry.method(CatalogMethods.REMOVAL_DONE, new CatalogRemovalDone(proposals, context.datacenter()));
         registry.leaderTask(
                 "removal_reaper",

@@ -11,12 +11,19 @@ import dev.praetor.base.pki.SigningKey;
 import dev.praetor.base.pki.SigningRequest;
 import dev.praetor.base.pki.SubjectNames;
 import dev.praetor.consensus.Consensus;
+import dev.praetor.consensus.Leadership;
 import dev.praetor.gossip.Member;
 import dev.praetor.model.acl.ACLNodeIdentity;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBatchSetRequest;
 import dev.praetor.model.acl.ACLTokenBuilder;
+import dev.praetor.model.doctor.Finding;
+import dev.praetor.model.join.CaRotation;
+import dev.praetor.model.join.CaRotationCommand;
+import dev.praetor.model.join.CaRotationOptions;
+import dev.praetor.model.join.CaRotationRequest;
 import dev.praetor.model.join.ClusterAuthority;
+import dev.praetor.model.join.ClusterCaStatus;
 import dev.praetor.model.join.EnrolledNode;
 import dev.praetor.model.join.EnrollmentCommand;
 import dev.praetor.model.join.JoinErrors;
@@ -26,9 +33,11 @@ import dev.praetor.model.join.JoinToken;
 import dev.praetor.model.join.JoinTokenInfo;
 import dev.praetor.model.join.JoinTokenRequest;
 import dev.praetor.model.join.NodeProof;
+import dev.praetor.model.join.PendingNode;
 import dev.praetor.model.removal.RemoveRequest;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.ClusterCaMethods;
 import dev.praetor.protocol.JoinMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.server.FakeGossip;
@@ -36,12 +45,17 @@ import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.auth.NodeTokens;
 import dev.praetor.server.auth.StateTokenResolver;
+import dev.praetor.server.join.ClusterCaReport;
 import dev.praetor.server.join.NodeCertificates;
+import dev.praetor.server.join.NodeClaim;
+import dev.praetor.server.join.Revocations;
 import dev.praetor.server.members.ServerTags;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.join.JoinStateModule;
 import dev.praetor.state.join.JoinTables;
+import dev.praetor.state.join.RotationTables;
+import dev.praetor.state.machine.StateMachine;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.snapshot.RestoreSteps;
 import dev.praetor.state.snapshot.StateStreamWriter;
@@ -55,6 +69,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -157,7 +172,7 @@ class JoinTest {
             SubjectNames names = Certificate.parse(certificate).names();
             assertThat(names.dnsNames()).containsExactly("client.dc1.consul", "localhost");
             assertThat(names.addresses()).map(GoAddress::text).containsExactly("10.0.0.4", "127.0.0.1", "::1");
-            assertThat(names.uris()).singleElement().asString().startsWith("praetor://node/server.dc1.consul/");
+            assertThat(names.uris()).hasSize(2).first().asString().startsWith("praetor://node/server.dc1.consul/");
             assertThat(Certificate.parse(certificate).isAuthority()).isFalse();
         }
         JoinResponse joinedServer = server.call(JoinMethods.ENROLL, request(token(true, 1), "s4"));
@@ -326,6 +341,141 @@ class JoinTest {
         }
         assertThat(JoinTables.aclToken(state(), previous)).isNull();
         assertThat(JoinTables.aclToken(state(), current)).isNull();
+    }
+
+    private static NodeClaim claim(JoinResponse joined) {
+        return NodeClaim.of(Certificate.parse(joined.certificate()).names().uris());
+    }
+
+    @Test
+    void revokesRemovedAndReplacedNodesButNoNodeThatAnOldStateDoesNotKnowYet() throws IOException {
+        StateSnapshot beforeJoins = state();
+        NodeClaim replaced = claim(join("web1"));
+        NodeClaim removed = claim(join("web2"));
+        StateSnapshot beforeRemovals = state();
+        byte[] snapshot = save();
+        NodeClaim successor = claim(join("web1"));
+        server.call(CatalogMethods.REMOVE, new RemoveRequest("", "web2", "", false, TestServer.NO_TOKEN));
+        StateSnapshot afterRemovals = state();
+        restore(snapshot);
+
+        List<NodeClaim> all = List.of(replaced, removed, successor);
+        Leadership leaderless = new Leadership(1, "", false);
+        for (StateSnapshot lagging : List.of(new StateMachine().snapshot(), beforeJoins, beforeRemovals)) {
+            assertThat(all).noneMatch(new Revocations("s2", leaderless, lagging)::isRevoked);
+        }
+        for (StateSnapshot current : List.of(afterRemovals, state())) {
+            assertThat(all)
+                    .filteredOn(new Revocations("s2", leaderless, current)::isRevoked)
+                    .containsExactly(replaced, removed);
+        }
+    }
+
+    @Test
+    void certificateWithoutAnIndexIsRevokedOnlyWhereThatCannotCutOffTheLeader() {
+        NodeClaim unknown = NodeClaim.of(List.of("praetor://node/web1/id"));
+        NodeClaim leader = NodeClaim.of(List.of("praetor://node/" + TestServer.NODE + "/newer-id"));
+        Leadership following = second.node.consensus().leadership();
+
+        assertThat(new Revocations(TestServer.NODE, server.node.consensus().leadership(), state()).isRevoked(unknown))
+                .isTrue();
+        assertThat(List.of(unknown, leader))
+                .filteredOn(new Revocations("s2", following, state())::isRevoked)
+                .containsExactly(unknown);
+        assertThat(new Revocations("s2", new Leadership(1, "", false), state()).isRevoked(unknown))
+                .isFalse();
+        assertThat(new Revocations(TestServer.NODE, following, state()).isRevoked(unknown))
+                .as("on a new leader that has not applied its log")
+                .isFalse();
+    }
+
+    @Test
+    void voterThatTheQuorumDependsOnIsNotReplaced() {
+        JoinToken token = token(true, 1);
+        cluster.gossip.removeSilently("server-" + TestCluster.id(1));
+        cluster.gossip.removeSilently("server-" + TestCluster.id(2));
+
+        assertThat(server.rejection(JoinMethods.ENROLL, request(token, "server-" + TestCluster.id(2))))
+                .contains("the quorum depends on server");
+    }
+
+    private ClusterCaStatus rotate() {
+        return second.call(
+                ClusterCaMethods.ROTATE, new CaRotationRequest("", CaRotationOptions.DEFAULT, TestServer.NO_TOKEN));
+    }
+
+    private NodeProof confirmation(String certificate) {
+        return NodeProof.sign(ClusterCaMethods.CONFIRM.name(), certificate, key, RotationTables.step(state()), now());
+    }
+
+    /** Confirms the phase for the first server and the given certificates, tries to advance, and returns the phase. */
+    private String advance(String... certificates) {
+        String own = NodeCertificates.issue(
+                JoinTables.authority(state()),
+                JoinTables.node(state(), TestServer.NODE),
+                key.publicKey(),
+                List.of(),
+                now());
+        Stream.concat(Stream.of(own), Stream.of(certificates))
+                .forEach(certificate -> third.call(ClusterCaMethods.CONFIRM, confirmation(certificate)));
+        server.node
+                .consensus()
+                .apply(
+                        new Command(
+                                JoinStateModule.CA_ROTATION, CaRotationCommand.advance(RotationTables.step(state()))),
+                        Consensus.ANY_TERM);
+        return RotationTables.rotation(state()).phase();
+    }
+
+    @Test
+    void rotationWaitsForEveryNodeSurvivesARestoreAndEndsTrustInTheOldCa() throws IOException {
+        byte[] snapshot = save();
+        JoinToken unused = token(false, 1);
+        ClusterCaStatus started = rotate();
+        JoinResponse late = join("late");
+
+        assertThat(advance()).isEqualTo(CaRotation.TRUST);
+        assertThat(rotate())
+                .isEqualTo(new ClusterCaStatus(
+                        CaRotation.TRUST, started.certificates(), List.of(new PendingNode("late", false))));
+        assertThat(findings(now()))
+                .extracting(Finding::message)
+                .containsExactly(
+                        "The cluster CA rotation is unfinished: phase trust is waiting for late (not running)");
+        NodeProof outdated = confirmation(late.certificate());
+        assertThat(advance(late.certificate())).isEqualTo(CaRotation.REISSUE);
+
+        restore(snapshot);
+        assertThat(server.rejection(JoinMethods.ENROLL, request(unused, "c"))).isEqualTo(JoinErrors.BAD_TOKEN);
+        assertThat(server.rejection(ClusterCaMethods.CONFIRM, outdated)).isEqualTo(JoinErrors.OTHER_PHASE);
+        assertThat(server.rejection(ClusterCaMethods.CONFIRM, confirmation(late.certificate())))
+                .endsWith("still from the old CA");
+        String renewed = third.call(JoinMethods.RENEW, proof(JoinMethods.RENEW, late));
+        assertThat(advance(renewed)).isEqualTo(CaRotation.RETIRE);
+        assertThat(advance(renewed)).isEqualTo(CaRotation.DONE);
+
+        assertThat(third.rejection(JoinMethods.RENEW, proof(JoinMethods.RENEW, late)))
+                .endsWith("not issued by this cluster's CA");
+        assertThat(token(false, 1).caHash())
+                .isEqualTo(Certificate.parse(started.certificates().getFirst()).sha256());
+        assertThat(findings(now())).isEmpty();
+    }
+
+    private List<Finding> findings(Instant at) {
+        return ClusterCaReport.findings(state(), List.of(), at);
+    }
+
+    @Test
+    void doctorReportsAnExpiringCa() {
+        Instant expiry = Certificate.parse(authority.certificate()).notAfter();
+
+        assertThat(findings(expiry.minus(Duration.ofDays(91)))).isEmpty();
+        assertThat(findings(expiry.minus(Duration.ofDays(89))))
+                .extracting(Finding::level)
+                .containsExactly("warn");
+        assertThat(findings(expiry.minus(Duration.ofDays(6))))
+                .extracting(Finding::level)
+                .containsExactly("fail");
     }
 
     private byte[] save() throws IOException {

@@ -60,6 +60,7 @@ public final class JoinEndpoints {
                 MAX_BODY_BYTES,
                 request -> request.method().equals("GET") ? endpoints.list(request) : endpoints.create(request));
         routes.route("/v1/praetor/join-token/", List.of("DELETE"), endpoints::delete);
+        new ClusterCaEndpoints(api).register(routes);
     }
 
     private Reply<Response> create(Request request) {
@@ -126,14 +127,14 @@ public final class JoinEndpoints {
         return api.router()
                 .call(method, body, common.caller(request))
                 .map(RpcResponse::value)
-                .otherwise(cause -> Reply.failed(withStatus(cause)));
+                .otherwise(cause -> Reply.failed(withStatus(cause, "join tokens")));
     }
 
-    private static Throwable withStatus(Throwable cause) {
+    static Throwable withStatus(Throwable cause, String feature) {
         return switch (ErrorCode.of(cause)) {
             case INVALID_REQUEST -> new HttpError(400, ErrorMessages.original(cause));
             case CONFLICT -> new HttpError(409, ErrorMessages.original(cause));
-            case UNKNOWN_METHOD -> new HttpError(501, "The servers of this datacenter do not support join tokens");
+            case UNKNOWN_METHOD -> new HttpError(501, "The servers of this datacenter do not support " + feature);
             default -> cause;
         };
     }

@@ -1,0 +1,123 @@
+package dev.praetor.agent.join;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.praetor.base.file.DurableFile;
+import dev.praetor.base.go.FileErrors;
+import dev.praetor.consensus.Consensus;
+import dev.praetor.model.join.CaRotation;
+import dev.praetor.model.join.ClusterTrust;
+import dev.praetor.model.join.IndexedClusterTrust;
+import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.model.request.QuerySourceCodec;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.ClusterCaMethods;
+import dev.praetor.state.join.RotationTables;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Does this agent's part in each phase of a CA rotation, and confirms it once it is on disk. Owned by one thread. */
+final class RotationFollower implements Routine {
+    private static final Logger log = LoggerFactory.getLogger("agent.enrollment");
+    private static final Duration MIN_INTERVAL = Duration.ofMillis(200);
+    private static final Duration MIN_RETRY_DELAY = Duration.ofSeconds(1);
+    private static final int MAX_BACKOFF = 15;
+
+    private final EnrolledAgent agent;
+    private final CredentialFiles files;
+    private final CertificateRenewal renewal;
+    private long index;
+    private int backoff;
+
+    RotationFollower(EnrolledAgent agent, CredentialFiles files, CertificateRenewal renewal) {
+        this.agent = agent;
+        this.files = files;
+        this.renewal = renewal;
+    }
+
+    @Override
+    public Duration runOnce() throws IOException, InterruptedException {
+        IndexedClusterTrust response;
+        try {
+            response = watch();
+            backoff = 0;
+        } catch (IOException e) {
+            // Other components report unreachable servers, and servers of earlier releases lack the method.
+            index = 0;
+            backoff = Math.min(backoff + 1, MAX_BACKOFF);
+            return MIN_RETRY_DELAY.multipliedBy(backoff);
+        }
+        index = 0;
+        ClusterTrust trust = response.trust();
+        if (trust != null) {
+            follow(trust);
+        }
+        index = response.meta().index();
+        return MIN_INTERVAL;
+    }
+
+    /** The query is consistent, so that a deposed leader cannot take the agent back to an earlier phase. */
+    private IndexedClusterTrust watch() throws IOException, InterruptedException {
+        QueryOptions options = new QueryOptionsBuilder()
+                .minQueryIndex(index)
+                .requireConsistent(true)
+                .build();
+        DCSpecificRequest request = new DCSpecificRequest(
+                agent.config().get().node().datacenter(), null, QuerySourceCodec.ZERO, "", options);
+        return Routine.await(agent.router().call(ClusterCaMethods.TRUST, request, Caller.SELF))
+                .value();
+    }
+
+    private void follow(ClusterTrust trust) throws IOException, InterruptedException {
+        if (!trust.equals(files.trustFile().read())) {
+            files.trustFile().write(trust);
+            log.atInfo()
+                    .addKeyValue("phase", trust.phase())
+                    .addKeyValue("ca", trust.id())
+                    .log("following the cluster CA rotation");
+        }
+        renewal.runOnce();
+        updateCaFile();
+        if (!trust.phase().equals(CaRotation.DONE)) {
+            requireReplicated(trust);
+            agent.call(ClusterCaMethods.CONFIRM, files.readCredentials(), trust.step());
+        }
+    }
+
+    /** Any server may be the only survivor of a lost quorum, so it must have the phase in its own log. */
+    private void requireReplicated(ClusterTrust trust) throws IOException {
+        Consensus consensus = agent.consensus().get();
+        if (agent.config().get().node().server()
+                && (consensus == null
+                        || !RotationTables.step(consensus.snapshot()).equals(trust.step()))) {
+            throw new IOException("this server has not replicated phase " + trust.phase() + " yet");
+        }
+    }
+
+    /** Keeps the {@code ca.pem} of {@code init} and {@code join} current for local clients, if the agent may write it. */
+    private void updateCaFile() {
+        Path file = files.directory().resolveSibling("ca.pem");
+        Path temporary = file.resolveSibling("ca.pem" + DurableFile.TEMPORARY_SUFFIX);
+        byte[] cas = String.join("", agent.tls().internalCas()).getBytes(UTF_8);
+        try {
+            if (file.toString().equals(agent.config().get().tls().internalRpc().caFile())
+                    && !Arrays.equals(cas, Files.readAllBytes(file))) {
+                Files.deleteIfExists(temporary);
+                DurableFile.create(temporary, cas, "rw-r--r--");
+                DurableFile.rename(temporary, file);
+            }
+        } catch (IOException e) {
+            log.atDebug()
+                    .addKeyValue("file", file)
+                    .addKeyValue("error", FileErrors.reason(e))
+                    .log("did not update the CA file");
+        }
+    }
+}

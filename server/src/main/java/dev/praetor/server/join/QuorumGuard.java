@@ -1,0 +1,34 @@
+package dev.praetor.server.join;
+
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.gossip.MemberStatus;
+import dev.praetor.server.module.ServerContext;
+import dev.praetor.state.table.Names;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prevents the revocation of a voter that the quorum depends on. Gossip can report a server as failed while Raft still
+ * reaches it. Thread-safe.
+ */
+public record QuorumGuard(ServerContext context) {
+    /** Returns why a node must not be removed or replaced now, or null. */
+    public @Nullable String objection(String node) {
+        List<String> voters = context.consensus().members().stream()
+                .filter(peer -> peer.voter())
+                .map(peer -> context.nodeNames().apply(peer.id()))
+                .toList();
+        if (voters.stream().noneMatch(voter -> Names.same(voter, node))) {
+            return null;
+        }
+        long others = context.pools().lan().members().stream()
+                .filter(member -> member.status() == MemberStatus.ALIVE
+                        && voters.contains(member.name())
+                        && !Names.same(member.name(), node))
+                .count();
+        return others > voters.size() / 2
+                ? null
+                : "the quorum depends on server " + GoQuote.quote(node)
+                        + "; first remove it with: praetor operator raft remove-peer";
+    }
+}
