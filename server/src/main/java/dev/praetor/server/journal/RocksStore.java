@@ -1,5 +1,6 @@
 package dev.praetor.server.journal;
 
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.consensus.jraft.storage.PrivateFiles;
 import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.wire.MsgpackException;
@@ -84,12 +85,13 @@ final class RocksStore implements SegmentStore {
     RocksStore(Path directory) {
         this.directory = directory;
         RocksDB.loadLibrary();
-        blockCache = new LRUCache(8 * MEGABYTE);
+        // Native memory scales with the heap, so that a small container has room for both.
+        blockCache = new LRUCache(Math.min(HeapShare.of(64), 8 * MEGABYTE));
         filter = new BloomFilter();
         options = new Options()
                 .setCreateIfMissing(true)
                 .setParanoidChecks(true)
-                .setWriteBufferSize(8 * MEGABYTE)
+                .setWriteBufferSize(Math.clamp(HeapShare.of(64), 2 * MEGABYTE, 8 * MEGABYTE))
                 .setMaxWriteBufferNumber(3)
                 .setAllowConcurrentMemtableWrite(false)
                 // A small first level keeps its compactions from rewriting old segments.

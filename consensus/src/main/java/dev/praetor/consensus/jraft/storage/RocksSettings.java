@@ -1,5 +1,6 @@
 package dev.praetor.consensus.jraft.storage;
 
+import dev.praetor.base.memory.HeapShare;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.CompressionType;
 import org.rocksdb.InfoLogLevel;
@@ -25,13 +26,14 @@ final class RocksSettings implements AutoCloseable {
 
     RocksSettings() {
         RocksDB.loadLibrary();
-        blockCache = new LRUCache(4 * MEGABYTE);
+        // Native memory scales with the heap, so that a small container has room for both.
+        blockCache = new LRUCache(Math.min(HeapShare.of(64), 4 * MEGABYTE));
         options = new Options()
                 .setCreateIfMissing(true)
                 // A truncated final record was never acknowledged. Any other corruption prevents startup.
                 .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords)
                 .setParanoidChecks(true)
-                .setWriteBufferSize(16 * MEGABYTE)
+                .setWriteBufferSize(Math.clamp(HeapShare.of(32), 2 * MEGABYTE, 16 * MEGABYTE))
                 .setMaxWriteBufferNumber(3)
                 .setMaxTotalWalSize(64 * MEGABYTE)
                 .setMaxOpenFiles(64)
