@@ -240,7 +240,7 @@ public final class Commands {
                 new Command(KeyTtlCommands.SET_EXPIRING_KEY, new SetExpiringKey(DirEntryCodec.ZERO, true, 1_000)),
                 new Command(KeyTtlCommands.EXPIRE_KEYS, new ExpireKeys(List.of(Bytes.of("a")), 1_000)),
                 new Command(HistoryStateModule.ERASE_HISTORY, EraseRequestCodec.ZERO)
-                        .stamped(new Stamp(1_000, new Author("request", "accessor", "ci", "10.0.0.7"), 2, "s1")),
+                        .stamped(new Stamp(1_000, new Author("request", "accessor", "ci", "10.0.0.7", "c1"), 2, "s1")),
                 new Command(MessageType.ACL_BOOTSTRAP, new ACLTokenBootstrapRequest(token, 7)),
                 new Command(
                         MessageType.ACL_TOKEN_SET,

@@ -1,15 +1,17 @@
 package dev.praetor.protocol;
 
+import dev.praetor.model.history.WriteOrigin;
+
 /**
  * The origin of an RPC. The token is always part of the request itself.
  *
  * @param source the source address, for rate limits; empty if the request came from this process
- * @param client the address that history attributes a write to: the source, or the client that it acts for
+ * @param client the origin that history attributes a write to
  */
-public record Caller(String source, String client) {
+public record Caller(String source, WriteOrigin client) {
 
     public Caller(String source) {
-        this(source, source);
+        this(source, new WriteOrigin(source, ""));
     }
 
     /** This process itself. */

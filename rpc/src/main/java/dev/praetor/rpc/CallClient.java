@@ -1,6 +1,7 @@
 package dev.praetor.rpc;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.history.WriteOrigin;
 import java.time.Duration;
 
 /** Makes RPCs to other servers. Thread-safe and non-blocking. */
@@ -22,7 +23,8 @@ public interface CallClient extends AutoCloseable {
      *
      * @param client an IP address, or empty for none
      */
-    default Reply<byte[]> callFor(String client, ServerAddress server, String method, byte[] body, Duration timeout) {
+    default Reply<byte[]> callFor(
+            WriteOrigin client, ServerAddress server, String method, byte[] body, Duration timeout) {
         return call(server, method, body, timeout);
     }
 

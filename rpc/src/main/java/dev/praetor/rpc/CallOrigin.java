@@ -1,6 +1,7 @@
 package dev.praetor.rpc;
 
 import dev.praetor.base.go.GoAddress;
+import dev.praetor.model.history.WriteOrigin;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
@@ -11,25 +12,19 @@ import org.jspecify.annotations.Nullable;
  * @param address the remote address of the connection
  * @param insecure whether the connection uses TLS without a client certificate (first byte 7). Such connections may
  *     call only auto-encrypt and auto-config, which are not served on other connections
- * @param client the IP address of the client that the sender says it acts for, or empty. Never use it for access
- *     control
+ * @param client the origin of a write, as the sender reports it
  */
-public record CallOrigin(InetSocketAddress address, boolean insecure, String client) {
-
-    /** The longest IPv6 address, with a zone. */
-    private static final int MAX_CLIENT_LENGTH = 64;
+public record CallOrigin(InetSocketAddress address, boolean insecure, WriteOrigin client) {
 
     public CallOrigin(InetSocketAddress address, boolean insecure) {
-        this(address, insecure, "");
+        this(address, insecure, WriteOrigin.UNKNOWN);
     }
 
-    /** Returns this origin with the client from a request header, unless that cannot be an address. */
-    public CallOrigin forClient(@Nullable String claimed) {
-        return claimed == null
-                        || claimed.length() > MAX_CLIENT_LENGTH
-                        || !claimed.chars().allMatch(each -> each > ' ' && each < 0x7f)
+    /** Returns this origin with the client from a request header. */
+    public CallOrigin forClient(@Nullable String clientAddress, @Nullable String node) {
+        return clientAddress == null && node == null
                 ? this
-                : new CallOrigin(address, insecure, claimed);
+                : new CallOrigin(address, insecure, WriteOrigin.reported(clientAddress, node));
     }
 
     /** Returns whether a method is served on insecure connections, and on no others. */

@@ -63,6 +63,7 @@ import dev.praetor.server.leader.StateReplacement;
 import dev.praetor.server.members.PraetorServersOnly;
 import dev.praetor.server.members.ServerRule;
 import dev.praetor.server.members.ServerTags;
+import dev.praetor.server.members.WriteOrigins;
 import dev.praetor.server.module.CommitListeners;
 import dev.praetor.server.module.LogObserver;
 import dev.praetor.server.module.ServerContext;
@@ -106,6 +107,7 @@ public final class ServerNode implements AutoCloseable {
     private final MeshCa meshCa;
     private final SnapshotService snapshots;
     private final CallHandler calls;
+    private final WriteOrigins origins;
     private final StreamAdmission admission;
     private final Runnable stopExecutors;
 
@@ -196,7 +198,8 @@ public final class ServerNode implements AutoCloseable {
         Services services = registrations.services();
         router = routing.createRouter(services, gate, watches.applied());
         meshCa.attach(router);
-        calls = new RpcCalls(services, router);
+        origins = WriteOrigins.of(tools.pools().lan(), tools.pools().wan());
+        calls = new RpcCalls(services, router, origins);
         snapshots = routing.createSnapshotService(watches.metaSource());
         admission = routing.createStreamAdmission();
         registrations.start();
@@ -335,7 +338,7 @@ public final class ServerNode implements AutoCloseable {
 
     /** Returns the handler for snapshot connections on the server port. */
     public SnapshotRpcHandler snapshotHandler() {
-        return new SnapshotConnections(snapshots);
+        return new SnapshotConnections(snapshots, origins);
     }
 
     /** Returns the handler for RPCs on the server port. */

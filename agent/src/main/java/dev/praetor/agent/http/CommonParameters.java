@@ -6,6 +6,7 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.filter.FilterException;
 import dev.praetor.model.filter.Selectors;
+import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.model.request.MinIndex;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
@@ -85,7 +86,8 @@ public final class CommonParameters {
 
     public Caller caller(Request request) {
         InetAddress address = request.remoteAddress().getAddress();
-        return new Caller(address == null ? "" : address.getHostAddress());
+        String source = address == null ? "" : address.getHostAddress();
+        return new Caller(source, new WriteOrigin(source, api.nodeName()));
     }
 
     /**

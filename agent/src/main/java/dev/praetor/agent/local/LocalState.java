@@ -26,10 +26,15 @@ public final class LocalState {
     }
 
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+    private final Requesters requesters = new Requesters();
     private volatile LocalSnapshot snapshot = LocalSnapshot.EMPTY;
 
     public LocalSnapshot snapshot() {
         return snapshot;
+    }
+
+    public Requesters requesters() {
+        return requesters;
     }
 
     public Subscription listen(Listener listener) {
@@ -46,8 +51,9 @@ public final class LocalState {
             if (next == snapshot) {
                 return false;
             }
-            snapshot = next.published();
             applied = next.change();
+            requesters.changed(applied);
+            snapshot = next.published();
         }
         listeners.forEach(listener -> Tasks.run("local_state_listener", () -> listener.changed(applied)));
         return true;

@@ -105,7 +105,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
         this.local = local;
         this.catalog = new CatalogCalls(node, router, tokens, clock);
         this.journal = new SyncJournal(node.id(), observer);
-        this.writer = new CatalogWriter(catalog, journal);
+        this.writer = new CatalogWriter(catalog, journal, local.requesters());
         this.store = store;
         this.timers = timers;
         this.executor = executor;

@@ -5,11 +5,13 @@ import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.agent.local.Origin;
+import dev.praetor.agent.local.Requesters.Requester;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeServiceList;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
+import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.model.removal.PendingRemoval;
 import dev.praetor.model.removal.RemovalDoneRequest;
 import dev.praetor.model.request.DeregisterRequest;
@@ -126,24 +128,40 @@ final class CatalogCalls {
         return new RemoteView(RemoteView.sameNode(services.node(), node), services.services(), checks);
     }
 
-    Reply<Nothing> write(SyncStep step) {
+    /**
+     * Writes a step.
+     *
+     * @param requester the API caller in whose name to write, or null. A service is always registered with its own token
+     */
+    Reply<Nothing> write(SyncStep step, @Nullable Requester requester) {
+        Caller caller = caller(requester == null ? "" : requester.address());
+        String removalToken = requester == null ? tokens.ofAgent() : requester.token();
         return switch (step) {
-            case SyncStep.PushNode() -> register(tokens.ofAgent(), baseRequest().skipNodeUpdate(false));
+            case SyncStep.PushNode() ->
+                register(tokens.ofAgent(), caller, baseRequest().skipNodeUpdate(false));
             case SyncStep.PushService(LocalService service, List<LocalCheck> checks) ->
                 register(
                         token(service.token(), service.origin()),
+                        caller,
                         baseRequest()
                                 .service(service.service())
                                 .checks(checks.stream().map(LocalCheck::check).toList()));
             case SyncStep.PushCheck(LocalCheck check) ->
-                register(token(check.token(), check.origin()), baseRequest().check(check.check()));
-            case SyncStep.DropService(String id) -> deregister(id, "");
-            case SyncStep.DropCheck(String id) -> deregister("", id);
+                register(
+                        requester == null ? token(check.token(), check.origin()) : requester.token(),
+                        caller,
+                        baseRequest().check(check.check()));
+            case SyncStep.DropService(String id) -> deregister(removalToken, caller, id, "");
+            case SyncStep.DropCheck(String id) -> deregister(removalToken, caller, "", id);
         };
     }
 
     Reply<Nothing> writeWithAgentToken(HealthCheck check) {
-        return register(tokens.ofAgent(), baseRequest().check(check));
+        return register(tokens.ofAgent(), caller(""), baseRequest().check(check));
+    }
+
+    private Caller caller(String clientAddress) {
+        return new Caller("", new WriteOrigin(clientAddress, node.name()));
     }
 
     /** Updates the node identity, whose metadata is reloadable. */
@@ -163,18 +181,18 @@ final class CatalogCalls {
                 .skipNodeUpdate(true);
     }
 
-    private Reply<Nothing> register(String token, RegisterRequestBuilder request) {
+    private Reply<Nothing> register(String token, Caller caller, RegisterRequestBuilder request) {
         return router.call(
                         CatalogMethods.REGISTER,
                         request.writeRequest(new WriteRequest(token)).build(),
-                        Caller.SELF)
+                        caller)
                 .map(response -> response.value());
     }
 
-    private Reply<Nothing> deregister(String serviceId, String checkId) {
-        DeregisterRequest request = new DeregisterRequest(
-                node.datacenter(), node.name(), serviceId, checkId, "", new WriteRequest(tokens.ofAgent()));
-        return router.call(CatalogMethods.DEREGISTER, request, Caller.SELF).map(response -> response.value());
+    private Reply<Nothing> deregister(String token, Caller caller, String serviceId, String checkId) {
+        DeregisterRequest request =
+                new DeregisterRequest(node.datacenter(), node.name(), serviceId, checkId, "", new WriteRequest(token));
+        return router.call(CatalogMethods.DEREGISTER, request, caller).map(response -> response.value());
     }
 
     /** Returns a definition's own token, or else the agent token for its origin (semantics.md 6.5). */

@@ -3,6 +3,8 @@ package dev.praetor.agent.sync;
 import dev.praetor.agent.acl.AclDenial;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalSnapshot;
+import dev.praetor.agent.local.Requesters;
+import dev.praetor.agent.local.Requesters.Requester;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.error.ErrorCode;
@@ -21,9 +23,11 @@ import org.jspecify.annotations.Nullable;
  *   <li>The token that registered a check may be deleted or narrowed later. A status change of such a check is then
  *       written with the agent token. If that is denied too and the check is critical, the agent deregisters the
  *       instance, for which {@code node:write} is enough.
- *   <li>Deregistrations use the agent token, so the agent only deregisters what it has seen in the catalog or written
- *       there. The catalog ignores the case of IDs: otherwise, registering and deregistering {@code DB-1} would remove
- *       someone else's {@code db-1}.
+ *   <li>A deregistration or status change that an API caller requested is first tried with that caller's token, so that
+ *       history names it.
+ *   <li>Other deregistrations use the agent token, so the agent only deregisters what it has seen in the catalog or
+ *       written there. The catalog ignores the case of IDs: otherwise, registering and deregistering {@code DB-1} would
+ *       remove someone else's {@code db-1}.
  * </ul>
  */
 final class CatalogWriter {
@@ -32,6 +36,7 @@ final class CatalogWriter {
 
     private final CatalogCalls catalog;
     private final SyncJournal journal;
+    private final Requesters requesters;
 
     /**
      * The actual catalog contents. The view that {@link AntiEntropy} plans with also counts denied writes, so that they
@@ -42,9 +47,10 @@ final class CatalogWriter {
     /** The tokens that were denied since the catalog was last read, by check ID. */
     private final Map<String, String> deniedTokens = new HashMap<>();
 
-    CatalogWriter(CatalogCalls catalog, SyncJournal journal) {
+    CatalogWriter(CatalogCalls catalog, SyncJournal journal, Requesters requesters) {
         this.catalog = catalog;
         this.journal = journal;
+        this.requesters = requesters;
     }
 
     /** Starts over from entries that were just read. */
@@ -73,7 +79,7 @@ final class CatalogWriter {
         if (removesNothing(step)) {
             return Reply.of(Nothing.INSTANCE);
         }
-        return send(step).otherwise(cause -> {
+        return sendForRequester(step).otherwise(cause -> {
             if (ErrorCode.of(cause) == ErrorCode.STORE_FULL) {
                 return sendOnlyStatuses(checksOf(step)).then(done -> Reply.failed(cause));
             }
@@ -101,7 +107,45 @@ final class CatalogWriter {
     }
 
     private Reply<Nothing> send(SyncStep step) {
-        return catalog.write(step).map(done -> record(step));
+        return catalog.write(step, null).map(done -> record(step));
+    }
+
+    private Reply<Nothing> sendForRequester(SyncStep step) {
+        Requester requester = requesterOf(step);
+        if (requester == null) {
+            return send(step);
+        }
+        return catalog.write(step, requester)
+                .map(done -> record(step))
+                .otherwise(cause -> AclDenial.of(cause) == null || step instanceof SyncStep.PushService
+                        ? Reply.failed(cause)
+                        : send(step))
+                .map(done -> {
+                    requesters.written(SyncPlan.affectedBy(List.of(step)), requester);
+                    return done;
+                });
+    }
+
+    private @Nullable Requester requesterOf(SyncStep step) {
+        return switch (step) {
+            case SyncStep.PushNode() -> null;
+            case SyncStep.PushService push ->
+                requesters.ofService(push.service().id());
+            case SyncStep.DropService(String id) -> requesters.ofService(id);
+            case SyncStep.DropCheck(String id) -> requesters.ofCheck(id);
+            case SyncStep.PushCheck(LocalCheck check) -> {
+                Requester requester = requesters.ofCheck(check.id());
+                // A caller that only reports a status must not lend its token to someone else's definition.
+                yield requester != null && (requester.token().equals(check.token()) || differsOnlyInResult(check))
+                        ? requester
+                        : null;
+            }
+        };
+    }
+
+    private boolean differsOnlyInResult(LocalCheck check) {
+        LocalCheck update = statusUpdate(check);
+        return update != null && CatalogComparison.checkExceptOutput(check.check(), update.check(), null);
     }
 
     private synchronized Nothing record(SyncStep step) {

@@ -51,9 +51,13 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
 
     /** The services and checks that are to be written or removed. */
     LocalChange affected() {
+        return affectedBy(stages.stream().flatMap(List::stream).toList());
+    }
+
+    static LocalChange affectedBy(List<SyncStep> steps) {
         Set<String> services = new TreeSet<>();
         Set<String> checks = new TreeSet<>();
-        for (SyncStep step : stages.stream().flatMap(List::stream).toList()) {
+        for (SyncStep step : steps) {
             switch (step) {
                 case SyncStep.PushNode() -> {}
                 case SyncStep.PushService(LocalService service, List<LocalCheck> serviceChecks) -> {

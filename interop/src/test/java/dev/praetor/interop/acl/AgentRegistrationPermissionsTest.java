@@ -1,6 +1,7 @@
 package dev.praetor.interop.acl;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.praetor.interop.acl.AclAgent.Response;
 import dev.praetor.interop.acl.AclAgent.Token;
@@ -44,9 +45,13 @@ class AgentRegistrationPermissionsTest {
     }
 
     private static Response register(String name, String id, String checkId) {
+        return register(name, id, checkId, "1h");
+    }
+
+    private static Response register(String name, String id, String checkId, String ttl) {
         String body = """
-            {"Name": "%s", "ID": "%s", "Check": {"CheckID": "%s", "TTL": "1h", "Status": "passing"}}\
-            """.formatted(name, id, checkId);
+            {"Name": "%s", "ID": "%s", "Check": {"CheckID": "%s", "TTL": "%s", "Status": "passing"}}\
+            """.formatted(name, id, checkId, ttl);
         return agent.send(
                 "PUT", "/v1/agent/service/register", body, writerOf(name).secret(), true);
     }
@@ -102,15 +107,54 @@ class AgentRegistrationPermissionsTest {
     }
 
     @Test
+    void anExpiredCheckIsWrittenWithTheAgentTokenAfterItsOwnIsDeleted() {
+        register("job", "job", "job-alive", "500ms");
+        deleteTokenOf("job");
+
+        agent.put("/v1/agent/check/pass/job-alive", "");
+        await().untilAsserted(() -> assertThat(get("/v1/health/checks/job")).contains("TTL expired"));
+    }
+
+    @Test
+    void historyNamesTheCallerOfEachChangeThroughTheAgent() {
+        register("cart", "cart", "cart-alive");
+        Token operator = agent.token("service_prefix \"cart\" { policy = \"write\" }");
+        for (String path : List.of(
+                "check/fail/cart-alive",
+                "service/maintenance/cart?enable=true",
+                "service/maintenance/cart?enable=false",
+                "check/deregister/cart-alive",
+                "service/deregister/cart")) {
+            String before = get("/v1/praetor/history?name=cart&limit=1");
+            agent.send("PUT", "/v1/agent/" + path, "", operator.secret(), true);
+            assertThat(get("/v1/praetor/history?name=cart&limit=1"))
+                    .as(path)
+                    .isNotEqualTo(before)
+                    .contains(operator.accessor())
+                    .containsIgnoringWhitespaces("\"Address\":\"127.0.0.1\",\"Node\":\"interop\"}");
+        }
+    }
+
+    @Test
+    void aSidecarThatTheCallerMayNotWriteIsDeregisteredWithTheAgentToken() {
+        agent.put(
+                "/v1/agent/service/register",
+                "{\"Name\": \"mail\", \"Port\": 25, \"Connect\": {\"SidecarService\": {}}}");
+        assertThat(get("/v1/catalog/services")).contains("mail-sidecar-proxy");
+
+        agent.send(
+                "PUT", "/v1/agent/service/deregister/mail", "", writerOf("mail").secret(), true);
+        assertThat(get("/v1/catalog/services")).doesNotContain("mail");
+    }
+
+    @Test
     void aFailingInstanceIsRemovedWhenNoTokenMayUpdateItsCheck() {
         agent.setToken("agent", agent.token(NODE_IDENTITY).secret());
-        register("api", "api", "api-alive");
+        register("api", "api", "api-alive", "500ms");
         deleteTokenOf("api");
 
-        agent.put("/v1/agent/check/warn/api-alive", "");
-        assertThat(get("/v1/health/service/api")).contains("api-alive");
-        agent.put("/v1/agent/check/fail/api-alive", "");
-        assertThat(get("/v1/health/service/api").strip()).isEqualTo("[]");
+        agent.put("/v1/agent/check/pass/api-alive", "");
+        await().until(() -> get("/v1/health/service/api").strip().equals("[]"));
 
         agent.put("/v1/agent/service/register", """
             {"Name": "api", "Check": {"CheckID": "api-alive", "TTL": "1h"}}\

@@ -164,12 +164,13 @@ final class HistoryApiTest {
     void servesAnotherDatacenterAndRecordsTheAddressOfTheHttpClient() throws IOException, InterruptedException {
         try (TestAgent first = TestAgent.dev(directory);
                 TestAgent second = TestAgent.start(
-                        directory, List.of("-dev", "-datacenter", "dc2", "-retry-join-wan", first.wanAddress()))) {
+                        directory,
+                        List.of("-dev", "-datacenter", "dc2", "-node", "far", "-retry-join-wan", first.wanAddress()))) {
             Awaitility.await().until(() -> second.put("/v1/kv/k?dc=dc1", "1").statusCode() == 200);
             String index = header(second.get("/v1/kv/k?dc=dc1"), "X-Consul-Index");
             deleteFromOtherAddress(second, "/v1/kv/k?dc=dc1");
             assertThat(compact(second.get("/v1/praetor/history?dc=dc1&kind=key&limit=1")))
-                    .contains("\"Op\":\"delete\"", "\"Address\":\"127.0.0.9\"");
+                    .contains("\"Op\":\"delete\"", "\"Address\":\"127.0.0.9\",\"Node\":\"far\"");
             assertThat(second.get("/v1/kv/k?raw&dc=dc1&at=" + index).body()).isEqualTo("1");
             assertThat(second.put("/v1/praetor/rollback?dc=dc1&kind=key&name=k&to=" + index, "")
                             .statusCode())

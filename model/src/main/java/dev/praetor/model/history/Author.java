@@ -10,8 +10,9 @@ import dev.praetor.model.wire.MsgpackWriter;
  * @param accessorId the token's accessor; empty without ACLs and for the anonymous token
  * @param description the token's description at the time of the change
  * @param address the IP address of the HTTP client, or of the agent that sent the RPC
+ * @param node the agent that received the request; empty for a write by a release that did not record it
  */
-public record Author(String cause, String accessorId, String description, String address) {
+public record Author(String cause, String accessorId, String description, String address, String node) {
 
     public static final String REQUEST = "request";
     public static final String SESSION = "session";
@@ -25,8 +26,12 @@ public record Author(String cause, String accessorId, String description, String
     /** The expiry of a key. */
     public static final Author TTL = new Author("ttl", "", "", "");
 
+    public Author(String cause, String accessorId, String description, String address) {
+        this(cause, accessorId, description, address, "");
+    }
+
     public Author withCause(String newCause) {
-        return new Author(newCause, accessorId, description, address);
+        return new Author(newCause, accessorId, description, address, node);
     }
 
     /** Returns the author as callers without {@code acl:read} see it. */
@@ -34,7 +39,7 @@ public record Author(String cause, String accessorId, String description, String
         return new Author(cause, accessorId, "", "");
     }
 
-    /** Writes four msgpack values. Raft log entries and journals store this encoding. */
+    /** Writes all but the node as four msgpack values. Raft log entries and journals store this encoding. */
     public void write(MsgpackWriter out) {
         out.string(cause);
         out.string(accessorId);
@@ -44,5 +49,17 @@ public record Author(String cause, String accessorId, String description, String
 
     public static Author read(MsgpackReader in) {
         return new Author(in.string(), in.string(), in.string(), in.string());
+    }
+
+    /** Writes the node, if any. It must be the last value of a log entry or record, where earlier releases ignore it. */
+    public void writeNode(MsgpackWriter out) {
+        if (!node.isEmpty()) {
+            out.string(node);
+        }
+    }
+
+    /** Returns this author with the node that {@link #writeNode} wrote. */
+    public Author readNode(MsgpackReader in) {
+        return in.hasRemaining() ? new Author(cause, accessorId, description, address, in.string()) : this;
     }
 }

@@ -54,6 +54,9 @@ public final class HistoryRecordCodec implements Codec<HistoryRecord> {
         field(out, "AccessorID", record.author().accessorId());
         field(out, "Description", record.author().description());
         field(out, "Address", record.author().address());
+        if (!record.author().node().isEmpty()) {
+            field(out, "Node", record.author().node());
+        }
         out.endObject();
         out.key("Before");
         HistoryObjects.writeJson(record, record.before(), out);
@@ -96,6 +99,7 @@ public final class HistoryRecordCodec implements Codec<HistoryRecord> {
         record.author().write(out);
         out.bytes(record.before());
         out.bytes(record.after());
+        record.author().writeNode(out);
         return out.toByteArray();
     }
 
@@ -109,7 +113,7 @@ public final class HistoryRecordCodec implements Codec<HistoryRecord> {
     }
 
     private static HistoryRecord read(MsgpackReader in) {
-        return new HistoryRecord(
+        HistoryRecord record = new HistoryRecord(
                 in.uint64(),
                 in.int64(),
                 HistoryKind.ofCode(in.int32()),
@@ -120,5 +124,6 @@ public final class HistoryRecordCodec implements Codec<HistoryRecord> {
                 Author.read(in),
                 in.bytes(),
                 in.bytes());
+        return record.withAuthor(record.author().readNode(in));
     }
 }

@@ -1,5 +1,6 @@
 package dev.praetor.model.snapshot;
 
+import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.model.wire.Addition;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
@@ -20,18 +21,23 @@ public record SnapshotRequest(
         String token,
         boolean allowStale,
         int op,
-        @Addition @Key("PraetorClient") @Nullable String client) {
+        @Addition @Key("PraetorClient") @Nullable String client,
+        @Addition @Key("PraetorNode") @Nullable String node) {
 
     public static final int SAVE = 0;
     public static final int RESTORE = 1;
 
     public SnapshotRequest(String datacenter, String token, boolean allowStale, int op) {
-        this(datacenter, token, allowStale, op, null);
+        this(datacenter, token, allowStale, op, null, null);
     }
 
-    /** Returns a copy on behalf of a client, unless this request already names one. */
-    public SnapshotRequest from(String address) {
-        return client == null ? new SnapshotRequest(datacenter, token, allowStale, op, address) : this;
+    /** Returns a copy for a restore from the given origin. */
+    public SnapshotRequest from(WriteOrigin origin) {
+        return new SnapshotRequest(datacenter, token, allowStale, op, origin.address(), origin.node());
+    }
+
+    public WriteOrigin origin() {
+        return WriteOrigin.reported(client, node);
     }
 
     /** Omits the token. */

@@ -95,6 +95,10 @@ public final class MsgpackReader {
         return at;
     }
 
+    public boolean hasRemaining() {
+        return at < end;
+    }
+
     /** Enters a struct; false for nil, which stands for its zero value. */
     public boolean beginStruct(MsgpackFields fields) {
         int type = readByte();

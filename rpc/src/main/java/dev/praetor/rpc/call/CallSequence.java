@@ -200,7 +200,7 @@ final class CallSequence {
         int callNumber = ++number;
         Reply<byte[]> reply;
         try {
-            reply = handler.call(header.serviceMethod(), body, origin.forClient(header.client()));
+            reply = handler.call(header.serviceMethod(), body, origin.forClient(header.client(), header.node()));
         } catch (RuntimeException cause) {
             reply = Reply.failed(cause);
         }

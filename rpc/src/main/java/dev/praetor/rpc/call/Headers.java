@@ -1,5 +1,6 @@
 package dev.praetor.rpc.call;
 
+import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.model.request.RequestHeader;
 import dev.praetor.model.request.RequestHeaderCodec;
 import dev.praetor.model.request.ResponseHeader;
@@ -32,13 +33,18 @@ public final class Headers {
     }
 
     public static byte[] request(String method, long sequence) {
-        return request(method, sequence, "");
+        return request(method, sequence, WriteOrigin.UNKNOWN);
     }
 
-    /** Encodes a header with the address of the client that the call is made for, unless that is empty. */
-    public static byte[] request(String method, long sequence, String client) {
+    /** Encodes a header with the known parts of a write's origin. */
+    public static byte[] request(String method, long sequence, WriteOrigin client) {
         return MsgpackWriter.encode(
-                new RequestHeader(method, sequence, client.isEmpty() ? null : client), RequestHeaderCodec.INSTANCE);
+                new RequestHeader(
+                        method,
+                        sequence,
+                        client.address().isEmpty() ? null : client.address(),
+                        client.node().isEmpty() ? null : client.node()),
+                RequestHeaderCodec.INSTANCE);
     }
 
     public static ResponseHeader response(byte[] bytes) {

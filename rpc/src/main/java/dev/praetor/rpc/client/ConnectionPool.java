@@ -1,6 +1,7 @@
 package dev.praetor.rpc.client;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.CallOrigin;
@@ -40,11 +41,12 @@ public final class ConnectionPool implements CallClient {
 
     @Override
     public Reply<byte[]> call(ServerAddress server, String method, byte[] body, Duration timeout) {
-        return callFor("", server, method, body, timeout);
+        return callFor(WriteOrigin.UNKNOWN, server, method, body, timeout);
     }
 
     @Override
-    public Reply<byte[]> callFor(String client, ServerAddress server, String method, byte[] body, Duration timeout) {
+    public Reply<byte[]> callFor(
+            WriteOrigin client, ServerAddress server, String method, byte[] body, Duration timeout) {
         if (CallOrigin.isInsecureMethod(method)) {
             return InsecureCall.start(dialer, server, method, body, timeout);
         }

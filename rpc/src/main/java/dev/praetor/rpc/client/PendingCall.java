@@ -2,6 +2,7 @@ package dev.praetor.rpc.client;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
+import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.ServerAddress;
 import java.time.Duration;
@@ -17,7 +18,7 @@ final class PendingCall {
     final ServerAddress server;
     final String method;
     final byte[] body;
-    final String client;
+    final WriteOrigin client;
     final long deadline;
     final PendingReply<byte[]> reply;
     /** The stream it was sent on, or null while it waits for a connection or stream. */
@@ -28,7 +29,7 @@ final class PendingCall {
 
     private volatile @Nullable Peer peer;
 
-    PendingCall(ServerAddress server, String method, byte[] body, Duration timeout, String client, long now) {
+    PendingCall(ServerAddress server, String method, byte[] body, Duration timeout, WriteOrigin client, long now) {
         this.client = client;
         this.server = server;
         this.method = method;

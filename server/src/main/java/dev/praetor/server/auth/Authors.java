@@ -2,6 +2,7 @@ package dev.praetor.server.auth;
 
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.history.Author;
+import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.table.StateReader;
 
@@ -14,19 +15,25 @@ public final class Authors {
     public static Author of(Permissions caller, String cause) {
         TokenSummary token = caller.token();
         String description = token == null || !caller.hasToken() ? "" : token.description();
-        return new Author(cause, caller.accessorId(), description, caller.client());
+        return new Author(
+                cause,
+                caller.accessorId(),
+                description,
+                caller.client().address(),
+                caller.client().node());
     }
 
-    /** Returns the author of a request of which only the token's secret and the client's address are known. */
-    public static Author ofSecret(String secret, String address, StateReader state) {
+    /** Returns the author of a request of which only the token's secret and the origin are known. */
+    public static Author ofSecret(String secret, WriteOrigin origin, StateReader state) {
         ACLToken token =
                 state.table(AclTables.TOKENS).rows(AclTables.TOKENS_BY_SECRET).get(AclTables.secretKey(secret));
         return token == null
-                ? new Author(Author.REQUEST, "", "", address)
+                ? new Author(Author.REQUEST, "", "", origin.address(), origin.node())
                 : new Author(
                         Author.REQUEST,
                         token.accessorId(),
                         TokenSummary.of(token).description(),
-                        address);
+                        origin.address(),
+                        origin.node());
     }
 }

@@ -4,6 +4,7 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.protocol.PermissionRule;
 import dev.praetor.protocol.PermissionRules;
 import dev.praetor.protocol.RpcException;
@@ -17,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  * @param accessorId identifies the token in errors; empty for the anonymous token
  * @param nonBlocking whether these permissions replaced others during a blocking query, which then returns immediately
  * @param token the stored token that grants these permissions; {@code null} if there is none
- * @param client the address of a write's client, for its history; otherwise empty
+ * @param client the origin of a write, for its history
  */
 public record Permissions(
         Authorizer authorizer,
         String accessorId,
         boolean nonBlocking,
         @Nullable TokenSummary token,
-        String client) {
+        WriteOrigin client) {
 
     /** The permissions of every request when ACLs are disabled. */
     public static final Permissions UNLIMITED = new Permissions(Authorizer.everything(), "");
@@ -34,12 +35,12 @@ public record Permissions(
     }
 
     public Permissions(Authorizer authorizer, String accessorId, boolean nonBlocking, @Nullable TokenSummary token) {
-        this(authorizer, accessorId, nonBlocking, token, "");
+        this(authorizer, accessorId, nonBlocking, token, WriteOrigin.UNKNOWN);
     }
 
-    /** Returns a copy for a write from the given address. */
-    public Permissions from(String address) {
-        return new Permissions(authorizer, accessorId, nonBlocking, token, address);
+    /** Returns a copy for a write from the given origin. */
+    public Permissions from(WriteOrigin origin) {
+        return new Permissions(authorizer, accessorId, nonBlocking, token, origin);
     }
 
     /** Returns a copy that makes a blocking query return immediately. */

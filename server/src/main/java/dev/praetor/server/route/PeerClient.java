@@ -1,6 +1,7 @@
 package dev.praetor.server.route;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcResponse;
@@ -29,14 +30,14 @@ public final class PeerClient {
         return forward(server, method, request, timeout, Caller.SELF, false);
     }
 
-    /** Like {@link #exchange}, but on behalf of a caller. A write carries the address of the caller's client. */
+    /** Like {@link #exchange}, but on behalf of a caller. A write carries its origin. */
     public <Q, R> Reply<RpcResponse<R>> forward(
             ServerAddress server, Method<Q, R> method, Q request, Duration timeout, Caller caller, boolean stripToken) {
         byte[] body = stripToken
                 ? CallBodies.encodeWithoutToken(request, method.requestCodec())
                 : CallBodies.encode(request, method.requestCodec());
-        String address = method.routing().options() == null ? caller.client() : "";
-        return client.callFor(address, server, method.name(), body, timeout)
+        WriteOrigin origin = method.routing().options() == null ? caller.client() : WriteOrigin.UNKNOWN;
+        return client.callFor(origin, server, method.name(), body, timeout)
                 .map(response -> replies.read(method, response));
     }
 }

@@ -3,6 +3,7 @@ package dev.praetor.server.route;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.model.request.CatalogResponse;
 import dev.praetor.model.wire.DecodeBudget;
 import dev.praetor.model.wire.MsgpackException;
@@ -15,6 +16,8 @@ import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.CallOrigin;
 import dev.praetor.rpc.RejectedCallException;
 import dev.praetor.server.dispatch.Services;
+import dev.praetor.server.members.WriteOrigins;
+import java.net.InetAddress;
 
 /**
  * Handles RPCs on the server port: looks up the method, decodes the request and passes it to the router. Thread-safe.
@@ -23,11 +26,13 @@ public final class RpcCalls implements CallHandler {
 
     private final Services services;
     private final Router router;
+    private final WriteOrigins origins;
     private final CallMemory memory = new CallMemory(HeapShare.of(4));
 
-    public RpcCalls(Services services, Router router) {
+    public RpcCalls(Services services, Router router, WriteOrigins origins) {
         this.services = services;
         this.router = router;
+        this.origins = origins;
     }
 
     @Override
@@ -51,8 +56,10 @@ public final class RpcCalls implements CallHandler {
     private <Q, R> Reply<byte[]> call(Method<Q, R> method, byte[] body, CallOrigin origin) {
         DecodeBudget budget = DecodeBudget.forRequest();
         Q request = CallBodies.decode(body, method.requestCodec(), budget);
-        String source = origin.address().getAddress().getHostAddress();
-        Caller caller = new Caller(source, origin.client().isEmpty() ? source : origin.client());
+        InetAddress sender = origin.address().getAddress();
+        Caller caller = new Caller(
+                sender.getHostAddress(),
+                method.routing().options() == null ? origins.verify(origin.client(), sender) : WriteOrigin.UNKNOWN);
         return memory.run(
                         budget.spent(), method.routing().optionsOf(request), () -> router.call(method, request, caller))
                 .map(response -> response.writeIndex() != 0 && IndexEnvelope.isRequestedBy(request)

@@ -6,6 +6,7 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.error.ErrorMessages;
+import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
@@ -72,7 +73,8 @@ public final class ServerClient {
         } catch (TryAgainException | RpcException | MemoryLimitException unsent) {
             return Reply.failed(unsent);
         }
-        Reply<byte[]> sent = client.callFor(idempotent ? "" : caller.client(), server, method.name(), body, timeout);
+        Reply<byte[]> sent = client.callFor(
+                idempotent ? WriteOrigin.UNKNOWN : caller.client(), server, method.name(), body, timeout);
         PendingReply<RpcResponse<R>> response = new PendingReply<>(sent::cancel);
         sent.whenDone(outcome -> {
             Outcome<RpcResponse<R>> result = toOutcome(method, outcome, idempotent);

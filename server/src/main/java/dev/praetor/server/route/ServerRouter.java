@@ -1,6 +1,7 @@
 package dev.praetor.server.route;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.model.request.MinIndex;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.Caller;
@@ -66,7 +67,7 @@ public final class ServerRouter implements Router {
             return Reply.failed(rejection);
         }
         ServiceMethod<Q, R> service =
-                method.routing().options() != null || caller.client().isEmpty()
+                method.routing().options() != null || caller.client().equals(WriteOrigin.UNKNOWN)
                         ? registered.service()
                         : (write, permissions) -> registered.service().call(write, permissions.from(caller.client()));
         Supplier<Reply<RpcResponse<R>>> local = () -> {

@@ -21,7 +21,6 @@ import java.io.InputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
@@ -115,8 +114,7 @@ public final class LocalSnapshots implements SnapshotService {
     public Reply<Restored> restore(SnapshotRequest request, InputStream archive) {
         return term().then(term -> {
             PendingReply<Restored> reply = new PendingReply<>();
-            Author author = Authors.ofSecret(
-                    request.token(), Objects.requireNonNullElse(request.client(), ""), consensus.snapshot());
+            Author author = Authors.ofSecret(request.token(), request.origin(), consensus.snapshot());
             threads.execute(() -> restore(archive, new RestoreProposals(consensus, term, author), reply));
             return reply;
         });

@@ -2,11 +2,13 @@ package dev.praetor.server.snapshot;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.model.request.QueryMetaCodec;
 import dev.praetor.model.snapshot.SnapshotRequest;
 import dev.praetor.model.snapshot.SnapshotResponse;
 import dev.praetor.rpc.SnapshotExchange;
 import dev.praetor.rpc.SnapshotRpcHandler;
+import dev.praetor.server.members.WriteOrigins;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
@@ -14,8 +16,10 @@ import java.util.concurrent.CompletableFuture;
 public final class SnapshotConnections implements SnapshotRpcHandler {
 
     private final SnapshotService service;
+    private final WriteOrigins origins;
 
-    public SnapshotConnections(SnapshotService service) {
+    public SnapshotConnections(SnapshotService service, WriteOrigins origins) {
+        this.origins = origins;
         this.service = service;
     }
 
@@ -43,8 +47,9 @@ public final class SnapshotConnections implements SnapshotRpcHandler {
     }
 
     private void restore(SnapshotExchange exchange, SnapshotRequest request) throws IOException {
-        String source = exchange.origin().address().getAddress().getHostAddress();
-        switch (await(service.restore(request.from(source), exchange.input()))) {
+        WriteOrigin origin =
+                origins.verify(request.origin(), exchange.origin().address().getAddress());
+        switch (await(service.restore(request.from(origin), exchange.input()))) {
             case Outcome.Success<SnapshotService.Restored> done ->
                 SnapshotMessages.writeResponse(exchange, new SnapshotResponse("", QueryMetaCodec.ZERO));
             case Outcome.Failure<SnapshotService.Restored>(Throwable cause) ->

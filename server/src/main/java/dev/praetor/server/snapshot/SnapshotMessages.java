@@ -28,7 +28,12 @@ final class SnapshotMessages {
         MsgpackWriter out = new MsgpackWriter();
         out.value(
                 new SnapshotRequest(
-                        request.datacenter(), request.token(), request.allowStale(), operation, request.client()),
+                        request.datacenter(),
+                        request.token(),
+                        request.allowStale(),
+                        operation,
+                        request.client(),
+                        request.node()),
                 SnapshotRequestCodec.INSTANCE);
         exchange.output().write(out.toByteArray());
         exchange.output().flush();

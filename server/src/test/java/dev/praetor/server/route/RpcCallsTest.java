@@ -15,6 +15,7 @@ import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.rpc.CallOrigin;
 import dev.praetor.server.dispatch.Services;
+import dev.praetor.server.members.WriteOrigins;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +46,8 @@ class RpcCallsTest {
                     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
                         return (Reply<RpcResponse<R>>) (Reply<?>) response();
                     }
-                });
+                },
+                new WriteOrigins(List::of, List::of));
         byte[] request = CallBodies.encode(DCSpecificRequestCodec.ZERO, CatalogMethods.LIST_SERVICES.requestCodec());
         AtomicReference<byte[]> body = new AtomicReference<>(new byte[0]);
         calls.call("Catalog.ListServices", request, ORIGIN).whenDone(outcome -> {

@@ -23,9 +23,14 @@ public record Stamp(long millis, Author author, long term, String leader) {
         author.write(out);
         out.int64(term);
         out.string(leader);
+        author.writeNode(out);
     }
 
     public static Stamp read(MsgpackReader in) {
-        return new Stamp(in.int64(), Author.read(in), in.int64(), in.string());
+        long millis = in.int64();
+        Author author = Author.read(in);
+        long term = in.int64();
+        String leader = in.string();
+        return new Stamp(millis, author.readNode(in), term, leader);
     }
 }

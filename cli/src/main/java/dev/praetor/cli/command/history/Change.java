@@ -152,6 +152,10 @@ record Change(Map<String, @Nullable Object> fields) {
         if (!address.isEmpty()) {
             parts.add("from " + quote(address));
         }
+        String node = Fields.text(author, "Node");
+        if (!node.isEmpty()) {
+            parts.add("via " + quote(node));
+        }
         return String.join(" ", parts);
     }
 

@@ -185,7 +185,8 @@ final class Selection implements History.KeyChanges {
                             author.text("Cause"),
                             author.text("AccessorID"),
                             author.text("Description"),
-                            author.text("Address")),
+                            author.text("Address"),
+                            author.text("Node")),
                     content(record, "Before"),
                     content(record, "After")));
         }

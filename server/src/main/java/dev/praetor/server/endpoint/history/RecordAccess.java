@@ -43,7 +43,7 @@ public record RecordAccess(Authorizer authorizer, Access keyAccess) {
         };
     }
 
-    /** Removes the author's description and address, unless the token has {@code acl:read}. */
+    /** Removes the author's description, address and node, unless the token has {@code acl:read}. */
     public HistoryRecord redact(HistoryRecord record) {
         return mayRead(Resource.ACL, "")
                 ? record

@@ -3,12 +3,18 @@ package dev.praetor.agent.http.handler.agent;
 import dev.praetor.agent.acl.AgentTokens;
 import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.CommonParameters;
+import dev.praetor.agent.http.Handler;
+import dev.praetor.agent.http.LocalHandler;
+import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
+import dev.praetor.agent.local.Requesters.Requester;
 import dev.praetor.base.log.LogSystem;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.server.auth.Permissions;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Registers the endpoints under {@code /v1/agent}. */
@@ -24,19 +30,29 @@ public final class AgentRoutes {
         AclGuard guard = api.guard();
         routes.listing("/v1/agent/services", GET, guard.withPermissions(new ServiceList(api)))
                 .route("/v1/agent/service/", GET, guard.withPermissions(new ServiceRead(api)))
-                .route("/v1/agent/service/register", PUT, guard.withPermissions(new ServiceRegister(api)))
-                .route("/v1/agent/service/deregister/", PUT, guard.withPermissions(new ServiceDeregister(api)))
-                .route("/v1/agent/service/maintenance/", PUT, guard.withPermissions(new ServiceMaintenance(api)))
+                .route("/v1/agent/service/register", PUT, write(api, new ServiceRegister(api)))
+                .route("/v1/agent/service/deregister/", PUT, write(api, new ServiceDeregister(api)))
+                .route("/v1/agent/service/maintenance/", PUT, write(api, new ServiceMaintenance(api)))
                 .listing("/v1/agent/checks", GET, guard.withPermissions(new CheckList(api)))
-                .route("/v1/agent/check/register", PUT, guard.withPermissions(new CheckRegister(api)))
-                .route("/v1/agent/check/deregister/", PUT, guard.withPermissions(new CheckDeregister(api)))
-                .route("/v1/agent/check/pass/", PUT, guard.withPermissions(new CheckStatus(api, "passing")))
-                .route("/v1/agent/check/warn/", PUT, guard.withPermissions(new CheckStatus(api, "warning")))
-                .route("/v1/agent/check/fail/", PUT, guard.withPermissions(new CheckStatus(api, "critical")))
-                .route("/v1/agent/check/update/", PUT, guard.withPermissions(new CheckUpdate(api)))
+                .route("/v1/agent/check/register", PUT, write(api, new CheckRegister(api)))
+                .route("/v1/agent/check/deregister/", PUT, write(api, new CheckDeregister(api)))
+                .route("/v1/agent/check/pass/", PUT, write(api, new CheckStatus(api, "passing")))
+                .route("/v1/agent/check/warn/", PUT, write(api, new CheckStatus(api, "warning")))
+                .route("/v1/agent/check/fail/", PUT, write(api, new CheckStatus(api, "critical")))
+                .route("/v1/agent/check/update/", PUT, write(api, new CheckUpdate(api)))
                 .listing("/v1/agent/health/service/id/", GET, guard.withPermissions(new HealthById(api)))
                 .listing("/v1/agent/health/service/name/", GET, guard.withPermissions(new HealthByName(api)))
-                .route("/v1/agent/maintenance", PUT, guard.withPermissions(new NodeMaintenance(api)));
+                .route("/v1/agent/maintenance", PUT, write(api, new NodeMaintenance(api)));
+    }
+
+    /** Returns a handler whose changes history attributes to the caller. */
+    private static Handler write(LocalApi api, LocalHandler handler) {
+        return api.guard().withPermissions(request -> {
+            Function<Permissions, Reply<Response>> action = handler.handle(request);
+            Requester requester = new Requester(
+                    api.token(request), api.parameters().caller(request).source());
+            return permissions -> api.state().requesters().callAs(requester, () -> action.apply(permissions));
+        });
     }
 
     /**
