@@ -69,6 +69,8 @@ final class BoringListenerTls implements ListenerTls {
         try {
             SslContext context = SslContextBuilder.forServer(
                             identity.key(), identity.chain().toArray(new X509Certificate[0]))
+                    // Unlike PKCS #12, JKS accepts a chain that branches at a cross-signed certificate.
+                    .keyStoreType("JKS")
                     .sslProvider(SslProvider.OPENSSL_REFCNT)
                     .trustManager(new TrustAll())
                     .protocols(protocols)
