@@ -14,6 +14,7 @@ import dev.praetor.agent.dns.DnsSettings;
 import dev.praetor.agent.dns.DnsSettingsFactory;
 import dev.praetor.agent.dns.edge.DnsServer;
 import dev.praetor.agent.doctor.DoctorEndpoint;
+import dev.praetor.agent.doctor.FeatureChecks;
 import dev.praetor.agent.event.UserEvents;
 import dev.praetor.agent.exec.RemoteExec;
 import dev.praetor.agent.grpc.DnsQuery;
@@ -219,7 +220,8 @@ public final class Agent implements AutoCloseable {
                 timers);
         ServerEndpoints.register(routes, api, guard, new EventStreams(api, timers, blocking));
         AclRoutes.register(routes, api, guard);
-        new DoctorEndpoint(config, tls, this::pools, clock, timers).register(routes, api, guard);
+        FeatureChecks features = new FeatureChecks(config, enrolled, membership, access.permissions(core), this::pools);
+        new DoctorEndpoint(config, tls, this::pools, clock, timers, features).register(routes, api, guard);
         meshCertificates = new MeshCertificates(
                 meteredRouter,
                 access.permissions(core),
@@ -238,7 +240,7 @@ public final class Agent implements AutoCloseable {
                 host.time(),
                 metrics);
         mesh.register(routes, guard);
-        new GrpcAddressEndpoint(config, tls).register(routes, guard);
+        new GrpcAddressEndpoint(config, tls, this::pools).register(routes, guard);
         new ExplainConnection(
                         api, mesh::statuses, clock, IntentionDefault.of(config).allow())
                 .register(routes, guard);

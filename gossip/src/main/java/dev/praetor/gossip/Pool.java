@@ -101,7 +101,21 @@ public interface Pool extends AutoCloseable {
 
     /** Returns the key that this member encrypts with, in Base64, or an empty string if there is none. */
     default String primaryKey() {
-        return "";
+        return keys().stream().findFirst().orElse("");
+    }
+
+    /** Returns this member's keys in Base64, the primary key first. */
+    default List<String> keys() {
+        return List.of();
+    }
+
+    /**
+     * Replaces and stores this member's keys, unless they differ from {@code expected} by now.
+     *
+     * @return whether the keys were replaced
+     */
+    default Reply<Boolean> replaceKeys(List<String> expected, List<String> keys) {
+        return Reply.of(false);
     }
 
     /**

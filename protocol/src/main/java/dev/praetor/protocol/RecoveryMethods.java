@@ -8,6 +8,10 @@ import static dev.praetor.protocol.PermissionRule.check;
 import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.doctor.FindingCodec;
 import dev.praetor.model.feature.Feature;
+import dev.praetor.model.join.GossipAccess;
+import dev.praetor.model.join.GossipAccessCodec;
+import dev.praetor.model.join.NodeProof;
+import dev.praetor.model.join.NodeProofCodec;
 import dev.praetor.model.recovery.RecoveryPlan;
 import dev.praetor.model.recovery.RecoveryPlanCodec;
 import dev.praetor.model.recovery.RecoveryRequest;
@@ -73,6 +77,17 @@ public final class RecoveryMethods {
                     request -> request.writeRequest().token()),
             RecoveryRequestCodec.INSTANCE,
             RecoveryResultCodec.INSTANCE);
+
+    /** Returns the receiving server's gossip keys to an enrolled node. */
+    public static final Method<NodeProof, GossipAccess> GOSSIP_ACCESS = new Method<>(
+            "Praetor.GossipAccess",
+            Feature.BASELINE,
+            PermissionRules.none(),
+            RateClass.READ,
+            MethodMetrics.NONE,
+            Routing.open(_ -> ""),
+            NodeProofCodec.INSTANCE,
+            GossipAccessCodec.INSTANCE);
 
     private RecoveryMethods() {}
 }

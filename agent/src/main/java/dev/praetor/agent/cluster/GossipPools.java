@@ -95,7 +95,7 @@ public final class GossipPools implements AutoCloseable {
                         : tags.lan();
         Advertisement advertisement = new Advertisement(
                 datacenter,
-                CapacityTag.addTo(lanTags),
+                PeerPortTag.addTo(CapacityTag.addTo(lanTags), config),
                 stage,
                 !config.gossip().lan().join().isEmpty());
         events.add(new ServerLog(false));
@@ -253,7 +253,8 @@ public final class GossipPools implements AutoCloseable {
                 config.gossip(),
                 config.gossip().lan(),
                 PoolTimings.LAN,
-                file(config, "local"));
+                file(config, "local"),
+                keyringCopy(config));
     }
 
     private static PoolOptions wan(RuntimeConfig config) {
@@ -268,7 +269,8 @@ public final class GossipPools implements AutoCloseable {
                 config.gossip(),
                 config.gossip().wan(),
                 PoolTimings.WAN,
-                file(config, "remote"));
+                file(config, "remote"),
+                keyringCopy(config));
     }
 
     private static InetSocketAddress address(String literal, int port) {
@@ -281,6 +283,12 @@ public final class GossipPools implements AutoCloseable {
         return directory == null || config.node().devMode()
                 ? null
                 : directory.resolve("serf").resolve(name);
+    }
+
+    /** Returns where an enrolled agent keeps a copy of its gossip keys, or null if it keeps none. */
+    public static @Nullable Path keyringCopy(RuntimeConfig config) {
+        String directory = config.settings().text("enrollment.directory", "");
+        return directory.isEmpty() || !config.gossip().keyringFiles() ? null : Path.of(directory, "gossip.keyring");
     }
 
     /** Returns the federation through mesh gateways, or null if it is not enabled. */
@@ -314,6 +322,11 @@ public final class GossipPools implements AutoCloseable {
                 rediscovery.start();
             }
         });
+    }
+
+    /** Completes {@link #join}, because the agent has reached its cluster by another route. Thread-safe and idempotent. */
+    public void markJoined() {
+        lanJoin.complete();
     }
 
     /** Stops without leaving. Blocks until the ports are closed. Idempotent. */

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -33,6 +34,7 @@ import org.slf4j.LoggerFactory;
  * @param bind the listen address
  * @param advertised the address advertised to other members
  * @param file the path of its files without the extension, or {@code null}
+ * @param keyringCopy an enrolled agent's copy of its keys, or {@code null}
  */
 record PoolOptions(
         String role,
@@ -43,7 +45,8 @@ record PoolOptions(
         GossipConfig gossip,
         GossipConfig.Pool pool,
         PoolTimings timings,
-        @Nullable Path file) {
+        @Nullable Path file,
+        @Nullable Path keyringCopy) {
 
     private static final String MEMBERLIST =
             "Failed to create memberlist: Could not set up network transport: failed to obtain an address: ";
@@ -98,8 +101,11 @@ record PoolOptions(
 
     private @Nullable Keyring keyring(@Nullable Path file) throws IOException {
         try {
-            return KeyringSetup.of(
-                    gossip.encrypt(), file, network.toUpperCase(Locale.ROOT), LoggerFactory.getLogger("agent"));
+            String poolName = network.toUpperCase(Locale.ROOT);
+            Logger log = LoggerFactory.getLogger("agent");
+            return keyringCopy == null
+                    ? KeyringSetup.of(gossip.encrypt(), file, poolName, log)
+                    : KeyringSetup.withCopy(keyringCopy, gossip.encrypt(), file, poolName, log);
         } catch (KeyringException e) {
             throw new IOException("Failed to configure keyring: " + e.getMessage(), e);
         }

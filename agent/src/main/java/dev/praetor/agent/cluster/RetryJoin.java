@@ -7,14 +7,17 @@ import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Retries joining the configured addresses until one is reached ({@code retry_join}, {@code retry_join_wan}; config.md
- * section 2), and logs Consul's messages. Attempts never overlap. State is guarded by this object's lock.
+ * section 2), and logs Consul's messages. Attempts never overlap. Thread-safe.
  */
 public final class RetryJoin {
 
@@ -35,6 +38,8 @@ public final class RetryJoin {
     private final Timers timers;
     private final Runnable attempted;
     private final Consumer<String> exhausted;
+    private final AtomicBoolean wasAttempted = new AtomicBoolean();
+    private final AtomicReference<@Nullable Runnable> onJoined = new AtomicReference<>();
     private int failures;
     private boolean stopped;
 
@@ -64,16 +69,26 @@ public final class RetryJoin {
      * @param joined runs when an address is reached
      */
     public void start(Runnable joined) {
+        onJoined.set(joined);
         if (plan.addresses().isEmpty()) {
-            attempted.run();
-            joined.run();
+            complete();
             return;
         }
         LOG.atInfo().addKeyValue("cluster", plan.cluster()).log("Joining cluster...");
-        attempt(joined);
+        attempt();
     }
 
-    private void attempt(Runnable joined) {
+    /** Stops retrying and reports success, at most once. Call after {@link #start}. Thread-safe. */
+    void complete() {
+        stop();
+        reportAttempt();
+        Runnable joined = onJoined.getAndSet(null);
+        if (joined != null) {
+            joined.run();
+        }
+    }
+
+    private void attempt() {
         if (isStopped()) {
             return;
         }
@@ -84,22 +99,16 @@ public final class RetryJoin {
                             .addKeyValue("cluster", plan.cluster())
                             .addKeyValue("num_agents", reached)
                             .log("Join cluster completed. Synced with initial agents");
-                    if (isFirstAttempt()) {
-                        attempted.run();
-                    }
-                    joined.run();
+                    complete();
                 }
-                case Outcome.Failure<Integer>(Throwable cause) -> failed(String.valueOf(cause.getMessage()), joined);
+                case Outcome.Failure<Integer>(Throwable cause) -> failed(String.valueOf(cause.getMessage()));
             }
         });
     }
 
-    private void failed(String reason, Runnable joined) {
-        boolean first = isFirstAttempt();
+    private void failed(String reason) {
         int attempts = countFailure();
-        if (first) {
-            attempted.run();
-        }
+        reportAttempt();
         if (isStopped()) {
             return;
         }
@@ -114,19 +123,21 @@ public final class RetryJoin {
                 .addKeyValue("retry_interval", GoDuration.format(plan.interval()))
                 .addKeyValue("error", reason)
                 .log("Join cluster failed, will retry");
-        retryLater(joined);
+        retryLater();
     }
 
-    private void retryLater(Runnable joined) {
+    private void retryLater() {
         timers.schedule(plan.interval(), () -> {
-            if (!Tasks.run("retry_join", () -> attempt(joined))) {
-                retryLater(joined);
+            if (!Tasks.run("retry_join", this::attempt)) {
+                retryLater();
             }
         });
     }
 
-    private synchronized boolean isFirstAttempt() {
-        return failures == 0;
+    private void reportAttempt() {
+        if (!wasAttempted.getAndSet(true)) {
+            attempted.run();
+        }
     }
 
     private synchronized int countFailure() {

@@ -29,7 +29,7 @@ final class GossipBuilder {
                 settings.flag("encrypt_verify_incoming", true),
                 settings.flag("encrypt_verify_outgoing", true),
                 !settings.flag("disable_keyring_file", dev),
-                settings.flag("rejoin_after_leave", false),
+                settings.flag("rejoin_after_leave", settings.has("enrollment.directory")),
                 entries("primary_gateways"));
     }
 

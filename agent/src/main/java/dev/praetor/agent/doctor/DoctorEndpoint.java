@@ -42,7 +42,8 @@ import java.util.stream.Stream;
  * {@code GET /v1/praetor/doctor}: combines a server's findings with this agent's. The server authorizes the request. If
  * none responds in time, the agent does so from its ACL cache.
  */
-public record DoctorEndpoint(RuntimeConfig config, AgentTls tls, Supplier<Pools> pools, Clock clock, Timers timers) {
+public record DoctorEndpoint(
+        RuntimeConfig config, AgentTls tls, Supplier<Pools> pools, Clock clock, Timers timers, FeatureChecks features) {
     private static final Duration SERVER_TIMEOUT = Duration.ofMillis(3500);
     private static final Duration TOKEN_TIMEOUT = Duration.ofSeconds(1);
     private static final List<String> SERVER_CHECKS = List.of("quorum", "versions", "clock", "store", "backup");
@@ -66,11 +67,21 @@ public record DoctorEndpoint(RuntimeConfig config, AgentTls tls, Supplier<Pools>
                 QuerySourceCodec.ZERO,
                 "",
                 new QueryOptionsBuilder().token(common.token(request)).build());
+        Reply<List<Finding>> dns = optional(features.dns());
+        Reply<List<Finding>> peerings = optional(features.peerings(call.options(), common.caller(request)));
         return within(SERVER_TIMEOUT, api.router().call(RecoveryMethods.DOCTOR, call, common.caller(request)))
                 .map(RpcResponse::value)
                 .otherwise(cause -> withoutServers(request, guard, cause))
+                .then(found -> dns.map(more -> merge(found, more)))
+                .then(found -> peerings.map(more -> merge(found, more)))
+                .map(found -> merge(found, features.local()))
                 .then(found -> Reply.by(Thread::startVirtualThread, () -> merge(found, checkAgent())))
                 .map(findings -> Response.json(JsonLists.encode(findings, FindingCodec.INSTANCE)));
+    }
+
+    /** Omits a check that cannot run, such as without a leader, which has its own finding. */
+    private Reply<List<Finding>> optional(Reply<List<Finding>> check) {
+        return within(SERVER_TIMEOUT, check).otherwise(_ -> Reply.of(List.of()));
     }
 
     private Reply<List<Finding>> withoutServers(Request request, AclGuard guard, Throwable cause) {
@@ -94,7 +105,8 @@ public record DoctorEndpoint(RuntimeConfig config, AgentTls tls, Supplier<Pools>
             return Reply.of(findings);
         }
         return within(TOKEN_TIMEOUT, guard.permissions(request))
-                .otherwise(_ -> Reply.failed(new HttpError(503, "Cannot check the token: " + reason)))
+                .otherwise(_ ->
+                        Reply.failed(new HttpError(503, "Cannot check the token: " + reason + features.isolation())))
                 .map(permissions -> {
                     permissions.require(Resource.OPERATOR, Access.READ);
                     return findings;

@@ -1,5 +1,6 @@
 package dev.praetor.agent.join;
 
+import dev.praetor.agent.cluster.PeerPortTag;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.http.AclGuard;
@@ -14,15 +15,17 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.server.auth.Permissions;
+import dev.praetor.server.cluster.Pools;
 import dev.praetor.state.acl.Builtin;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * {@code GET /v1/praetor/grpc}: tells {@code connect envoy} how to reach an enrolled agent. Any valid token may read it,
  * because proxies lack the {@code agent:read} that {@code agent/self} needs.
  */
-public record GrpcAddressEndpoint(RuntimeConfig config, AgentTls tls) {
+public record GrpcAddressEndpoint(RuntimeConfig config, AgentTls tls, Supplier<Pools> pools) {
 
     public void register(Routes routes, AclGuard guard) {
         routes.route(
@@ -45,13 +48,14 @@ public record GrpcAddressEndpoint(RuntimeConfig config, AgentTls tls) {
                 .equals(config.tls().internalRpc().certificateFile());
         return Response.json(JsonWriter.encode(
                 Map.of(
-                        "Plaintext", target("", network.grpc(), network.ports().grpc()),
+                        "Plaintext",
+                        target("", network.grpc(), network.ports().grpc()),
                         "TLS",
-                                target(
-                                        "https://",
-                                        network.grpcTls(),
-                                        network.ports().grpcTls()),
-                        "CA", usesClusterCa ? String.join("", tls.internalCas()) : ""),
+                        target("https://", network.grpcTls(), network.ports().grpcTls()),
+                        "ClosedToPeers",
+                        String.join(", ", PeerPortTag.servers(pools.get().lan())),
+                        "CA",
+                        usesClusterCa ? String.join("", tls.internalCas()) : ""),
                 Codecs.ANY));
     }
 

@@ -1,6 +1,7 @@
 package dev.praetor.agent.join;
 
 import dev.praetor.agent.cluster.GossipPools;
+import dev.praetor.model.doctor.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -10,9 +11,14 @@ import org.jspecify.annotations.Nullable;
 /** The background jobs that keep an enrolled agent's view of its cluster current. Used only by the agent's owner. */
 public final class MembershipJobs {
 
+    private static final String REJOIN_FIX =
+            "Check the servers and the agent's log. If all servers have moved, add one to retry_join and restart the"
+                    + " agent; if the node was removed, set it up again with: praetor join";
+
     private final EnrolledAgent agent;
     private final @Nullable MembershipFiles files;
     private final List<Future<?>> jobs = new ArrayList<>();
+    private volatile @Nullable MembershipRecorder recorder;
 
     /** Applies the stored DNS setting. */
     public MembershipJobs(EnrolledAgent agent) {
@@ -26,10 +32,34 @@ public final class MembershipJobs {
         if (files == null) {
             return;
         }
+        MembershipRecorder started = new MembershipRecorder(agent, files, gossip);
+        recorder = started;
+        run(new ClusterRejoin(agent, files, gossip, started::isConnected), "failed to rejoin the cluster", blocking);
+        run(started, "failed to store the server list and gossip keys", blocking);
         run(new DnsAccess(agent, files, gossip), "failed to store the DNS setting", blocking);
         if (agent.config().get().node().server()) {
             run(new DnsPolicyLinker(agent, files), "failed to enable DNS for enrolled agents", blocking);
         }
+    }
+
+    /** Returns the finding for {@code doctor}, or none unless the jobs are running. Thread-safe. */
+    public List<Finding> findings() {
+        MembershipRecorder running = recorder;
+        if (running == null || files == null) {
+            return List.of();
+        }
+        String node = agent.config().get().node().name();
+        String error = running.error();
+        if (!running.isConnected()) {
+            return List.of(Finding.fail("membership", node + " gossips with too few servers", REJOIN_FIX));
+        }
+        return List.of(
+                error.isEmpty()
+                        ? Finding.ok("membership", node + " keeps its server list and gossip keys current")
+                        : Finding.warn(
+                                "membership",
+                                node + " cannot store its server list and gossip keys: " + error,
+                                "Make " + files.directory() + " writable for the agent"));
     }
 
     private void run(Routine routine, String failure, ExecutorService blocking) {

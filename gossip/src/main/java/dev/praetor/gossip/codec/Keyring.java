@@ -42,6 +42,11 @@ public final class Keyring {
         return keys;
     }
 
+    /** Replaces all keys at once. */
+    public synchronized void replaceWith(Keyring other) {
+        keys = other.keys;
+    }
+
     /** Returns the key used for encryption. */
     public Bytes primary() {
         return keys.getFirst();

@@ -1,6 +1,7 @@
 package dev.praetor.gossip.serf;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.base.reply.Reply;
 import dev.praetor.gossip.codec.Keyring;
 import dev.praetor.gossip.codec.KeyringException;
 import dev.praetor.gossip.serf.message.KeyRequest;
@@ -11,6 +12,7 @@ import dev.praetor.gossip.serf.message.MessageType;
 import dev.praetor.gossip.serf.message.Messages;
 import dev.praetor.model.wire.MsgpackException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -48,6 +50,36 @@ final class KeyringResponders {
         queries.register(KeyringOperation.USE.query(), change("use-key", Keyring::use));
         queries.register(KeyringOperation.REMOVE.query(), change("remove-key", Keyring::remove));
         queries.register(KeyringOperation.LIST.query(), (payload, response) -> list(response));
+    }
+
+    /** Thread-safe. */
+    List<String> keys() {
+        return keyring == null
+                ? List.of()
+                : keyring.keys().stream().map(KeyringFile::base64).toList();
+    }
+
+    /** See {@link dev.praetor.gossip.Pool#replaceKeys}. */
+    Reply<Boolean> replace(List<String> expected, List<String> replacement) {
+        Keyring current = keyring;
+        if (current == null || replacement.isEmpty() || !keys().equals(expected)) {
+            return Reply.of(false);
+        }
+        try {
+            List<Bytes> decoded = new ArrayList<>();
+            for (String key : replacement) {
+                decoded.add(KeyringSetup.decode(key));
+            }
+            current.replaceWith(new Keyring(decoded.getFirst(), decoded));
+        } catch (KeyringException invalid) {
+            return Reply.failed(invalid);
+        }
+        return Reply.by(disk, () -> {
+            if (file != null) {
+                file.write(current);
+            }
+            return true;
+        });
     }
 
     /** A change to a keyring. */
@@ -124,7 +156,7 @@ final class KeyringResponders {
             reject(EMPTY_KEYRING, response);
             return;
         }
-        List<String> all = keys.keys().stream().map(KeyringFile::base64).toList();
+        List<String> all = keys();
         byte[] encoded = encode(new KeyResponse(true, "", all, all.getFirst()));
         int keyCount = all.size();
         while (keyCount > 0 && !queries.fits(Bytes.wrap(encoded))) {

@@ -5,6 +5,7 @@ import dev.praetor.base.go.GoBase64;
 import dev.praetor.gossip.codec.Keyring;
 import dev.praetor.gossip.codec.KeyringException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,30 @@ public final class KeyringSetup {
                             "expected after a key rotation; if the stored key is wrong, stop the agent and delete"
                                     + " this file to use the configured key")
                     .log(" keyring doesn't include key provided with -encrypt, using keyring");
+        }
+        return keyring;
+    }
+
+    /**
+     * Like {@link #of}, but a copy of the keyring outside the data directory supersedes the {@code encrypt} setting.
+     *
+     * @param copy ignored if it is missing or damaged
+     */
+    public static @Nullable Keyring withCopy(Path copy, String encrypt, @Nullable Path file, String pool, Logger log)
+            throws IOException, KeyringException {
+        if (file != null && Files.exists(file)) {
+            return load(new KeyringFile(file));
+        }
+        Keyring keyring;
+        try {
+            keyring = new KeyringFile(copy).load();
+        } catch (IOException | KeyringException unusable) {
+            return of(encrypt, file, pool, log);
+        }
+        if (file != null) {
+            KeyringFile restored = new KeyringFile(file);
+            restored.create(keyring.primary());
+            restored.write(keyring);
         }
         return keyring;
     }

@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,6 +50,7 @@ final class Serf {
     private final SerfDelegate delegate;
     private final Map<String, String> previousMembers;
     private final @Nullable Keyring keyring;
+    private final KeyringResponders localKeys;
     private volatile Map<String, String> queueStats = Map.of();
 
     /**
@@ -104,7 +104,8 @@ final class Serf {
         conflicts.register();
         Path keys = settings.keyringFile();
         KeyringFile keyringFile = keys == null ? null : new KeyringFile(keys);
-        new KeyringResponders(core, queries, keyring, keyringFile, runtime.disk()).register();
+        localKeys = new KeyringResponders(core, queries, keyring, keyringFile, runtime.disk());
+        localKeys.register();
         this.keyring = keyring;
         delegate = new SerfDelegate(
                 core,
@@ -258,11 +259,8 @@ final class Serf {
         return keyring != null;
     }
 
-    /** Returns the primary key in Base64, or an empty string. Thread-safe. */
-    String primaryKey() {
-        return keyring == null
-                ? ""
-                : Base64.getEncoder().encodeToString(keyring.primary().array());
+    KeyringResponders localKeys() {
+        return localKeys;
     }
 
     /** Returns statistics under serf's names. Queue depths are sampled periodically. Thread-safe. */

@@ -176,8 +176,13 @@ public final class SerfPool implements Pool {
     }
 
     @Override
-    public String primaryKey() {
-        return serf.primaryKey();
+    public List<String> keys() {
+        return serf.localKeys().keys();
+    }
+
+    @Override
+    public Reply<Boolean> replaceKeys(List<String> expected, List<String> keys) {
+        return onThread(() -> serf.localKeys().replace(expected, keys));
     }
 
     @Override

@@ -14,7 +14,21 @@ import java.util.List;
 public record Finding(@Key("ID") String id, String level, String message, String fix) {
     /** The IDs of all checks, in the order of the report. */
     public static final List<String> IDS = List.of(
-            "leader", "quorum", "versions", "clock", "disk", "store", "certificates", "tls", "gossip", "acl", "backup");
+            "leader",
+            "quorum",
+            "versions",
+            "clock",
+            "disk",
+            "store",
+            "certificates",
+            "tls",
+            "gossip",
+            "acl",
+            "membership",
+            "grpc",
+            "dns",
+            "peering",
+            "backup");
 
     private static final List<String> LEVELS = List.of("ok", "warn", "fail");
 

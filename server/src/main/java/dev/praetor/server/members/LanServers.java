@@ -74,6 +74,13 @@ public final class LanServers implements ServerLinks.Directory, PoolListener {
         return server == null ? null : server.rpcAddress();
     }
 
+    /** Returns the servers that are alive or have failed. */
+    public List<ServerMember> present() {
+        return byId.values().stream()
+                .filter(server -> server.status() == MemberStatus.ALIVE || server.status() == MemberStatus.FAILED)
+                .toList();
+    }
+
     /** Returns whether the live servers run Consul instead of Praetor. */
     public boolean areConsul() {
         List<ServerMember> alive = alive();

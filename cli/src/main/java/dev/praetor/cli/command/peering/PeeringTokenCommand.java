@@ -1,9 +1,11 @@
 package dev.praetor.cli.command.peering;
 
+import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.Setting;
+import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.terminal.Terminal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -44,7 +46,20 @@ final class PeeringTokenCommand extends PeeringCommand {
         terminal.out()
                 .println(
                         printsJson() ? new String(body(Map.of("PeeringToken", token)), StandardCharsets.UTF_8) : token);
+        if (addresses.get().isEmpty()) {
+            warnOfClosedPorts(agent, terminal);
+        }
         return 0;
+    }
+
+    private static void warnOfClosedPorts(ConsulClient agent, Terminal terminal) throws ClientException {
+        AgentResponse response = agent.get(new Target("/v1/praetor/grpc"));
+        String servers = response.status() == 200 ? Fields.text(Fields.object(response.json()), "ClosedToPeers") : "";
+        if (!servers.isEmpty()) {
+            terminal.error()
+                    .println("Warning: peers cannot reach the grpc_tls port of " + servers
+                            + ". Run \"praetor setup grpc\" there and restart the agent.");
+        }
     }
 
     @Override

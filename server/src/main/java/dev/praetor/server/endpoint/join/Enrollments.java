@@ -12,6 +12,7 @@ import dev.praetor.gossip.MemberStatus;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.join.EnrolledNode;
 import dev.praetor.model.join.EnrollmentCommand;
+import dev.praetor.model.join.GossipAccess;
 import dev.praetor.model.join.JoinErrors;
 import dev.praetor.model.join.JoinRequest;
 import dev.praetor.model.join.JoinResponse;
@@ -19,8 +20,10 @@ import dev.praetor.model.join.JoinToken;
 import dev.praetor.model.join.NodeProof;
 import dev.praetor.model.join.StoredJoinToken;
 import dev.praetor.protocol.JoinMethods;
+import dev.praetor.protocol.RecoveryMethods;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.auth.NodeTokens;
+import dev.praetor.server.join.GossipView;
 import dev.praetor.server.join.NodeCertificates;
 import dev.praetor.server.join.QuorumGuard;
 import dev.praetor.server.members.ServerMember;
@@ -125,6 +128,14 @@ record Enrollments(ServerContext context) {
                             ? propose(EnrollmentCommand.replaceToken(node, newToken(node)))
                             : Reply.of(existing.secretId());
                 });
+    }
+
+    /** Uses only local state, because the quorum may depend on the caller. */
+    Reply<GossipAccess> gossipAccess(NodeProof proof) {
+        return offload(() -> {
+            authenticate(context.proposals().state(), RecoveryMethods.GOSSIP_ACCESS.name(), proof);
+            return GossipView.of(context.consensus(), context.pools().lan());
+        });
     }
 
     <T> Reply<T> offload(Callable<T> task) {

@@ -2,6 +2,7 @@ package dev.praetor.server.endpoint.join;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.protocol.JoinMethods;
+import dev.praetor.protocol.RecoveryMethods;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
@@ -18,6 +19,9 @@ public final class JoinModule implements ServerModule {
         registry.leaderTask("orphaned_tokens", _ -> new OrphanedTokenReaper(context.consensus()));
         registry.method(
                 JoinMethods.TOKEN_CREATE, (request, _) -> tokens.create(request).map(Responses::unshared));
+        registry.method(
+                RecoveryMethods.GOSSIP_ACCESS,
+                (proof, _) -> nodes.gossipAccess(proof).map(Responses::unshared));
         registry.method(JoinMethods.TOKEN_LIST, (_, _) -> Reply.of(Responses.unshared(tokens.list())));
         registry.method(
                 JoinMethods.TOKEN_DELETE,

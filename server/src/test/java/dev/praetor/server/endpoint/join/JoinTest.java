@@ -40,6 +40,7 @@ import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.ClusterCaMethods;
 import dev.praetor.protocol.JoinMethods;
 import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RecoveryMethods;
 import dev.praetor.server.FakeGossip;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
@@ -140,7 +141,7 @@ class JoinTest {
         return second.call(JoinMethods.ENROLL, request(token(false, 1), node));
     }
 
-    private NodeProof proof(Method<NodeProof, String> method, JoinResponse joined) {
+    private NodeProof proof(Method<NodeProof, ?> method, JoinResponse joined) {
         return NodeProof.sign(method.name(), joined.certificate(), key, csr(), now());
     }
 
@@ -339,6 +340,8 @@ class JoinTest {
         for (Method<NodeProof, String> method : List.of(JoinMethods.RENEW, JoinMethods.AGENT_TOKEN)) {
             assertThat(third.rejection(method, proof(method, removed))).endsWith(JoinErrors.notEnrolled("web1"));
         }
+        assertThat(third.rejection(RecoveryMethods.GOSSIP_ACCESS, proof(RecoveryMethods.GOSSIP_ACCESS, removed)))
+                .endsWith(JoinErrors.notEnrolled("web1"));
         assertThat(JoinTables.aclToken(state(), previous)).isNull();
         assertThat(JoinTables.aclToken(state(), current)).isNull();
     }

@@ -1,0 +1,133 @@
+package dev.praetor.interop.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.praetor.build.Ports;
+import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.agent.ExternalProgram;
+import dev.praetor.interop.agent.TestAgent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Agents from {@code init} and {@code join} through routine maintenance. Every start uses new ports. */
+@Tag("slow")
+final class EnrolledAgentsTest {
+
+    private static final String NEW_KEY = "MDEyMzQ1Njc4OWFiY2RlZg==";
+
+    private final List<TestAgent> agents = new ArrayList<>();
+    private final int dnsPort = Ports.free(1).getFirst();
+    private String token = "";
+
+    @TempDir
+    private Path directory;
+
+    @AfterEach
+    void stop() {
+        agents.forEach(TestAgent::close);
+    }
+
+    @Test
+    void clientServesDnsAfterMissingAKeyRotationAndLosingItsDataAndItsFirstServer() throws IOException {
+        run(Map.of(), "init", "-dns", configure("s1", -1));
+        token = Files.readString(directory.resolve("s1/management.token")).strip();
+        TestAgent first = start("s1");
+        run(Map.of(), "join", configure("c1", dnsPort), run(first, "join-token", "create"));
+        run(Map.of(), "join", configure("s2", -1), run(first, "join-token", "create", "-server"));
+        TestAgent second = start("s2");
+        TestAgent client = start("c1");
+
+        await().until(() -> lookUp().contains("NOERROR"));
+        assertThat(client.get("/v1/catalog/nodes").body().strip()).isEqualTo("[]");
+        assertThat(client.get("/v1/praetor/grpc").statusCode()).isEqualTo(403);
+        run(first, "setup", "dns", "-disable");
+        await().until(() ->
+                lookUp().contains("NXDOMAIN") && get(client, "praetor/doctor").contains("praetor setup dns"));
+
+        await().until(() ->
+                Files.readString(directory.resolve("c1/cluster/servers")).contains(second.lanAddress()));
+        client.terminate();
+        Files.move(directory.resolve("c1/data"), directory.resolve("lost"));
+        String oldKey =
+                Files.readString(directory.resolve("c1/cluster/gossip.keyring")).replaceAll("[^\\w+/=]", "");
+        for (String step : List.of("-install=" + NEW_KEY, "-use=" + NEW_KEY, "-remove=" + oldKey)) {
+            await().untilAsserted(() -> run(first, "keyring", step));
+        }
+        run(first, "setup", "dns");
+        await().until(() -> get(first, "status/peers").contains(","));
+        await().until(() -> !get(first, "operator/raft/configuration").contains("\"Voter\":false"));
+        run(first, "leave");
+        first.awaitExit();
+
+        TestAgent returned = start("c1");
+        await().until(() -> lookUp().contains("NOERROR"));
+        assertThat(directory.resolve("c1/data/serf/local.keyring"))
+                .content()
+                .contains(NEW_KEY)
+                .doesNotContain(oldKey);
+        await().untilAsserted(() -> assertThat(get(returned, "praetor/doctor"))
+                .contains("\"membership\",\"Level\":\"ok\"", "\"dns\",\"Level\":\"ok\""));
+    }
+
+    private String configure(String node, int dns) throws IOException {
+        Path config = Files.createDirectory(directory.resolve(node));
+        Files.writeString(
+                config.resolve("own.hcl"), """
+                    node_name = "%s"
+                    bind_addr = "127.0.0.1"
+                    performance { leave_drain_time = "100ms" }
+                    autopilot { server_stabilization_time = "1s" }
+                    ports { https = %d  dns = %d  grpc = -1  grpc_tls = -1 }
+                    """.formatted(node, Ports.free(1).getFirst(), dns));
+        return "-config-dir=" + config;
+    }
+
+    private TestAgent start(String node) {
+        TestAgent agent =
+                TestAgent.launch(Executable.path(), directory, List.of("-config-dir=" + directory.resolve(node)));
+        agents.add(agent);
+        await().ignoreExceptions()
+                .untilAsserted(() ->
+                        assertThat(get(agent, "catalog/nodes")).as(agent::log).contains("\"Node\":\"" + node));
+        return agent;
+    }
+
+    private String get(TestAgent agent, String path) {
+        return agent.get("/v1/" + path + "?token=" + token).body();
+    }
+
+    private String lookUp() {
+        return ExternalProgram.runToExit(
+                        Duration.ofSeconds(60),
+                        directory,
+                        Map.of(),
+                        List.of("dig", "@127.0.0.1", "-p", String.valueOf(dnsPort), "consul.service.consul"))
+                .output();
+    }
+
+    private String run(TestAgent agent, String... arguments) {
+        return run(Map.of("CONSUL_HTTP_ADDR", agent.url(), "CONSUL_HTTP_TOKEN", token), arguments);
+    }
+
+    private String run(Map<String, String> environment, String... arguments) {
+        ExternalProgram.Result result = ExternalProgram.runToExit(
+                Duration.ofSeconds(60),
+                directory,
+                environment,
+                Stream.concat(Stream.of(Executable.path()), Stream.of(arguments))
+                        .toList());
+        assertThat(result.status()).as(result.output()).isZero();
+        return result.output().strip();
+    }
+}
