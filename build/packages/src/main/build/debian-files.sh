@@ -13,7 +13,7 @@ fi
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-mkdir -p "$work/lists/partial" "$work/archives/partial" "$work/sources" "$folder"
+mkdir -p "$work/lists/partial" "$work/archives/partial" "$work/sources" "$folder/var/lib/dpkg/status.d"
 : >"$work/status"
 echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror trixie main" >"$work/sources/trixie.list"
 cat >"$work/apt.conf" <<END
@@ -31,4 +31,7 @@ apt-get -qq update
 (cd "$work" && apt-get -qq download "$@")
 for package in "$work"/*.deb; do
     dpkg-deb --extract "$package" "$folder"
+    # Records the version and source package where distroless images do.
+    name=${package##*/}
+    dpkg-deb --field "$package" >"$folder/var/lib/dpkg/status.d/${name%%_*}"
 done
