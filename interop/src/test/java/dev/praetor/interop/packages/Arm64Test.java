@@ -19,6 +19,18 @@ import org.junit.jupiter.api.io.TempDir;
 final class Arm64Test {
 
     @Test
+    void imageHasTheLibrariesAndLicensesOfItsPrograms(@TempDir Path directory)
+            throws IOException, InterruptedException, URISyntaxException {
+        Profile.require("packages");
+        HostSystem.require("/usr/bin/qemu-aarch64-static");
+        assertThat(HostSystem.runInNamespaces(
+                        "image-arm64.sh", directory, HostSystem.builtOnDebian("-image-arm64.tar"), directory))
+                .containsPattern("curl .*aarch64.* OpenSSL/")
+                .contains("/usr/share/doc/curl/copyright");
+        HostSystem.run(directory, "rm", "-rf", "root");
+    }
+
+    @Test
     void serverStoresAKey(@TempDir Path directory) throws IOException, InterruptedException, URISyntaxException {
         Profile.require("packages");
         HostSystem.require("/usr/bin/qemu-aarch64-static");

@@ -1,0 +1,26 @@
+# Recommended values for Consul's Helm chart: three servers with TLS, gossip encryption and ACLs. See docs/kubernetes.md.
+global:
+  name: consul
+  # Replace this with the image in your registry.
+  image: localhost/praetor:0.1.0-SNAPSHOT
+  gossipEncryption: {autoGenerate: true}
+  tls: {enabled: true, enableAutoEncrypt: true}
+  acls: {manageSystemACLs: true}
+
+# The heap is sized from the memory limit. `cpu: null` removes the chart's CPU limit, which slows down the JVM's startup.
+server:
+  replicas: 3
+  resources:
+    requests: {cpu: 500m, memory: 1Gi}
+    limits: {cpu: null, memory: 1Gi}
+  # Applies if you set server.snapshotAgent.enabled.
+  snapshotAgent:
+    resources:
+      requests: {cpu: 50m, memory: 256Mi}
+      limits: {cpu: null, memory: 256Mi}
+
+# Applies if you set client.enabled. The service mesh does not need client agents.
+client:
+  resources:
+    requests: {cpu: 100m, memory: 256Mi}
+    limits: {cpu: null, memory: 256Mi}
