@@ -7,6 +7,7 @@ home=$1
 caches=${3#all}
 # If training fails, the previous build's caches must not survive: the JVM would run their outdated classes.
 rm -rf "$home/cache"
+"$(sh "$home/praetor" --jdk)/bin/java" -XX:TieredStopAtLevel=1 "$(dirname "$0")/Unsign.java" "$home"/lib/bc*.jar
 for jar in "$home"/lib/*.jar; do
     case :$(cat "$home/lib/classpath"): in
         *:lib/"${jar##*/}":*) touch -d 2026-01-01T00:00:00Z "$jar" ;;

@@ -66,6 +66,10 @@ public final class ClientFlags {
     /** Creates a client with a token other than the configured one. */
     public ConsulClient connect(Terminal terminal, String secret) throws ClientException {
         boolean secure = boolEnv(terminal, "CONSUL_HTTP_SSL", false);
+        String location = flagOrEnv(address, terminal, "CONSUL_HTTP_ADDR");
+        if (secure || location.startsWith("https://")) {
+            P256Provider.install();
+        }
         ClientTls tls = new TlsSettings(
                         caFile(terminal),
                         caPath(terminal),
@@ -87,7 +91,7 @@ public final class ClientFlags {
             headers.add("Authorization: Basic "
                     + Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8)));
         }
-        Address agent = Address.parse(flagOrEnv(address, terminal, "CONSUL_HTTP_ADDR"), secure);
+        Address agent = Address.parse(location, secure);
         return new ConsulClient(new Route(agent, tls, ProxySettings.of(terminal.environment())), headers);
     }
 
