@@ -58,6 +58,7 @@
           <include>org/bouncycastle/crypto/constraints/*.class</include>
           <include>org/bouncycastle/crypto/digests/*.class</include>
           <include>org/bouncycastle/crypto/ec/*.class</include>
+          <include>org/bouncycastle/crypto/generators/ECKeyPairGenerator.class</include>
           <include>org/bouncycastle/crypto/params/*.class</include>
           <include>org/bouncycastle/crypto/signers/*.class</include>
           <include>org/bouncycastle/crypto/util/*.class</include>

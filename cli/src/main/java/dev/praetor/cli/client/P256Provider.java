@@ -21,9 +21,11 @@ final class P256Provider extends Provider {
         register("KeyPairGenerator", "EC", P256KeyGenerator.class, P256KeyGenerator::new);
     }
 
-    /** Makes this the preferred provider of the process, unless it is already installed. */
+    /** Makes this the preferred provider of the process, unless the CLI is embedded in another application. */
     static void install() {
-        Security.insertProviderAt(new P256Provider(), 1);
+        if (ClassLoader.getSystemClassLoader().equals(P256Provider.class.getClassLoader())) {
+            Security.insertProviderAt(new P256Provider(), 1);
+        }
     }
 
     private <T> void register(String type, String algorithm, Class<T> implementation, Supplier<T> factory) {
