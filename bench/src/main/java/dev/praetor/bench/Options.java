@@ -70,6 +70,7 @@ record Options(
                          production: 60); a JIT-compiled subject reaches full speed after 10 to 20 seconds of load
           -endurance=N   duration of production-endurance, in seconds (default 600)
           -scale=F       factor for the amount of data in the production scenarios (default 1)
+          -rate=N        requests per second in the production scenarios (default 600)
           -cgroup=DIR    a writable cgroup with the cpu controller, in which start-limited creates its own
           -watchers=N    number of blocking queries on one key (default 4000)
           -rounds=N      number of unmeasured writes that wake all watchers first (default 40)
@@ -134,6 +135,7 @@ record Options(
         EtcdWrites etcd = null;
         Duration endurance = Duration.ofMinutes(10);
         double scale = 1;
+        int rate = 600;
         Path cgroup = null;
         for (String argument : arguments) {
             String value = argument.substring(argument.indexOf('=') + 1);
@@ -161,6 +163,8 @@ record Options(
                 endurance = Duration.ofSeconds(Integer.parseInt(value));
             } else if (argument.startsWith("-scale=")) {
                 scale = Double.parseDouble(value);
+            } else if (argument.startsWith("-rate=")) {
+                rate = Integer.parseInt(value);
             } else if (argument.startsWith("-cgroup=")) {
                 cgroup = Path.of(value);
             } else if (argument.equals("-durable")) {
@@ -196,7 +200,8 @@ record Options(
                         warmUp < 0 ? PRODUCTION_TIME : warmUpTime,
                         seconds < 0 ? PRODUCTION_TIME : time,
                         endurance,
-                        scale),
+                        scale,
+                        rate),
                 cgroup);
     }
 

@@ -45,7 +45,7 @@ class OptionsTest {
                 .containsExactly(Production.SMALL, Production.LARGE);
         assertThat(named.production())
                 .isEqualTo(new Production.Settings(
-                        Duration.ofMinutes(1), Duration.ofSeconds(7), Duration.ofMinutes(10), 1));
+                        Duration.ofMinutes(1), Duration.ofSeconds(7), Duration.ofMinutes(10), 1, 600));
     }
 
     @Test

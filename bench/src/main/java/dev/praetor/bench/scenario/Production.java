@@ -36,8 +36,7 @@ public enum Production {
     ENDURANCE("production-endurance", 5000, Double.NaN);
 
     private static final int SERVERS = 3;
-    private static final int RATE = 600;
-    private static final int WRITE_RATE = RATE / 4;
+    private static final int WRITE_PERCENT = 25;
     private static final int DISCOVERY_PERCENT = 30;
     private static final int MAX_IN_FLIGHT = 256;
     private static final int WATCHERS = 200;
@@ -54,8 +53,9 @@ public enum Production {
      *
      * @param endurance the minimum duration of the endurance load, which has no warm-up
      * @param scale the factor for the amount of data
+     * @param rate requests per second
      */
-    public record Settings(Duration warmUp, Duration time, Duration endurance, double scale) {}
+    public record Settings(Duration warmUp, Duration time, Duration endurance, double scale, int rate) {}
 
     /** The results of a run, and whether it met its requirements. */
     public record Outcome(List<Measurement> results, boolean passed) {}
@@ -112,7 +112,7 @@ public enum Production {
         // All connections come from one address.
         List<String> hcl = new ArrayList<>(List.of("limits { http_max_conns_per_client = 1000 }"));
         if (this == ENDURANCE) {
-            hcl.addAll(Maintenance.configuration(settings.endurance(), WRITE_RATE));
+            hcl.addAll(Maintenance.configuration(settings.endurance(), settings.rate() * WRITE_PERCENT / 100));
         }
         return new Servers.Settings(SERVERS, this == CLIENTS ? 3 : 0, true, true, hcl, null);
     }
@@ -152,9 +152,10 @@ public enum Production {
             throws IOException, InterruptedException {
         List<Measurement> results = new ArrayList<>();
         Duration warmUp = this == ENDURANCE ? Duration.ZERO : settings.warmUp();
+        int inFlight = Math.min(MAX_IN_FLIGHT, settings.rate());
         int dnsPort = cluster.dnsAddress().getPort();
         try (OpenLoop load =
-                new OpenLoop(RATE, MAX_IN_FLIGHT, warmUp, number -> send(data, balancer, dnsPort, number))) {
+                new OpenLoop(settings.rate(), inFlight, warmUp, number -> send(data, balancer, dnsPort, number))) {
             Latencies latencies;
             if (this == ENDURANCE) {
                 load.sleepUntil(settings.endurance().dividedBy(10));
