@@ -106,6 +106,11 @@ public interface Consensus extends AutoCloseable {
     /** Sets the election timeout. Has no effect on implementations without timeouts. */
     default void electionTimeout(Duration timeout) {}
 
+    /** Returns the election timeout, or zero for implementations without timeouts. */
+    default Duration electionTimeout() {
+        return Duration.ZERO;
+    }
+
     /**
      * Returns the heartbeat interval, which is how long an idle leader may be silent. Zero if there are no heartbeats.
      */

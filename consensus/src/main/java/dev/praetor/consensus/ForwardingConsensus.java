@@ -94,6 +94,11 @@ public abstract class ForwardingConsensus implements Consensus {
     }
 
     @Override
+    public Duration electionTimeout() {
+        return raft.electionTimeout();
+    }
+
+    @Override
     public void electionTimeout(Duration timeout) {
         raft.electionTimeout(timeout);
     }

@@ -46,7 +46,7 @@ public record DoctorEndpoint(
         RuntimeConfig config, AgentTls tls, Supplier<Pools> pools, Clock clock, Timers timers, FeatureChecks features) {
     private static final Duration SERVER_TIMEOUT = Duration.ofMillis(3500);
     private static final Duration TOKEN_TIMEOUT = Duration.ofSeconds(1);
-    private static final List<String> SERVER_CHECKS = List.of("quorum", "versions", "clock", "store", "backup");
+    private static final List<String> SERVER_CHECKS = List.of("quorum", "versions", "clock", "store", "gc", "backup");
 
     public void register(Routes routes, Api api, AclGuard guard) {
         routes.route("/v1/praetor/doctor", List.of("GET"), request -> handle(request, api, guard));

@@ -333,6 +333,11 @@ public final class JRaftConsensus implements Consensus {
     }
 
     @Override
+    public Duration electionTimeout() {
+        return electionTimeout;
+    }
+
+    @Override
     public void electionTimeout(Duration timeout) {
         if (!closed && !timeout.equals(electionTimeout)) {
             electionTimeout = timeout;

@@ -1,6 +1,7 @@
 package dev.praetor.interop.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.praetor.interop.agent.DefaultDenyAgents;
 import dev.praetor.interop.agent.Executable;
@@ -27,6 +28,20 @@ final class DoctorTest {
     private Path directory;
 
     @Test
+    void comparesGcPausesWithTheElectionTimeout() {
+        List<String> flags = List.of(
+                "-server",
+                "-bootstrap",
+                "-node=s1",
+                "-data-dir=" + directory.resolve("data"),
+                "-hcl=performance { raft_multiplier = 3 }");
+        try (TestAgent server = TestAgent.start(directory, flags)) {
+            await().untilAsserted(() ->
+                    assertThat(server.get("/v1/praetor/doctor").body()).containsPattern("s1 \\d+ of 900 ms"));
+        }
+    }
+
+    @Test
     void reportsEveryCheckWithAndWithoutAServer() throws IOException {
         Path data = Files.createDirectories(directory.resolve("client"));
         try (TestAgent server = DefaultDenyAgents.server(directory);
@@ -40,6 +55,7 @@ final class DoctorTest {
                             "ok versions",
                             "ok clock",
                             "ok store",
+                            "ok gc",
                             "ok certificates",
                             "warn tls",
                             "warn gossip",
@@ -58,7 +74,7 @@ final class DoctorTest {
                     .isEqualTo(200);
             server.kill();
             ExternalProgram.Result alone = run(client, "doctor");
-            assertThat(levels(alone)).hasSize(10).contains("fail leader", "warn clock", "ok acl");
+            assertThat(levels(alone)).hasSize(11).contains("fail leader", "warn clock", "ok acl");
             assertThat(alone.status()).isEqualTo(2);
             assertThat(client.get("/v1/praetor/doctor?token=" + NO_ACCESS).statusCode())
                     .isEqualTo(403);

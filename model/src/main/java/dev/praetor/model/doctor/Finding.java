@@ -20,6 +20,7 @@ public record Finding(@Key("ID") String id, String level, String message, String
             "clock",
             "disk",
             "store",
+            "gc",
             "certificates",
             "tls",
             "gossip",

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param wallMillis its clock, in milliseconds since the epoch
  * @param diskFree the usable bytes on the file system of its data directory
  * @param diskTotal the size of that file system in bytes; 0 if it has none or the size is unknown
+ * @param gcPauseMillis its longest recent GC pause
+ * @param electionTimeoutMillis 0 if it has no election timeout, or its release does not report GC pauses
  * @param backup null while the server starts, or if its release does not share schedules
  */
 @GoStruct("ServerStatus")
@@ -25,4 +27,6 @@ public record ServerStatus(
         long wallMillis,
         long diskFree,
         long diskTotal,
+        long gcPauseMillis,
+        long electionTimeoutMillis,
         @Nullable BackupReadiness backup) {}

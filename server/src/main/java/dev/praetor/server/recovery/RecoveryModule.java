@@ -1,5 +1,6 @@
 package dev.praetor.server.recovery;
 
+import dev.praetor.base.metrics.GcPauses;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.QuorumRecovery;
 import dev.praetor.model.acl.rule.Access;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Diagnosis and recovery from lost quorum. */
@@ -44,7 +46,7 @@ public final class RecoveryModule implements ServerModule {
                 context.datacenter(),
                 links == null ? _ -> null : links.servers(),
                 directory == null ? null : directory.resolve("servers"));
-        StatusClient servers = new StatusClient(context, addresses, backups);
+        StatusClient servers = new StatusClient(context, addresses, observeGcPauses(registry, context), backups);
         RecoveryCoordinator coordinator = new RecoveryCoordinator(context, servers);
         registry.method(
                 RecoveryMethods.STATUS,
@@ -80,6 +82,16 @@ public final class RecoveryModule implements ServerModule {
         }
     }
 
+    /** A server without an election timeout is spared the cost of observing. */
+    private static LongSupplier observeGcPauses(ModuleRegistry registry, ServerContext context) {
+        if (context.consensus().electionTimeout().isZero()) {
+            return () -> 0;
+        }
+        GcPauses pauses = GcPauses.observe(context.clock(), _ -> {});
+        registry.beforeRaftStops(pauses::close);
+        return pauses::longestRecentMillis;
+    }
+
     /** Runs a blocking task if the token has the given access to {@code operator}. */
     private static <R> Reply<RpcResponse<R>> authorized(
             StatusClient servers, ServerContext context, String token, Access access, Callable<Reply<R>> task) {
@@ -100,6 +112,7 @@ public final class RecoveryModule implements ServerModule {
                         servers::name,
                         now)
                 .findings());
+        findings.add(GcPauseCheck.of(survey.statuses()));
         findings.add(context.quota().usage().finding());
         MeshRootCheck.of(CaTables.activeRoot(context.consensus().snapshot()), now)
                 .ifPresent(findings::add);

@@ -35,6 +35,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -43,14 +44,16 @@ import org.jspecify.annotations.Nullable;
 final class StatusClient {
     private final ServerContext context;
     private final PeerAddresses addresses;
+    private final LongSupplier gcPauseMillis;
     private final BackupModule backups;
     private final @Nullable PeerClient client;
 
     private record Response(String id, Outcome<ServerStatus> outcome, long receivedMillis) {}
 
-    StatusClient(ServerContext context, PeerAddresses addresses, BackupModule backups) {
+    StatusClient(ServerContext context, PeerAddresses addresses, LongSupplier gcPauseMillis, BackupModule backups) {
         this.context = context;
         this.addresses = addresses;
+        this.gcPauseMillis = gcPauseMillis;
         this.backups = backups;
         ServerLinks links = context.tools().links();
         client = links == null ? null : new PeerClient(links.calls());
@@ -78,6 +81,8 @@ final class StatusClient {
                 context.clock().wallMillis(),
                 disk.free(),
                 disk.total(),
+                gcPauseMillis.getAsLong(),
+                context.consensus().electionTimeout().toMillis(),
                 backups.readiness());
     }
 
