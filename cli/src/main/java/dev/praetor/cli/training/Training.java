@@ -28,7 +28,7 @@ public final class Training {
 
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration TIME_PER_ROLE = Duration.ofSeconds(6);
+    private static final Duration TIME_PER_ROLE = Duration.ofSeconds(5);
 
     /** Client and development agents use only the cached classes, which a short load is enough to load. */
     private static final Duration BRIEF_TIME = Duration.ofMillis(500);
