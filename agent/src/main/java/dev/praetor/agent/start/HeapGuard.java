@@ -1,18 +1,20 @@
 package dev.praetor.agent.start;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 import java.time.Duration;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns when live data approaches the heap limit, and exits when the heap is exhausted. On client and development
- * agents it also triggers collections according to {@link HeapRule}, because the serial collector would let garbage
- * grow to the limit. Runs on its own virtual thread from {@link #start} to {@link #close}.
+ * Keeps garbage from growing the heap to its limit, and warns when live data approaches it. The JVM prefers growing the
+ * heap to collecting the old generation, so this class starts collections according to {@link HeapRule}. Runs on its
+ * own thread from {@link #start} to {@link #close}; a virtual thread would block its carrier during a collection.
  */
 public final class HeapGuard implements AutoCloseable {
 
@@ -31,14 +33,14 @@ public final class HeapGuard implements AutoCloseable {
     /**
      * Starts monitoring.
      *
-     * @param collects whether to trigger collections; their pauses would cause elections on a Raft server
+     * @param mayPause whether a full collection is acceptable; on a Raft server it could cause an election
      * @param halt terminates the process immediately, after the reason was logged
      */
-    public static HeapGuard start(boolean collects, Runnable halt) {
-        return new HeapGuard(Thread.ofVirtual().name("heap").start(() -> monitor(collects, halt)));
+    public static HeapGuard start(boolean mayPause, Runnable halt) {
+        return new HeapGuard(Thread.ofPlatform().daemon().name("heap").start(() -> monitor(mayPause, halt)));
     }
 
-    private static void monitor(boolean collects, Runnable halt) {
+    private static void monitor(boolean mayPause, Runnable halt) {
         HeapRule rule = new HeapRule();
         HeapWatch watch = new HeapWatch(millis());
         while (true) {
@@ -47,12 +49,19 @@ public final class HeapGuard implements AutoCloseable {
             } catch (InterruptedException closed) {
                 return;
             }
-            if (collects && rule.isDue(used())) {
+            if (rule.isDue(used()) && (mayPause || collectsConcurrently())) {
                 System.gc();
                 rule.collected(used());
             }
             evaluate(watch, halt);
         }
+    }
+
+    private static boolean collectsConcurrently() {
+        HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        Predicate<String> enabled =
+                option -> Boolean.parseBoolean(jvm.getVMOption(option).getValue());
+        return enabled.test("UseZGC") || enabled.test("UseG1GC") && enabled.test("ExplicitGCInvokesConcurrent");
     }
 
     private static void evaluate(HeapWatch watch, Runnable halt) {

@@ -1,8 +1,9 @@
 package dev.praetor.agent.start;
 
 /**
- * Triggers a full collection when heap usage exceeds twice the live size plus a fixed allowance. This matches Go's
- * {@code GOGC=100}, so memory tracks live data as it does in Consul. Not thread-safe.
+ * Paces collections so that memory tracks live data, as it does in Consul: one is due when heap usage exceeds the live
+ * size by half, plus a fixed allowance. The live size is the lowest usage since the last collection, because G1 frees
+ * memory in several steps after it has marked the heap. Not thread-safe.
  */
 final class HeapRule {
 
@@ -11,9 +12,10 @@ final class HeapRule {
 
     private long live;
 
-    /** Returns whether a collection is due at this heap usage. */
+    /** Records the heap usage and returns whether a collection is due. */
     boolean isDue(long used) {
-        return used > 2 * live + ALLOWANCE;
+        live = Math.min(live, used);
+        return used > live + live / 2 + ALLOWANCE;
     }
 
     /** Records the heap usage after a collection. */

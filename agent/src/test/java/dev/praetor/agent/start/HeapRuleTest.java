@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Against decisions.md, "The heap follows what is alive". */
 class HeapRuleTest {
 
     private static final long MEGABYTE = 1 << 20;
@@ -15,12 +14,12 @@ class HeapRuleTest {
     }
 
     @Test
-    void isDueOnceGarbageExceedsLiveData() {
+    void isDueOnceGarbageExceedsHalfOfLiveData() {
         HeapRule rule = new HeapRule();
         rule.collected(100 * MEGABYTE);
 
-        assertThat(rule.isDue(200 * MEGABYTE + HeapRule.ALLOWANCE)).isFalse();
-        assertThat(rule.isDue(201 * MEGABYTE + HeapRule.ALLOWANCE)).isTrue();
+        assertThat(rule.isDue(150 * MEGABYTE + HeapRule.ALLOWANCE)).isFalse();
+        assertThat(rule.isDue(151 * MEGABYTE + HeapRule.ALLOWANCE)).isTrue();
     }
 
     @Test
@@ -29,5 +28,14 @@ class HeapRuleTest {
         rule.collected(1000 * MEGABYTE);
 
         assertThat(rule.isDue(1000 * MEGABYTE)).isFalse();
+    }
+
+    @Test
+    void countsMemoryThatIsFreedAfterMarking() {
+        HeapRule rule = new HeapRule();
+        rule.collected(1000 * MEGABYTE);
+
+        assertThat(rule.isDue(400 * MEGABYTE)).isFalse();
+        assertThat(rule.isDue(700 * MEGABYTE)).isTrue();
     }
 }
