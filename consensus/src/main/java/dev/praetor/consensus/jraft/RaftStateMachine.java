@@ -209,7 +209,8 @@ final class RaftStateMachine extends StateMachineAdapter {
         SnapshotFiles.Content content = new SnapshotFiles.Content(published(), chunks.partial());
         long index = appliedIndex;
         long term = appliedTerm;
-        Thread.ofVirtual().name("raft-snapshot").start(() -> {
+        // Encoding takes seconds, and on a small machine there may be only one carrier for all virtual threads.
+        Thread.ofPlatform().daemon().name("raft-snapshot").start(() -> {
             long begin = System.nanoTime();
             listener.beforeSnapshot();
             Status status = save(content, writer);

@@ -9,8 +9,10 @@ import java.io.DataOutputStream;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.FilterInputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,6 +38,7 @@ final class SnapshotFiles {
 
     private static final int TRAILER = Long.BYTES;
     private static final int CHUNK = 1 << 16;
+    private static final int SYNC_BYTES = 4 << 20;
 
     private final StateFile stateFile;
 
@@ -51,7 +54,8 @@ final class SnapshotFiles {
         PrivateFiles.createDirectory(directory);
         try (FileOutputStream raw = new FileOutputStream(file.toFile())) {
             PrivateFiles.restrictFile(file);
-            CheckedOutputStream checked = new CheckedOutputStream(new BufferedOutputStream(raw, CHUNK), new CRC32C());
+            CheckedOutputStream checked =
+                    new CheckedOutputStream(new BufferedOutputStream(syncing(raw), CHUNK), new CRC32C());
             DataOutputStream out = new DataOutputStream(checked);
             out.writeInt(MAGIC);
             out.writeInt(VERSION);
@@ -61,6 +65,23 @@ final class SnapshotFiles {
             out.flush();
             raw.getChannel().force(true);
         }
+    }
+
+    /** Syncs in steps, because one large sync occupies the disk and delays every write to the Raft log. */
+    private static OutputStream syncing(FileOutputStream file) {
+        return new FilterOutputStream(file) {
+            private long unsynced;
+
+            @Override
+            public void write(byte[] bytes, int offset, int count) throws IOException {
+                file.write(bytes, offset, count);
+                unsynced += count;
+                if (unsynced >= SYNC_BYTES) {
+                    unsynced = 0;
+                    file.getChannel().force(false);
+                }
+            }
+        };
     }
 
     /**
