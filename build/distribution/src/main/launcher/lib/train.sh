@@ -48,7 +48,7 @@ start_trained() {
     [ "$name" != peer ] || recording=-XX:TieredStopAtLevel=1
     # Only a server needs the profiles that the optimizing compiler collects.
     compilation=-XX:TieredStopAtLevel=1
-    [ "$name" != agent ] || compilation=
+    [ "$name" != agent ] || compilation=$server_compilation
     # shellcheck disable=SC2086
     "$jdk/bin/java" $flags $serial $compilation "$libraries" $server_sizes $any_processor -XX:CompileCommandFile="$home/lib/not-trained" \
         "$recording" -cp "$classpath" $main agent -node "$name" \

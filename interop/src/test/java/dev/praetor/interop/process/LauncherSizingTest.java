@@ -90,7 +90,7 @@ final class LauncherSizingTest {
         "agent, 4096, max, 2048, Serial, false",
         "agent -dev, 4096, max, 2048, Serial, false",
         "agent -server, 200, 10000, 100, Serial, true",
-        "agent -server, 1024, 50000, 512, Serial, false",
+        "agent -server, 1024, 50000, 512, G1, false",
         "agent -server, 2048, 10000, 1024, G1, true",
         "agent -server, 65000, 400000, 31744, G1, false"
     })
@@ -139,7 +139,7 @@ final class LauncherSizingTest {
 
     @ParameterizedTest
     @CsvSource({
-        "-Xmx512m, Serial", "-Xmx1G, G1", "-XX:MaxHeapSize=536870912, Serial", "-XX:MaxRAMPercentage=75.0, G1",
+        "-Xmx256m, Serial", "-Xmx1G, G1", "-XX:MaxHeapSize=268435456, Serial", "-XX:MaxRAMPercentage=75.0, G1",
         "-Xmx256m -XX:MaxRAMPercentage=75, Serial", "-Xms800m, G1", "-Xmx1g -XX:+UseSerialGC, Serial",
                 "-Xmxlarge, Serial"
     })
