@@ -220,8 +220,6 @@ public final class Agent implements AutoCloseable {
                 timers);
         ServerEndpoints.register(routes, api, guard, new EventStreams(api, timers, blocking));
         AclRoutes.register(routes, api, guard);
-        FeatureChecks features = new FeatureChecks(config, enrolled, membership, access.permissions(core), this::pools);
-        new DoctorEndpoint(config, tls, this::pools, clock, timers, features).register(routes, api, guard);
         meshCertificates = new MeshCertificates(
                 meteredRouter,
                 access.permissions(core),
@@ -240,6 +238,8 @@ public final class Agent implements AutoCloseable {
                 host.time(),
                 metrics);
         mesh.register(routes, guard);
+        FeatureChecks features = new FeatureChecks(config, enrolled, membership, access.permissions(core), this::pools);
+        new DoctorEndpoint(config, tls, this::pools, clock, timers, features, mesh).register(routes, api, guard);
         new GrpcAddressEndpoint(config, tls, this::pools).register(routes, guard);
         new ExplainConnection(
                         api, mesh::statuses, clock, IntentionDefault.of(config).allow())

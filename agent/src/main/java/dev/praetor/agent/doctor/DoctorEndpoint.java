@@ -10,6 +10,7 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.agent.tls.AgentTls;
+import dev.praetor.agent.xds.AgentMesh;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
@@ -43,7 +44,13 @@ import java.util.stream.Stream;
  * none responds in time, the agent does so from its ACL cache.
  */
 public record DoctorEndpoint(
-        RuntimeConfig config, AgentTls tls, Supplier<Pools> pools, Clock clock, Timers timers, FeatureChecks features) {
+        RuntimeConfig config,
+        AgentTls tls,
+        Supplier<Pools> pools,
+        Clock clock,
+        Timers timers,
+        FeatureChecks features,
+        AgentMesh mesh) {
     private static final Duration SERVER_TIMEOUT = Duration.ofMillis(3500);
     private static final Duration TOKEN_TIMEOUT = Duration.ofSeconds(1);
     private static final List<String> SERVER_CHECKS = List.of("quorum", "versions", "clock", "store", "gc", "backup");
@@ -69,11 +76,16 @@ public record DoctorEndpoint(
                 new QueryOptionsBuilder().token(common.token(request)).build());
         Reply<List<Finding>> dns = optional(features.dns());
         Reply<List<Finding>> peerings = optional(features.peerings(call.options(), common.caller(request)));
+        Reply<List<Finding>> proxies = config.network().grpcTls().isEmpty()
+                ? Reply.of(List.of())
+                : optional(guard.permissions(request)
+                        .map(granted -> ProxyCheck.of(mesh.statuses(granted), mesh.localChecks())));
         return within(SERVER_TIMEOUT, api.router().call(RecoveryMethods.DOCTOR, call, common.caller(request)))
                 .map(RpcResponse::value)
                 .otherwise(cause -> withoutServers(request, guard, cause))
                 .then(found -> dns.map(more -> merge(found, more)))
                 .then(found -> peerings.map(more -> merge(found, more)))
+                .then(found -> proxies.map(more -> merge(found, more)))
                 .map(found -> merge(found, features.local()))
                 .then(found -> Reply.by(Thread::startVirtualThread, () -> merge(found, checkAgent())))
                 .map(findings -> Response.json(JsonLists.encode(findings, FindingCodec.INSTANCE)));

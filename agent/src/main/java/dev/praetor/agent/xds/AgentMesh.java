@@ -8,6 +8,7 @@ import dev.praetor.agent.http.JsonLists;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.agent.http.handler.leaf.IntentionDefault;
+import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalProxies;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.LocalState;
@@ -29,6 +30,7 @@ import dev.praetor.mesh.source.CatalogRegistrations;
 import dev.praetor.mesh.source.Environment;
 import dev.praetor.mesh.source.Grants;
 import dev.praetor.mesh.source.Registrations;
+import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.connect.ProxyStatus;
 import dev.praetor.model.connect.ProxyStatusCodec;
@@ -109,6 +111,12 @@ public final class AgentMesh {
                 .toList();
         return ProxyStatuses.visible(
                 config.node().name(), started == null ? List.of() : started.connected(), proxies, granted);
+    }
+
+    public List<HealthCheck> localChecks() {
+        return local.snapshot().checks().values().stream()
+                .map(LocalCheck::check)
+                .toList();
     }
 
     /**

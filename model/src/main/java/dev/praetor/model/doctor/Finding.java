@@ -27,6 +27,7 @@ public record Finding(@Key("ID") String id, String level, String message, String
             "acl",
             "membership",
             "grpc",
+            "proxies",
             "dns",
             "peering",
             "backup");
