@@ -1,5 +1,5 @@
 # Sourced by the shell that runs a manual page. That shell is the workstation; s1 to s3 (10.0.0.1 to 10.0.0.3) and c1 (10.0.0.4) are machines on the same
-# network with the Debian package installed. Each has its own network stack, host name, /etc, /var/lib, /run and home directory.
+# network with the Debian package installed. Each has its own network stack, host name, /etc, /var/lib, /run and home directory. They share /var/backups.
 # Needs $checkout, and new mount, network and PID namespaces.
 # shellcheck shell=bash disable=SC2154
 set -e
@@ -18,6 +18,9 @@ for part in lib cache; do
     [ ! -d "$checkout/build/distribution/target/praetor/$part" ] || mount --bind "$checkout/build/distribution/target/praetor/$part" /usr/lib/praetor/$part
 done
 install "${BASH_SOURCE%/*}/systemctl.sh" /usr/bin/systemctl
+[ ! -e bin/envoy ] || ln -sf "$PWD/bin/envoy" /usr/bin/envoy
+[ -z "${CONSUL_BINARY-}" ] || ln -sf "$CONSUL_BINARY" /usr/bin/consul
+unset http_proxy https_proxy HTTP_PROXY HTTPS_PROXY
 
 homes=$PWD/scratch/homes
 declare -A machines
@@ -58,7 +61,6 @@ add_machine() {
         for directory in /etc /var/lib /run; do
             mkdir -p .root\$directory && cp -a \$directory/. .root\$directory && mount --bind .root\$directory \$directory
         done
-        mount -t tmpfs -o mode=755 backups /var/backups
 END
 }
 
@@ -66,7 +68,10 @@ add_machine s1 10.0.0.1
 add_machine s2 10.0.0.2
 add_machine s3 10.0.0.3
 add_machine c1 10.0.0.4
-mkdir workstation
-cd workstation
+machines[workstation]=$$
+ln -s "$PWD" "$homes/workstation"
+: >.session
+# shellcheck source=interop/src/test/resources/packages/cluster.sh
+. "${BASH_SOURCE%/*}/cluster.sh"
 export HOME=$PWD
 set +e

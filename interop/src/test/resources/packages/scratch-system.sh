@@ -7,7 +7,7 @@ scratch_system() {
     mkdir scratch && mount -t tmpfs scratch scratch && mkdir scratch/etc scratch/usr scratch/work &&
         cp -a /etc/. scratch/etc && mount --bind scratch/etc /etc &&
         mount -t overlay -o "lowerdir=/usr,upperdir=$PWD/scratch/usr,workdir=$PWD/scratch/work" overlay /usr || exit 1
-    for directory in /var/lib /var/log /run; do
+    for directory in /var/backups /var/lib /var/log /run; do
         mount -t tmpfs -o mode=755 scratch $directory || exit 1
     done
     # The machine may have Praetor installed, or forbid starting services.

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>{@code console}: a line that starts with {@code $} is a command, and the following lines are its output
  *   <li>{@code console agent}: starts an agent in the background and waits for a leader
+ *   <li>{@code console dev}: like {@code agent} blocks, skipped when the page runs on a cluster from {@code init}
+ *   <li>{@code console cluster}: runs only on such a cluster
  *   <li>{@code console unrun=REASON}: skipped for the given reason
  *   <li>{@code json file=NAME} (or another language): a file that later commands use
  *   <li>{@code console on=s1,s2} and {@code json file=NAME on=s1,s2}: applied on each of these
@@ -62,6 +64,10 @@ record Block(int line, String language, String note, List<String> lines) {
 
     boolean isRunnable() {
         return language.equals("console") && !note.startsWith("unrun=");
+    }
+
+    boolean appliesTo(boolean cluster) {
+        return cluster ? !startsAgent() && !note.equals("dev") : !note.equals("cluster");
     }
 
     boolean startsAgent() {

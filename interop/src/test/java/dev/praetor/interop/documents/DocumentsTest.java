@@ -1,13 +1,10 @@
 package dev.praetor.interop.documents;
 
 import dev.praetor.interop.agent.Executable;
-import dev.praetor.interop.agent.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,24 +39,12 @@ final class DocumentsTest {
     void commandsProduceTheDocumentedOutput(String page, @TempDir Path directory)
             throws IOException, InterruptedException {
         if (page.equals(MESH)) {
-            // The page's shell has this directory on its PATH.
-            Path binDirectory = Files.createDirectories(directory.resolve("bin"));
-            Files.createSymbolicLink(binDirectory.resolve("envoy"), envoy());
+            PageRun.installEnvoy(directory);
         }
         PageRun.check(
                 page,
                 Files.readString(Executable.root().resolve(page)),
                 directory,
                 ExpectedOutput::matchesIgnoringNumbers);
-    }
-
-    private static Path envoy() {
-        Optional<Path> found = Stream.concat(
-                        Stream.ofNullable(System.getenv("ENVOY_BINARY")).map(Path::of),
-                        Stream.of(System.getenv("PATH").split(":", -1)).map(each -> Path.of(each, "envoy")))
-                .filter(path -> Files.isRegularFile(path) && Files.isExecutable(path))
-                .findFirst();
-        Prerequisites.requireInstalled(found.isPresent(), "Envoy");
-        return found.orElseThrow().toAbsolutePath();
     }
 }

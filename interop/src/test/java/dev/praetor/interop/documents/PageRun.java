@@ -3,11 +3,15 @@ package dev.praetor.interop.documents;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.praetor.interop.agent.Prerequisites;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /** Runs all commands of a page and reports those that exit with a nonzero status or print unexpected output. */
 final class PageRun {
@@ -20,11 +24,39 @@ final class PageRun {
      */
     static void check(String name, String page, Path directory, BiPredicate<String, String> matches)
             throws IOException, InterruptedException {
+        run(name, page, false, directory, matches);
+    }
+
+    /** Runs a page on a client agent of a cluster from {@code init} and {@code join}. Its server is {@code s1}. */
+    static void checkOnCluster(String name, String page, Path directory) throws IOException, InterruptedException {
+        run(name, page, true, directory, ExpectedOutput::matchesIgnoringNumbers);
+    }
+
+    /** Puts Envoy on the {@code PATH} of the page that runs in the directory. */
+    static void installEnvoy(Path directory) throws IOException {
+        Optional<Path> found = Stream.concat(
+                        Stream.ofNullable(System.getenv("ENVOY_BINARY")).map(Path::of),
+                        Stream.of(System.getenv("PATH").split(":", -1)).map(each -> Path.of(each, "envoy")))
+                .filter(path -> Files.isRegularFile(path) && Files.isExecutable(path))
+                .findFirst();
+        Prerequisites.requireInstalled(found.isPresent(), "Envoy");
+        Files.createSymbolicLink(
+                Files.createDirectories(directory.resolve("bin")).resolve("envoy"),
+                found.orElseThrow().toAbsolutePath());
+    }
+
+    private static void run(
+            String name, String page, boolean cluster, Path directory, BiPredicate<String, String> matches)
+            throws IOException, InterruptedException {
         assumeTrue(
                 Terminal.isAvailable(),
                 "the pages need namespaces of their own: run as root, with iproute2 and util-linux");
-        List<Block> blocks = Block.of(page);
-        boolean oneMachine = blocks.stream().allMatch(block -> block.machines().isEmpty());
+        List<Block> blocks = Stream.concat(
+                        cluster ? Block.of("<!-- run: start_cluster -->").stream() : Stream.empty(),
+                        Block.of(page).stream().filter(block -> block.appliesTo(cluster)))
+                .toList();
+        boolean oneMachine =
+                !cluster && blocks.stream().allMatch(block -> block.machines().isEmpty());
         assumeTrue(
                 oneMachine || Terminal.canCreateMachines(), "this page needs dpkg, overlay mounts and PID namespaces");
         Terminal terminal = oneMachine ? Terminal.local(directory) : Terminal.machines(directory);

@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
  */
 final class Terminal {
 
-    /** A page has up to a hundred commands; most take a tenth of a second. */
-    private static final long TIMEOUT_SECONDS = 480;
+    /** The longest page takes a few minutes on an idle machine. */
+    private static final long TIMEOUT_SECONDS = 1200;
 
     private static final Pattern END = Pattern.compile("(?ms)^@@ (\\d+)\\n(.*?)\\n@@ (\\d+) end (\\d+)$");
 
@@ -142,7 +142,7 @@ final class Terminal {
         }
         if (results.size() < commands) {
             throw new IllegalStateException(
-                    "command " + results.size() + " did not end within " + TIMEOUT_SECONDS + " s:\n" + all);
+                    "command " + results.size() + " gave up or did not end within " + TIMEOUT_SECONDS + " s:\n" + all);
         }
         return results;
     }
