@@ -38,7 +38,8 @@ public interface Configuration {
 
     /**
      * Returns the current value of one setting, by the rules of {@link #bind}. The first call for a setting waits for
-     * the cluster. Later calls read from memory and see every change. Problems are logged.
+     * the cluster. Later calls read from memory. They see this client's writes at once, and other changes as soon as
+     * the agent reports them. Problems are logged.
      *
      * {@snippet lang = java :
      * int limit = client.configuration("myapp/config").get("rate-limit", 100);
@@ -47,7 +48,7 @@ public interface Configuration {
      * @param <T> the value type
      * @param path the path below the prefix, such as {@code database/port}; it may lead into a document
      * @param defaultValue the value if the setting is not set. Its class determines the type, and a list or set has the
-     *     type of its first element, or holds strings if it is empty
+     *     type of its first element, or holds strings if it is empty. A map has the types of its values
      * @return the value
      * @throws PraetorException if the setting is invalid or hidden by ACLs, and there is no earlier good value
      */
@@ -65,5 +66,23 @@ public interface Configuration {
      */
     default <T> Watch<T> watch(String path, T defaultValue) {
         throw new UnsupportedOperationException("watch");
+    }
+
+    /**
+     * Writes a setting atomically where it is stored: in its own key, in a field of a document, or in one key per
+     * component. A new setting goes into the nearest document above it, or else gets its own key. Stored names and the
+     * fields that a record lacks stay as they are; a map replaces all entries. When this method returns, {@link #get}
+     * and this client's bindings have the new value.
+     *
+     * {@snippet lang = java :
+     * client.configuration("myapp/config").set("rate-limit", 200);
+     * }
+     *
+     * @param path the path below the prefix, such as {@code database/port}
+     * @param value a value of any type that {@link #get} supports
+     * @throws UnreadableException if a document on the path is invalid, or the value does not fit the stored keys
+     */
+    default void set(String path, Object value) {
+        throw new UnsupportedOperationException("set");
     }
 }

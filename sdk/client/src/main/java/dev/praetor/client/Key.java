@@ -1,11 +1,13 @@
 package dev.praetor.client;
 
+import dev.praetor.client.json.DocumentEditor;
 import dev.praetor.client.json.JsonAdapter;
 import dev.praetor.client.json.JsonAdapters;
 import dev.praetor.client.json.JsonException;
 import dev.praetor.client.json.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A key name together with the type of its value. Create a key once and keep it in a constant.
@@ -27,7 +29,10 @@ public final class Key<T> {
     private final Function<T, byte[]> write;
     private final Function<byte[], T> read;
 
-    private Key(String name, Function<T, byte[]> write, Function<byte[], T> read) {
+    private final @Nullable JsonAdapter<T> document;
+
+    private Key(String name, Function<T, byte[]> write, Function<byte[], T> read, @Nullable JsonAdapter<T> document) {
+        this.document = document;
         this.name = name;
         this.write = write;
         this.read = read;
@@ -62,10 +67,11 @@ public final class Key<T> {
      */
     public static <T> Key<T> json(String name, Class<T> type) {
         JsonAdapter<T> adapter = JsonAdapters.of(type);
-        return of(
+        return new Key<>(
                 name,
                 value -> JsonText.write(adapter.write(value)).getBytes(StandardCharsets.UTF_8),
-                bytes -> JsonAdapters.read(adapter, new String(bytes, StandardCharsets.UTF_8)));
+                bytes -> JsonAdapters.read(adapter, new String(bytes, StandardCharsets.UTF_8)),
+                JsonAdapters.isDocument(adapter) ? adapter : null);
     }
 
     /**
@@ -78,7 +84,7 @@ public final class Key<T> {
      * @return the key
      */
     public static <T> Key<T> of(String name, Function<T, byte[]> write, Function<byte[], T> read) {
-        return new Key<>(name, write, read);
+        return new Key<>(name, write, read, null);
     }
 
     /**
@@ -98,6 +104,36 @@ public final class Key<T> {
      */
     public byte[] encode(T value) {
         return write.apply(value);
+    }
+
+    /**
+     * Returns whether the value is a record, map or list that is stored as JSON or YAML.
+     *
+     * @return whether {@link #edit} depends on the stored bytes
+     */
+    public boolean isDocument() {
+        return document != null;
+    }
+
+    /**
+     * Encodes a value as a change to the stored one. A document keeps its unknown fields, the spelling of its names,
+     * its comments, and the text of every unchanged value.
+     *
+     * @param stored the stored bytes
+     * @param value the new value
+     * @return the encoded bytes
+     * @throws UnreadableException if the stored document is invalid
+     */
+    public byte[] edit(byte[] stored, T value) {
+        if (document == null) {
+            return encode(value);
+        }
+        try {
+            return DocumentEditor.edit(new String(stored, StandardCharsets.UTF_8), document.update(value))
+                    .getBytes(StandardCharsets.UTF_8);
+        } catch (JsonException e) {
+            throw new UnreadableException(name + ": " + e.getMessage());
+        }
     }
 
     /**

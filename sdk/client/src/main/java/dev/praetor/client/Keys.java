@@ -104,7 +104,8 @@ public interface Keys {
     <T> boolean putIfAbsent(Key<T> key, T value);
 
     /**
-     * Writes a value if the key has not been modified since it was read (check-and-set).
+     * Writes a value if the key has not been modified since it was read (check-and-set). A document is
+     * {@linkplain Key#edit edited}, so it keeps its field names and unknown fields.
      *
      * @param <T> the value type
      * @param seen the result of an earlier {@link #read}
@@ -114,7 +115,8 @@ public interface Keys {
     <T> boolean replace(Versioned<T> seen, T value);
 
     /**
-     * Atomically updates a value with the given function, retrying if the key is modified concurrently.
+     * Atomically updates a value with the given function, retrying if the key is modified concurrently. A document is
+     * {@linkplain Key#edit edited}, so it keeps its field names and unknown fields.
      *
      * {@snippet lang = java :
      * Key<Integer> visits = Key.json("app/visits", Integer.class);

@@ -135,7 +135,7 @@ public interface PraetorClient extends AutoCloseable {
      *
      * @param method the HTTP method, such as {@code GET}
      * @param path the encoded path and query, such as {@code /v1/agent/members?wan}
-     * @return the response, whatever its status
+     * @return the response, whatever its status, except a denial because no server could resolve the token
      * @see #request(String, String, byte[])
      */
     default RawResponse request(String method, String path) {
@@ -148,7 +148,7 @@ public interface PraetorClient extends AutoCloseable {
      * @param method the HTTP method, such as {@code GET}
      * @param path the encoded path and query, such as {@code /v1/agent/members?wan}
      * @param body the body, usually JSON
-     * @return the response, whatever its status
+     * @return the response, whatever its status, except a denial because no server could resolve the token
      * @see #request(String, String, byte[])
      */
     default RawResponse request(String method, String path, String body) {
@@ -162,7 +162,7 @@ public interface PraetorClient extends AutoCloseable {
      * @param method the HTTP method, such as {@code GET}
      * @param path the encoded path and query, such as {@code /v1/agent/members?wan}
      * @param body the body
-     * @return the response, whatever its status
+     * @return the response, whatever its status, except a denial because no server could resolve the token
      * @throws PraetorException if there is no response
      */
     default RawResponse request(String method, String path, byte[] body) {

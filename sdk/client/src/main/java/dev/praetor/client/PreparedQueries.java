@@ -16,7 +16,8 @@ import java.util.List;
  */
 public interface PreparedQueries {
     /**
-     * Creates a query, or replaces the query with the same name.
+     * Creates a query, or updates the query with the same name. Settings that {@link PreparedQuery} lacks stay as
+     * they are, except for a stored token that the caller may not read.
      *
      * @param query the query
      * @return the query ID

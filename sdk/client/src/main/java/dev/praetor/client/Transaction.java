@@ -37,7 +37,8 @@ public interface Transaction {
     <T> Transaction put(Key<T> key, T value);
 
     /**
-     * Adds a check-and-set write. The transaction fails if the key has been modified since it was read.
+     * Adds a check-and-set write. The transaction fails if the key has been modified since it was read. A document
+     * is {@linkplain Key#edit edited}, so it keeps its field names and unknown fields.
      *
      * @param <T> the value type
      * @param seen the result of an earlier {@link Keys#read}

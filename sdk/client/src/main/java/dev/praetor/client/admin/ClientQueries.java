@@ -13,6 +13,7 @@ import dev.praetor.client.services.InstanceParser;
 import dev.praetor.client.watch.Permission;
 import dev.praetor.client.watch.Visibility;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,13 +25,9 @@ public record ClientQueries(Cluster cluster) implements PreparedQueries {
 
     @Override
     public String put(PreparedQuery query) {
-        Map<String, Object> service = Map.of(
-                "Service", query.service(),
-                "Tags", query.tags(),
-                "OnlyPassing", query.onlyPassing(),
-                "Failover", Map.of("Datacenters", query.failover()));
-        Map<String, Object> body = Map.of("Name", query.name(), "Service", service);
-        Optional<String> id = idOf(query.name());
+        Optional<Fields> stored = find(query.name());
+        Map<Object, Object> body = body(query, stored.orElse(Fields.of(null)));
+        Optional<String> id = stored.map(found -> found.text("ID"));
         if (id.isEmpty()) {
             return cluster.call(Request.json("POST", PATH, body), RetryPolicy.NEVER)
                     .object()
@@ -41,14 +38,39 @@ public record ClientQueries(Cluster cluster) implements PreparedQueries {
         return id.get();
     }
 
-    private Optional<String> idOf(String name) {
+    /** Keeps the stored settings that {@link PreparedQuery} cannot express. */
+    private static Map<Object, Object> body(PreparedQuery query, Fields stored) {
+        Map<Object, Object> failover =
+                new HashMap<>(stored.object("Service").object("Failover").tree());
+        failover.put("Datacenters", query.failover());
+        if (!query.failover().isEmpty()) {
+            // The servers accept only one of the two.
+            failover.remove("Targets");
+        }
+        Map<Object, Object> service = new HashMap<>(stored.object("Service").tree());
+        service.putAll(Map.of(
+                "Service",
+                query.service(),
+                "Tags",
+                query.tags(),
+                "OnlyPassing",
+                query.onlyPassing(),
+                "Failover",
+                failover));
+        Map<Object, Object> body = new HashMap<>(stored.tree());
+        body.putAll(Map.of("Name", query.name(), "Service", service));
+        // A redacted token cannot be written back.
+        body.remove("Token", "<hidden>");
+        return body;
+    }
+
+    private Optional<Fields> find(String name) {
         if (name.isEmpty()) {
             throw new IllegalArgumentException("The query name must not be empty.");
         }
         Visibility visibility = (previous, current) -> Set.of(new Permission("query", name));
         return cluster.withStale(false).read(Request.get(PATH), visibility).objects().stream()
                 .filter(query -> query.text("Name").equalsIgnoreCase(name))
-                .map(query -> query.text("ID"))
                 .findFirst();
     }
 
@@ -79,6 +101,7 @@ public record ClientQueries(Cluster cluster) implements PreparedQueries {
         }
         Fields result = response.object();
         if (response.isFiltered() && result.objects("Nodes").isEmpty()) {
+            cluster.requireResolvedToken(execute);
             throw new RefusedException(
                     "ACLs hide all results of the query " + nameOrId + ". The token needs service:read on \""
                             + result.text("Service") + "\" and node:read on its nodes.");
@@ -88,8 +111,8 @@ public record ClientQueries(Cluster cluster) implements PreparedQueries {
 
     @Override
     public void delete(String name) {
-        idOf(name)
-                .map(id -> Request.delete(PATH + "/" + id))
+        find(name)
+                .map(query -> Request.delete(PATH + "/" + query.text("ID")))
                 .ifPresent(delete -> cluster.call(delete, RetryPolicy.NEVER).requireConfirmation(delete));
     }
 }

@@ -7,6 +7,7 @@ import dev.praetor.client.json.FieldUsage;
 import dev.praetor.client.json.JsonAdapter;
 import dev.praetor.client.json.JsonAdapters;
 import dev.praetor.client.json.JsonException;
+import dev.praetor.client.json.Names;
 import dev.praetor.client.keys.Entry;
 import dev.praetor.client.watch.Decoder;
 import dev.praetor.client.watch.Permission;
@@ -57,6 +58,11 @@ final class Binding<T> implements Decoder<T>, Visibility {
         }
         bound = usage.bound();
         return value;
+    }
+
+    @Override
+    public boolean awaitsWrite(String key) {
+        return Names.overlap(key, settings.key());
     }
 
     private UnreadableException rejected(@Nullable String reason) {

@@ -1,10 +1,17 @@
 package dev.praetor.client.configuration;
 
 import dev.praetor.client.Configuration;
+import dev.praetor.client.UnreadableException;
 import dev.praetor.client.Watch;
 import dev.praetor.client.context.Cluster;
+import dev.praetor.client.json.JsonException;
+import dev.praetor.client.json.Update;
 import dev.praetor.client.keys.ClientKeys;
+import dev.praetor.client.keys.ClientTransaction;
+import dev.praetor.client.keys.Entry;
+import dev.praetor.client.keys.Operation;
 import java.util.List;
+import java.util.Objects;
 
 /** Bindings that share one blocking query on their prefix. Immutable. */
 public final class ClientConfiguration implements Configuration {
@@ -34,5 +41,31 @@ public final class ClientConfiguration implements Configuration {
     public <T> T get(String path, T defaultValue) {
         Object key = List.of(cluster.datacenter(), cluster.stale(), prefix, path, defaultValue);
         return values.get(key, () -> watch(path, defaultValue)).current();
+    }
+
+    @Override
+    public void set(String path, Object value) {
+        Settings setting = Settings.of(prefix, path);
+        Update update = Update.of(Objects.requireNonNull(value, "value"));
+        while (true) {
+            List<Entry> entries = Entry.parseAll(
+                    cluster.withStale(false).read(ClientKeys.listRequest(prefix), new Binding<>(setting, value)));
+            List<Operation> operations;
+            try {
+                operations = SettingWriter.plan(setting, update, entries);
+            } catch (JsonException invalid) {
+                throw new UnreadableException("Cannot set " + setting.key() + ": " + invalid.getMessage() + ".");
+            }
+            if (operations.isEmpty()) {
+                // Another client may have written the same value a moment ago.
+                cluster.loops().awaitWrite(List.of(setting.key()));
+                return;
+            }
+            ClientTransaction transaction = new ClientTransaction(cluster);
+            operations.forEach(transaction::add);
+            if (transaction.commitUnlessModified()) {
+                return;
+            }
+        }
     }
 }

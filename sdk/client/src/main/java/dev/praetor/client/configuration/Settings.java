@@ -1,14 +1,17 @@
 package dev.praetor.client.configuration;
 
 import dev.praetor.client.json.Composite;
+import dev.praetor.client.json.Fields;
 import dev.praetor.client.json.JsonException;
 import dev.praetor.client.json.Names;
 import dev.praetor.client.keys.Entry;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,13 +65,7 @@ record Settings(String prefix, List<String> path) {
      */
     @Nullable
     Object tree(List<Entry> entries) {
-        Map<Object, @Nullable Object> root = new LinkedHashMap<>();
-        for (Entry entry : entries) {
-            if (isAffectedBy(entry.key())) {
-                put(root, segments(entry.key()), new String(entry.value(), StandardCharsets.UTF_8));
-            }
-        }
-        Object tree = root.isEmpty() ? null : root;
+        Object tree = root(entries);
         for (String segment : path) {
             if (tree == null || !(Composite.opened(tree, "") instanceof Map<?, ?> members)) {
                 return null;
@@ -77,6 +74,44 @@ record Settings(String prefix, List<String> path) {
             tree = name == null ? null : members.get(name);
         }
         return tree;
+    }
+
+    /** Returns the path as the stored keys and documents spell it. */
+    Settings asStored(List<Entry> entries) {
+        List<String> spelled = new ArrayList<>();
+        Object tree = root(entries);
+        for (String segment : path) {
+            Map<?, ?> members = members(tree);
+            String name = Objects.requireNonNullElse(Names.find(members.keySet(), segment, ""), segment);
+            spelled.add(name);
+            tree = members.get(name);
+        }
+        return new Settings(prefix, spelled);
+    }
+
+    /** Returns the fields of an object or document. Any other tree has none. */
+    static Map<?, ?> members(@Nullable Object tree) {
+        return tree == null ? Map.of() : Fields.of(Composite.opened(tree, "")).tree();
+    }
+
+    /** Returns the first segments of the path. */
+    Settings parent(int length) {
+        return new Settings(prefix, path.subList(0, length));
+    }
+
+    Settings child(String name) {
+        return new Settings(
+                prefix, Stream.concat(path.stream(), Stream.of(name)).toList());
+    }
+
+    private @Nullable Object root(List<Entry> entries) {
+        Map<Object, @Nullable Object> root = new LinkedHashMap<>();
+        for (Entry entry : entries) {
+            if (isAffectedBy(entry.key())) {
+                put(root, segments(entry.key()), SettingText.read(entry.text()));
+            }
+        }
+        return root.isEmpty() ? null : root;
     }
 
     private void put(Map<Object, @Nullable Object> root, String[] segments, String text) {

@@ -2,6 +2,7 @@ package dev.praetor.client.context;
 
 import dev.praetor.client.EndedException;
 import dev.praetor.client.RefusedException;
+import dev.praetor.client.Versioned;
 import dev.praetor.client.http.Addresses;
 import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Agents;
@@ -17,14 +18,17 @@ import dev.praetor.client.watch.Visibility;
 import dev.praetor.client.watch.WatchLoops;
 import dev.praetor.client.watch.WatchQuery;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The context shared by the key, service, configuration and lock APIs. Immutable.
+ * The context shared by the key, service, configuration and lock APIs. Thread-safe.
  *
  * @param listeners runs user listeners
  * @param workers runs blocking tasks
@@ -32,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param datacenter the target datacenter, or empty for the agent's own
  * @param stale whether any server may serve reads
  * @param at the past time that reads return, or empty for the present
+ * @param reads the responses behind the versioned values that the application still holds, which lack the stored text
  */
 public record Cluster(
         Agents agents,
@@ -42,7 +47,31 @@ public record Cluster(
         OpenResources resources,
         String datacenter,
         boolean stale,
-        String at) {
+        String at,
+        Map<Versioned<?>, AgentResponse> reads) {
+
+    public Cluster(
+            Agents agents,
+            Calls calls,
+            WatchLoops loops,
+            Executor listeners,
+            ExecutorService workers,
+            OpenResources resources,
+            String datacenter,
+            boolean stale,
+            String at) {
+        this(
+                agents,
+                calls,
+                loops,
+                listeners,
+                workers,
+                resources,
+                datacenter,
+                stale,
+                at,
+                Collections.synchronizedMap(new WeakHashMap<>()));
+    }
 
     /** Returns a copy that targets another datacenter. */
     public Cluster withDatacenter(String other) {
@@ -51,17 +80,18 @@ public record Cluster(
 
     /** Returns a copy that allows or forbids stale reads. */
     public Cluster withStale(boolean allowed) {
-        return new Cluster(agents, calls, loops, listeners, workers, resources, datacenter, allowed, at);
+        return new Cluster(agents, calls, loops, listeners, workers, resources, datacenter, allowed, at, reads);
     }
 
     /** Returns a read-only copy that reads the state at a past time. */
     public Cluster withTime(Instant time) {
-        return new Cluster(agents, calls, loops, listeners, workers, resources, datacenter, stale, time.toString());
+        return new Cluster(
+                agents, calls, loops, listeners, workers, resources, datacenter, stale, time.toString(), reads);
     }
 
     /** Returns a copy whose calls use other agents or another timeout. */
     public Cluster withAgents(Agents other) {
-        return new Cluster(other, new Calls(other), loops, listeners, workers, resources, datacenter, stale, at);
+        return new Cluster(other, new Calls(other), loops, listeners, workers, resources, datacenter, stale, at, reads);
     }
 
     /** Returns this cluster, or throws if it is a view of the past. */
@@ -123,7 +153,16 @@ public record Cluster(
 
     /** Sends a request and returns the response, even if it is a rejection. */
     public AgentResponse send(Request request, RetryPolicy retryPolicy) {
-        return requireTime(calls.call(inDatacenter(request), retryPolicy));
+        AgentResponse response = requireTime(calls.call(inDatacenter(request), retryPolicy));
+        if (response.isFiltered() && response.isEmpty()) {
+            requireResolvedToken(request);
+        }
+        return response;
+    }
+
+    /** Throws if ACLs hid the results of a read only because no server could resolve the token. */
+    public void requireResolvedToken(Request read) {
+        Calls.await(new PermissionCheck(agents).requireResolvedToken(inDatacenter(read)));
     }
 
     /** Reads a list. Throws if ACLs made the result misleading. */

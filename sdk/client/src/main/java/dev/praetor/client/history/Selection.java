@@ -89,7 +89,9 @@ final class Selection implements History.KeyChanges {
                     "An empty prefix would roll back every key in the cluster. Pass a prefix.");
         }
         Request rollback = select(Request.put("/v1/praetor/rollback", "")).with("to", Long.toString(index));
-        return (int) call(cluster, rollback).object().number("Changed");
+        int changed = (int) call(cluster, rollback).object().number("Changed");
+        cluster.loops().awaitWrite(List.of(name));
+        return changed;
     }
 
     @Override

@@ -13,6 +13,9 @@ enum AgentError {
     NO_LEADER("No cluster leader$"),
     NO_PATH_TO_DATACENTER("No path to datacenter$"),
     ACL_NOT_FOUND("((Requested )?token (does not exist|has expired|not found in namespace [\\w-]+): )?ACL not found"),
+    /** No server could resolve the token, so the agent applied its ACL down policy. The request had no effect. */
+    ACL_UNAVAILABLE("Permission denied: token with AccessorID 'primary-dc-down' "),
+    STALE_INDEX("(?s)failed to (set|delete) key \".*\", index is stale$"),
     INVALID_FILTER("(?i)(failed to|could not) create boolean expression", "Selector ", "error finding value"),
     /** The servers were unreachable, busy or changing leaders. */
     UNAVAILABLE(

@@ -8,6 +8,7 @@ import dev.praetor.client.json.JsonException;
 import dev.praetor.client.json.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 public record AgentResponse(int status, Map<String, String> headers, byte[] body) {
 
     static final String EVENT_STREAM = "text/event-stream";
+
+    /** Added by the client. An agent's own leader header is meaningless in an error response. */
+    private static final String NO_LEADER = "x-praetor-client-no-leader";
 
     private static final int EXCERPT_LENGTH = 1_000;
     private static final String CHECK_ADDRESS =
@@ -103,9 +107,27 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
         return status == 404 || body.length < 8 && (text().equals("[]") || text().equals("{}"));
     }
 
-    /** Classifies the message of an error response. */
+    /** Classifies the message of an error response, or the first error of a transaction. */
     AgentError error() {
-        return AgentError.parse(excerpt());
+        List<Fields> errors = status == 409 ? Fields.of(json()).objects("Errors") : List.of();
+        return AgentError.parse(errors.isEmpty() ? excerpt() : errors.get(0).text("What"));
+    }
+
+    /** Returns whether a transaction failed because a key was modified. */
+    public boolean isIndexConflict() {
+        return status == 409 && error() == AgentError.STALE_INDEX;
+    }
+
+    /** Returns whether the request was denied only because no server could resolve its token. */
+    boolean isAclOutage() {
+        return status >= 400 && error() == AgentError.ACL_UNAVAILABLE || headers.containsKey(NO_LEADER);
+    }
+
+    /** Returns a copy that says that the agent has no leader. */
+    AgentResponse withoutLeader() {
+        Map<String, String> marked = new HashMap<>(headers);
+        marked.put(NO_LEADER, "true");
+        return new AgentResponse(status, marked, body);
     }
 
     /** Returns whether the token of the request has expired or was deleted. */

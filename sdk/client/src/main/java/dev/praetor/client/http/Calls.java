@@ -85,7 +85,7 @@ public final class Calls {
         return begin(new Call(request, retryPolicy, false));
     }
 
-    /** Like {@link #call}, but returns a response with any status instead of retrying. */
+    /** Like {@link #call}, but returns a response with any status instead of retrying, except a denial in an outage. */
     public AgentResponse callRaw(Request request, RetryPolicy retryPolicy) {
         return await(begin(new Call(request, retryPolicy, true)));
     }
@@ -134,7 +134,7 @@ public final class Calls {
             Futures.whenDone(sent, (response, failure) -> {
                 if (failure != null) {
                     failed(index, Failures.unwrap(failure));
-                } else if (!raw && ServerFailure.isTemporary(request, response)) {
+                } else if (raw ? response.isAclOutage() : ServerFailure.isTemporary(request, response)) {
                     responded = true;
                     failed(index, new ServerFailure(response));
                 } else {

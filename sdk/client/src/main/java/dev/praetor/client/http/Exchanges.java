@@ -115,17 +115,32 @@ public final class Exchanges implements AutoCloseable {
         measure(request, sent, started);
         Futures.whenDone(result, (response, failure) -> sent.cancel(true));
         Futures.whenDone(
-                sent,
+                sent.thenCompose(response -> checkLeader(address, request, response, result)),
                 (response, failure) -> thread.execute(() -> {
                     if (failure != null) {
-                        result.completeExceptionally(failure);
-                    } else if (mayRenew && token.mayResolve(request, response)) {
+                        result.completeExceptionally(Failures.unwrap(failure));
+                    } else if (mayRenew && !response.isAclOutage() && token.mayResolve(request, response)) {
                         renew(address, request, secret, response, result);
                     } else {
                         // A proxy's error page may echo the request headers.
                         result.complete(response.status() >= 400 ? response.redact(secret) : response);
                     }
                 }));
+    }
+
+    /**
+     * A server resolves the tokens of local and stale requests from its own state. Until it has found a leader after
+     * a start, that state may lack a valid token.
+     */
+    private CompletableFuture<AgentResponse> checkLeader(
+            Address address, Request request, AgentResponse response, CompletableFuture<?> exchange) {
+        if (!response.isUnknownToken() || !response.isFromAgent() || !request.isServedWithoutLeader()) {
+            return CompletableFuture.completedFuture(response);
+        }
+        CompletableFuture<AgentResponse> leader = transport.send(address, Request.get("/v1/status/leader"), "");
+        Futures.whenDone(exchange, (result, failure) -> leader.cancel(true));
+        return leader.handle((status, failure) ->
+                failure == null && status.text().equals("\"\"") ? response.withoutLeader() : response);
     }
 
     private void renew(

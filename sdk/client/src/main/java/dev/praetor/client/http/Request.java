@@ -1,8 +1,10 @@
 package dev.praetor.client.http;
 
 import dev.praetor.client.json.JsonText;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record Request(
         String method, String target, byte[] body, @Nullable Consumer<byte[]> events) {
 
+    private static final String KV = "/v1/kv/";
     private static final Pattern ENDPOINT =
             Pattern.compile("/v1/(?:(?:kv|query|config)(?![a-z-])|[a-z-]+(?:/[a-z-]+)?)");
 
@@ -113,6 +116,18 @@ public record Request(
     String endpoint() {
         Matcher endpoint = ENDPOINT.matcher(target);
         return endpoint.lookingAt() ? endpoint.group() : "/";
+    }
+
+    /** Returns the key or prefix of a KV request. */
+    public Optional<String> key() {
+        return Optional.of(target.split("\\?", 2)[0])
+                .filter(path -> path.startsWith(KV))
+                .map(path ->
+                        URLDecoder.decode(path.substring(KV.length()).replace("+", "%2B"), StandardCharsets.UTF_8));
+    }
+
+    boolean isServedWithoutLeader() {
+        return target.startsWith("/v1/agent/") || target.startsWith("/v1/event/") || has("stale");
     }
 
     public boolean isRead() {

@@ -3,7 +3,7 @@ package dev.praetor.client.http;
 import java.io.IOException;
 import java.util.regex.Pattern;
 
-/** A response that reports a temporary failure: a 5xx status or 429. */
+/** A response that reports a temporary failure: a 5xx status, 429, or a denial during an outage. */
 public final class ServerFailure extends IOException {
 
     private static final long serialVersionUID = 1;
@@ -12,21 +12,30 @@ public final class ServerFailure extends IOException {
     private static final Pattern VALIDATING = Pattern.compile("/v1/(acl|config|query|event|agent/service)\\b.*");
 
     private final int status;
-    private final AgentError error;
+    private final boolean rejected;
 
     /** Keeps the status and message of the response. */
     public ServerFailure(AgentResponse response) {
-        super(
-                response.status() == 429
-                        ? "too many requests or connections; raise limits.http_max_conns_per_client of the agent, or"
-                                + " use fewer watches"
-                        : "status " + response.status() + ", " + response.excerpt());
+        super(describe(response));
         this.status = response.status();
-        this.error = response.error();
+        this.rejected = response.isAclOutage() || response.error() == AgentError.NO_LEADER;
+    }
+
+    private static String describe(AgentResponse response) {
+        if (response.status() == 429) {
+            return "too many requests or connections; raise limits.http_max_conns_per_client of the agent, or use"
+                    + " fewer watches";
+        }
+        return response.isAclOutage()
+                ? "no server is available to resolve the ACL token"
+                : "status " + response.status() + ", " + response.excerpt();
     }
 
     /** Returns whether a response is a failure that a retry may resolve, as opposed to a result or a rejection. */
     public static boolean isTemporary(Request request, AgentResponse response) {
+        if (response.isAclOutage()) {
+            return true;
+        }
         if (response.status() == 501 && response.isFromAgent()) {
             // The servers lack a feature.
             return false;
@@ -49,6 +58,6 @@ public final class ServerFailure extends IOException {
 
     /** Returns whether the request definitely had no effect. */
     boolean hadNoEffect() {
-        return isRateLimited() || error == AgentError.NO_LEADER;
+        return isRateLimited() || rejected;
     }
 }

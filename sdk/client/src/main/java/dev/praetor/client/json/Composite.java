@@ -15,11 +15,20 @@ public final class Composite {
         }
         try {
             String bare = text.strip();
-            Object opened = bare.startsWith("{") || bare.startsWith("[") ? JsonText.read(bare) : YamlParser.read(text);
+            Object opened = isJson(bare) ? JsonText.read(bare) : YamlParser.read(text);
             return opened instanceof Map || opened instanceof List ? opened : tree;
         } catch (JsonException invalid) {
             throw place.isEmpty() ? invalid : new JsonException(place + ": " + invalid.getMessage());
         }
+    }
+
+    static boolean isJson(String bare) {
+        return bare.startsWith("{") || bare.startsWith("[");
+    }
+
+    /** Whether a list's text, without surrounding whitespace, is neither JSON nor YAML. */
+    static boolean isCommaSeparated(String bare) {
+        return !isJson(bare) && bare.lines().noneMatch(YamlParser::isListItem);
     }
 
     /** Like {@link #opened}, but a string that is neither a JSON nor a YAML list is split at its commas. */
@@ -28,7 +37,7 @@ public final class Composite {
             return tree;
         }
         String bare = text.strip();
-        if (bare.startsWith("[") || bare.startsWith("{") || bare.lines().anyMatch(YamlParser::isListItem)) {
+        if (!isCommaSeparated(bare)) {
             return opened(tree, place);
         }
         return bare.isEmpty()

@@ -9,6 +9,11 @@ public interface JsonAdapter<T> {
     @Nullable
     Object write(T value);
 
+    /** Converts a value to an update of a stored tree. */
+    default Update update(T value) {
+        return Update.leaf(write(value), this);
+    }
+
     /**
      * Converts a tree to a value.
      *

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,13 +46,45 @@ public final class JsonAdapters {
      */
     @SuppressWarnings("unchecked") // The adapter is chosen by the value's own class.
     public static <T> JsonAdapter<T> forValue(T example) {
+        if (example instanceof Map<?, ?> entries) {
+            return (JsonAdapter<T>) forEntries(entries);
+        }
         if (example instanceof Collection<?> elements) {
             JsonAdapter<?> element =
                     forValue(elements.isEmpty() ? "" : elements.iterator().next());
             return (JsonAdapter<T>)
                     (example instanceof Set ? setOf(element) : new ListAdapter<>(element, List::copyOf));
         }
-        return of((Class<T>) (example instanceof Enum<?> constant ? constant.getDeclaringClass() : example.getClass()));
+        return of((Class<T>) typeOf(example));
+    }
+
+    /** Each key has the type of its example. Other keys have the type that all examples share, or else are untyped. */
+    private static JsonAdapter<?> forEntries(Map<?, ?> examples) {
+        Map<String, JsonAdapter<Object>> adapters = new HashMap<>();
+        Set<Class<?>> types = new HashSet<>();
+        examples.forEach((key, example) -> {
+            if (!(key instanceof String name)) {
+                throw unsupportedType(examples.getClass());
+            }
+            adapters.put(name, forValue(example));
+            types.add(typeOf(example));
+        });
+        JsonAdapter<Object> others =
+                types.size() == 1 ? adapters.values().iterator().next() : new TreeAdapter(Object.class);
+        return new MapAdapter<>(key -> adapters.getOrDefault(key, others));
+    }
+
+    private static Class<?> typeOf(Object value) {
+        for (Class<?> container : List.of(Map.class, Set.class, List.class)) {
+            if (container.isInstance(value)) {
+                return container;
+            }
+        }
+        return value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
+    }
+
+    private static <V> JsonAdapter<Map<String, V>> mapOf(JsonAdapter<V> value) {
+        return new MapAdapter<>(key -> value);
     }
 
     private static <E> JsonAdapter<Set<E>> setOf(JsonAdapter<E> element) {
@@ -67,6 +100,11 @@ public final class JsonAdapters {
         String stripped = text.strip();
         Object quoted = stripped.startsWith("\"") ? JsonText.read(stripped) : null;
         return adapter.read(quoted != null ? quoted : adapter instanceof ScalarAdapter ? stripped : text, "", null);
+    }
+
+    /** Returns whether an adapter's values are objects or lists. */
+    public static boolean isDocument(JsonAdapter<?> adapter) {
+        return !(adapter instanceof ScalarAdapter);
     }
 
     JsonAdapter<?> find(Type type) {
@@ -112,7 +150,10 @@ public final class JsonAdapters {
             return new OptionalAdapter<>(find(arguments[0]));
         }
         if (raw == Map.class && arguments[0] == String.class) {
-            return arguments[1] == Object.class ? new TreeAdapter(Map.class) : new MapAdapter<>(find(arguments[1]));
+            if (arguments[1] == Object.class) {
+                return new TreeAdapter(Map.class);
+            }
+            return mapOf(find(arguments[1]));
         }
         throw unsupportedType(type);
     }
@@ -159,7 +200,9 @@ public final class JsonAdapters {
         adapters.put(
                 Boolean.class,
                 new ScalarAdapter<>("true or false", Boolean.class, value -> value, JsonAdapters::parseBoolean, null));
-        adapters.put(String.class, stringAdapter("a string", text -> text));
+        adapters.put(
+                String.class,
+                new ScalarAdapter<String>("a string", String.class, text -> text, text -> text, null, true));
         adapters.put(
                 Duration.class,
                 new ScalarAdapter<>(

@@ -19,10 +19,13 @@ final class JsonParser {
             Pattern.compile("-?(?:0|[1-9][0-9]{0,999})(?:\\.[0-9]{1,999})?(?:[eE][+-]?[0-9]{1,9})?");
 
     private final String text;
+    private final @Nullable Layout layout;
     private int position;
     private int depth;
 
-    JsonParser(String text) {
+    /** @param layout receives the positions of all members, unless it is null */
+    JsonParser(String text, @Nullable Layout layout) {
+        this.layout = layout;
         this.text = text;
     }
 
@@ -64,12 +67,13 @@ final class JsonParser {
             if (peek() != '"') {
                 throw unexpected("a quoted name");
             }
+            int start = position;
             String name = string();
             if (peek() != ':') {
                 throw unexpected("':'");
             }
             position++;
-            members.put(name, value());
+            members.put(name, member(members, name, start));
         }
         return members;
     }
@@ -78,9 +82,20 @@ final class JsonParser {
         enter();
         List<@Nullable Object> elements = new ArrayList<>();
         while (hasMore(elements.isEmpty(), ']')) {
-            elements.add(value());
+            peek();
+            elements.add(member(elements, "", position));
         }
         return elements;
+    }
+
+    private @Nullable Object member(Object container, String name, int start) {
+        peek();
+        int valueStart = position;
+        Object value = value();
+        if (layout != null) {
+            layout.add(container, Layout.Member.inBrackets(name, value, start, valueStart, position));
+        }
+        return value;
     }
 
     private void enter() {

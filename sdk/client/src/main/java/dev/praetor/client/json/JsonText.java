@@ -19,7 +19,7 @@ public final class JsonText {
      * @throws JsonException if the JSON is invalid; the message gives the position and the character
      */
     public static @Nullable Object read(String text) {
-        return new JsonParser(text).parseDocument();
+        return new JsonParser(text, null).parseDocument();
     }
 
     /** Serializes a tree as compact JSON. */

@@ -17,6 +17,11 @@ record ListAdapter<E, C extends Collection<E>>(JsonAdapter<E> element, Function<
     }
 
     @Override
+    public Update update(C value) {
+        return Update.list(this, value.stream().map(element::update).toList());
+    }
+
+    @Override
     public C read(Object tree, String path, @Nullable C defaults) {
         if (!(Composite.openedList(tree, path) instanceof Collection<?> elements)) {
             throw JsonException.mismatch(path, "a list", tree);

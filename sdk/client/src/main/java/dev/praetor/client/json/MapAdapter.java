@@ -4,16 +4,24 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The adapter for maps with string keys. Preserves the JSON order and drops null values. */
-record MapAdapter<V>(JsonAdapter<V> value) implements JsonAdapter<Map<String, V>> {
+record MapAdapter<V>(Function<String, JsonAdapter<V>> adapters) implements JsonAdapter<Map<String, V>> {
 
     @Override
     public Object write(Map<String, V> map) {
         Map<String, @Nullable Object> tree = new LinkedHashMap<>();
-        map.forEach((key, each) -> tree.put(key, value.write(each)));
+        map.forEach((key, each) -> tree.put(key, adapters.apply(key).write(each)));
         return tree;
+    }
+
+    @Override
+    public Update update(Map<String, V> map) {
+        Map<String, Update> fields = new LinkedHashMap<>();
+        map.forEach((key, each) -> fields.put(key, adapters.apply(key).update(each)));
+        return Update.object(this, fields, false);
     }
 
     @Override
@@ -25,7 +33,7 @@ record MapAdapter<V>(JsonAdapter<V> value) implements JsonAdapter<Map<String, V>
         members.forEach((key, each) -> {
             if (each != null) {
                 String name = String.valueOf(key);
-                values.put(name, value.read(each, Composite.part(path, name), null));
+                values.put(name, adapters.apply(name).read(each, Composite.part(path, name), null));
             }
         });
         return Collections.unmodifiableMap(values);
@@ -42,7 +50,8 @@ record MapAdapter<V>(JsonAdapter<V> value) implements JsonAdapter<Map<String, V>
         FieldUsage unknownOnly = new FieldUsage(new HashSet<>(), usage.unknown());
         ((Map<?, ?>) Composite.opened(tree, path)).forEach((key, each) -> {
             if (each != null) {
-                value.inspect(each, Composite.part(path, String.valueOf(key)), unknownOnly);
+                adapters.apply(String.valueOf(key))
+                        .inspect(each, Composite.part(path, String.valueOf(key)), unknownOnly);
             }
         });
     }

@@ -14,6 +14,21 @@ public final class Names {
         return normalize(one).equals(normalize(other));
     }
 
+    /** Returns whether one name starts with a spelling of the other. */
+    public static boolean overlap(String one, String other) {
+        return normalize(one).startsWith(normalize(other)) || normalize(other).startsWith(normalize(one));
+    }
+
+    /** Returns a camel-case name in snake case or kebab case if one of the stored names has that style. */
+    static String inStyleOf(Collection<?> stored, String name) {
+        for (String separator : List.of("_", "-")) {
+            if (stored.stream().anyMatch(each -> String.valueOf(each).indexOf(separator) > 0)) {
+                return name.replaceAll("(?<=[a-z0-9])(?=[A-Z])", separator).toLowerCase(Locale.ROOT);
+            }
+        }
+        return name;
+    }
+
     private static String normalize(String name) {
         return name.replace("_", "").replace("-", "").toLowerCase(Locale.ROOT);
     }

@@ -12,6 +12,14 @@ record OptionalAdapter<V>(JsonAdapter<V> value) implements JsonAdapter<Optional<
     }
 
     @Override
+    public Update update(Optional<V> optional) {
+        return optional.map(value::update)
+                .map(present ->
+                        new Update(present.tree(), this, present.fields(), present.elements(), present.partial()))
+                .orElse(Update.REMOVAL);
+    }
+
+    @Override
     @SuppressWarnings("NullableOptional") // Null means there are no defaults; empty means the default is empty.
     public Optional<V> read(Object tree, String path, @Nullable Optional<V> defaults) {
         return Optional.of(value.read(tree, path, null));

@@ -70,6 +70,16 @@ final class RecordAdapter<R extends Record> implements JsonAdapter<R> {
         return members;
     }
 
+    @Override
+    public Update update(R value) {
+        Map<String, Update> fields = new LinkedHashMap<>();
+        for (Part part : parts) {
+            Object component = component(part, value);
+            fields.put(part.name, component == null ? Update.REMOVAL : part.adapter.update(component));
+        }
+        return Update.object(this, fields, true);
+    }
+
     private static @Nullable Object component(Part part, Record value) {
         return call(() -> part.accessor.invoke(value));
     }

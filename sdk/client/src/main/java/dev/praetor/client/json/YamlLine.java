@@ -13,11 +13,31 @@ final class YamlLine {
 
     private final String text;
     private final int number;
+    private final int offset;
+    private final Layout layout;
     private int at;
 
-    YamlLine(String text, int number) {
+    /** @param offset where the line starts in its document */
+    YamlLine(String text, int number, int offset, Layout layout) {
         this.text = text;
         this.number = number;
+        this.offset = offset;
+        this.layout = layout;
+    }
+
+    /** Returns the document offset of the next unread token. */
+    int nextOffset() {
+        peek();
+        return offset + at;
+    }
+
+    /** Returns the document offset just after the last token that was read. */
+    int endOffset() {
+        int end = at;
+        while (end > 0 && isSeparated(end - 1)) {
+            end--;
+        }
+        return offset + end;
     }
 
     /** Consumes {@code key:} and returns the key. Consumes nothing and returns null if the line has no key. */
@@ -56,20 +76,29 @@ final class YamlLine {
         char first = peek();
         if (first == '[') {
             List<@Nullable Object> elements = new ArrayList<>();
-            flow(']', () -> elements.add(value(depth + 1)));
+            flow(']', () -> elements.add(member(elements, "", nextOffset(), depth)));
             return elements;
         }
         if (first == '{') {
             Map<String, @Nullable Object> members = new LinkedHashMap<>();
             flow('}', () -> {
+                int start = nextOffset();
                 String key = scalar(true);
                 expect(':');
-                put(members, key, value(depth + 1));
+                put(members, key, member(members, key, start, depth));
             });
             return members;
         }
         String scalar = scalar(depth > 0);
         return first != '"' && first != '\'' && NULL.matcher(scalar).matches() ? null : scalar;
+    }
+
+    private @Nullable Object member(Object container, String name, int start, int depth) {
+        int valueStart = nextOffset();
+        Object value = value(depth + 1);
+        layout.add(
+                container, Layout.Member.inBrackets(name, value, start, valueStart, Math.max(valueStart, endOffset())));
+        return value;
     }
 
     void put(Map<String, @Nullable Object> members, String key, @Nullable Object value) {

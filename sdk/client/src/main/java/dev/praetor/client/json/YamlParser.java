@@ -19,16 +19,37 @@ final class YamlParser {
 
     private final List<String> lines;
     private final boolean endsWithLineBreak;
+    private final int[] offsets;
+    private final Layout layout;
     private int at;
 
-    private YamlParser(String text) {
-        lines = new ArrayList<>(text.replaceFirst("^\uFEFF", "").lines().toList());
+    /** The offsets of the value that was read last, and of the end of its last line. */
+    private int valueStart;
+
+    private int valueEnd;
+    private int lineEnd;
+
+    private YamlParser(String text, Layout layout) {
+        this.layout = layout;
+        int offset = text.startsWith("\uFEFF") ? 1 : 0;
+        lines = new ArrayList<>(text.substring(offset).lines().toList());
         endsWithLineBreak = text.endsWith("\n");
+        offsets = new int[lines.size()];
+        for (int i = 0; i < offsets.length; i++) {
+            offsets[i] = offset;
+            offset += lines.get(i).length();
+            offset += text.startsWith("\r\n", offset) ? 2 : 1;
+        }
     }
 
     /** @throws JsonException if the text is invalid or unsupported; the message gives the line number */
     static @Nullable Object read(String text) {
-        YamlParser parser = new YamlParser(text);
+        return read(text, new Layout()).tree();
+    }
+
+    /** Returns the root value with its position, and adds all other positions to {@code layout}. */
+    static Layout.Member read(String text, Layout layout) {
+        YamlParser parser = new YamlParser(text, layout);
         if (parser.indent() == 0 && parser.line().rest().equals("---")) {
             parser.at++;
         }
@@ -36,7 +57,18 @@ final class YamlParser {
         if (parser.indent() >= 0) {
             throw parser.line().error("unexpected indentation, continuation line or second document");
         }
-        return tree;
+        return parser.member("", tree, 0, 0);
+    }
+
+    private Layout.Member member(String name, @Nullable Object tree, int start, int indent) {
+        return new Layout.Member(name, tree, start, valueStart, valueEnd, lineEnd, indent);
+    }
+
+    /** Notes the position of a value that ends on the current line. */
+    private void locate(int start, int end) {
+        valueStart = start;
+        valueEnd = end;
+        lineEnd = offsets[at] + lines.get(at).length();
     }
 
     static boolean isListItem(String line) {
@@ -69,7 +101,7 @@ final class YamlParser {
     }
 
     private YamlLine line() {
-        return new YamlLine(lines.get(at), at + 1);
+        return new YamlLine(lines.get(at), at + 1, offsets[at], layout);
     }
 
     /** Reads the value that starts on the next line, or null if that line is indented less than {@code minIndent}. */
@@ -81,13 +113,15 @@ final class YamlParser {
         if (depth > MAX_DEPTH) {
             throw line().error("nested more than " + MAX_DEPTH + " levels deep");
         }
-        if (isListItem(lines.get(at))) {
-            return list(indent, depth);
-        }
-        if (BLOCK_SCALAR.matcher(line().rest()).matches() || line().key() == null) {
+        boolean isList = isListItem(lines.get(at));
+        if (!isList && (BLOCK_SCALAR.matcher(line().rest()).matches() || line().key() == null)) {
             return inline(line(), minIndent);
         }
-        return map(indent, depth);
+        int start = offsets[at] + indent;
+        Object tree = isList ? list(indent, depth) : map(indent, depth);
+        valueStart = start;
+        valueEnd = lineEnd;
+        return tree;
     }
 
     private List<@Nullable Object> list(int indent, int depth) {
@@ -95,7 +129,11 @@ final class YamlParser {
         while (indent() == indent && isListItem(lines.get(at))) {
             // Without its dash, an item is an ordinary block that is indented further.
             lines.set(at, lines.get(at).replaceFirst("-", " "));
-            elements.add(block(indent + 1, depth + 1));
+            int start = offsets[at] + indent;
+            locate(start + 1, start + 1);
+            Object element = block(indent + 1, depth + 1);
+            elements.add(element);
+            layout.add(elements, member("", element, start, indent));
         }
         return elements;
     }
@@ -103,26 +141,37 @@ final class YamlParser {
     private Map<String, @Nullable Object> map(int indent, int depth) {
         Map<String, @Nullable Object> members = new LinkedHashMap<>();
         while (indent() == indent) {
+            int start = offsets[at] + indent;
             YamlLine line = line();
             String key = line.key();
             if (key == null) {
                 throw line.error("expected 'key: value'");
             }
             if (line.rest().isEmpty()) {
+                locate(line.endOffset(), line.endOffset());
                 at++;
                 boolean unindentedList = indent() == indent && isListItem(lines.get(at));
                 line.put(members, key, block(unindentedList ? indent : indent + 1, depth + 1));
             } else {
                 line.put(members, key, inline(line, indent + 1));
             }
+            layout.add(members, member(key, members.get(key), start, indent));
         }
         return members;
     }
 
     private @Nullable Object inline(YamlLine line, int minIndent) {
-        at++;
+        int start = line.nextOffset();
         String header = line.rest();
-        return BLOCK_SCALAR.matcher(header).matches() ? blockScalar(header, minIndent) : line.value();
+        if (BLOCK_SCALAR.matcher(header).matches()) {
+            locate(start, start + header.length());
+            at++;
+            return blockScalar(header, minIndent);
+        }
+        Object value = line.value();
+        locate(start, line.endOffset());
+        at++;
+        return value;
     }
 
     private String blockScalar(String header, int minIndent) {
@@ -143,6 +192,7 @@ final class YamlParser {
             boolean folds = header.startsWith(">") && !Character.isWhitespace(line.charAt(indent));
             text.append(!(folds && foldable) ? "\n".repeat(breaks) : breaks == 1 ? " " : "\n".repeat(breaks - 1));
             text.append(line, indent, line.length());
+            locate(valueStart, offsets[at] + line.length());
             foldable = folds;
             breaks = 1;
         }

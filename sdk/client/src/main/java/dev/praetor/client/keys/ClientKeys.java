@@ -12,9 +12,9 @@ import dev.praetor.client.http.RetryPolicy;
 import dev.praetor.client.json.DurationText;
 import dev.praetor.client.watch.Permission;
 import dev.praetor.client.watch.Visibility;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,12 +32,23 @@ public record ClientKeys(Cluster cluster) implements Keys {
 
     @Override
     public <T> Optional<T> get(Key<T> key) {
-        return read(key).map(Versioned::value);
+        return first(fetch(cluster, key), key).map(Versioned::value);
     }
 
     @Override
     public <T> Optional<Versioned<T>> read(Key<T> key) {
-        return first(cluster.call(Request.get(KeyPath.of(key.name())), RetryPolicy.ALWAYS), key);
+        AgentResponse response = fetch(cluster, key);
+        Optional<Versioned<T>> seen = first(response, key);
+        seen.ifPresent(versioned -> {
+            // An equal key would stay in the map, and take the entry with it when it is collected.
+            cluster.reads().remove(versioned);
+            cluster.reads().put(versioned, response);
+        });
+        return seen;
+    }
+
+    private static AgentResponse fetch(Cluster cluster, Key<?> key) {
+        return cluster.call(Request.get(KeyPath.of(key.name())), RetryPolicy.ALWAYS);
     }
 
     private static <T> Optional<Versioned<T>> first(AgentResponse response, Key<T> key) {
@@ -70,6 +81,9 @@ public record ClientKeys(Cluster cluster) implements Keys {
     private boolean tryWrite(Request request, RetryPolicy retryPolicy) {
         AgentResponse response = cluster.call(request, retryPolicy);
         if (response.json() instanceof Boolean written) {
+            if (written) {
+                cluster.loops().awaitWrite(List.of(request.key().orElseThrow()));
+            }
             return written;
         }
         throw response.toUncertainException(request);
@@ -77,27 +91,48 @@ public record ClientKeys(Cluster cluster) implements Keys {
 
     @Override
     public <T> boolean putIfAbsent(Key<T> key, T value) {
-        return putIf(key, value, 0);
+        return putIf(Entry.expecting(key.name(), key.encode(value), 0));
     }
 
     @Override
     public <T> boolean replace(Versioned<T> seen, T value) {
-        return putIf(seen.key(), value, seen.index());
+        return putIf(replacement(seen, value));
     }
 
-    /** Writes if the key's modify index equals {@code index}. An index of 0 requires that the key does not exist. */
-    private <T> boolean putIf(Key<T> key, T value, long index) {
-        Request put = Request.put(KeyPath.of(key.name()), key.encode(value)).with("cas", Long.toUnsignedString(index));
-        return tryWrite(put, RetryPolicy.NEVER);
+    /** Reads a document again if {@code seen} came from elsewhere. If it has changed since, the write will fail. */
+    <T> Entry replacement(Versioned<T> seen, T value) {
+        Key<T> key = seen.key();
+        Optional<Entry> stored = Optional.ofNullable(cluster.reads().get(seen))
+                .map(response -> Entry.parseAll(response).get(0))
+                .or(() -> key.isDocument() ? latest(key) : Optional.empty());
+        return replacement(key, stored.filter(entry -> entry.index() == seen.index()), value, seen.index());
+    }
+
+    private static <T> Entry replacement(Key<T> key, Optional<Entry> stored, T value, long index) {
+        return stored.map(entry -> entry.withValue(key.edit(entry.value(), value)))
+                .orElseGet(() -> Entry.expecting(key.name(), key.encode(value), index));
+    }
+
+    /** A stale read would repeat the same conflict until the server catches up. */
+    private Optional<Entry> latest(Key<?> key) {
+        return Entry.parseAll(fetch(cluster.requirePresent().withStale(false), key)).stream()
+                .findFirst();
+    }
+
+    /** Writes an entry if the key still has the entry's index. */
+    private boolean putIf(Entry entry) {
+        Request put =
+                Request.put(KeyPath.of(entry.key()), entry.value()).with("cas", Long.toUnsignedString(entry.index()));
+        return tryWrite(
+                entry.flags() == 0 ? put : put.with("flags", Long.toUnsignedString(entry.flags())), RetryPolicy.NEVER);
     }
 
     @Override
     public <T> T updateAndGet(Key<T> key, T whenAbsent, UnaryOperator<T> change) {
         while (true) {
-            // A stale read would repeat the same conflict until the server catches up.
-            Optional<Versioned<T>> seen = new ClientKeys(cluster.withStale(false)).read(key);
-            T next = change.apply(seen.map(Versioned::value).orElse(whenAbsent));
-            if (putIf(key, next, seen.map(Versioned::index).orElse(0L))) {
+            Optional<Entry> stored = latest(key);
+            T next = change.apply(stored.map(entry -> key.decode(entry.value())).orElse(whenAbsent));
+            if (putIf(replacement(key, stored, next, 0))) {
                 return next;
             }
         }
@@ -126,8 +161,7 @@ public record ClientKeys(Cluster cluster) implements Keys {
 
     private static SortedMap<String, String> toStrings(AgentResponse response) {
         SortedMap<String, String> strings = new TreeMap<>();
-        Entry.parseAll(response)
-                .forEach(entry -> strings.put(entry.key(), new String(entry.value(), StandardCharsets.UTF_8)));
+        Entry.parseAll(response).forEach(entry -> strings.put(entry.key(), entry.text()));
         return Collections.unmodifiableSortedMap(strings);
     }
 

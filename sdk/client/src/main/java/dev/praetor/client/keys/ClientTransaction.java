@@ -29,7 +29,7 @@ public final class ClientTransaction implements Transaction {
         this.cluster = cluster;
     }
 
-    private Transaction add(Operation operation) {
+    public Transaction add(Operation operation) {
         operations.add(operation);
         return this;
     }
@@ -46,7 +46,7 @@ public final class ClientTransaction implements Transaction {
 
     @Override
     public <T> Transaction replace(Versioned<T> seen, T value) {
-        return add(Operation.replace(seen.key().name(), seen.key().encode(value), seen.index()));
+        return add(Operation.replace(new ClientKeys(cluster).replacement(seen, value)));
     }
 
     @Override
@@ -66,7 +66,20 @@ public final class ClientTransaction implements Transaction {
 
     @Override
     public void commit() {
+        requireCommitted(send());
+    }
+
+    /** Commits, and returns false if a check-and-set failed. Throws for any other error, such as a missing permission. */
+    public boolean commitUnlessModified() {
         AgentResponse response = send();
+        if (response.isIndexConflict()) {
+            return false;
+        }
+        requireCommitted(response);
+        return true;
+    }
+
+    private void requireCommitted(AgentResponse response) {
         if (response.status() == 409) {
             throw new RefusedException(
                     "Nothing was written: " + describeErrors(response) + ". Read the changed keys again and retry.");
@@ -87,7 +100,11 @@ public final class ClientTransaction implements Transaction {
             throw new IllegalArgumentException("The transaction has " + operations.size() + " operations; the limit is "
                     + MAX_OPERATIONS + ". Nothing was sent.");
         }
-        return send(cluster, operations, RetryPolicy.NEVER);
+        AgentResponse response = send(cluster, operations, RetryPolicy.NEVER);
+        if (response.status() == 200) {
+            cluster.loops().awaitWrite(operations.stream().map(Operation::key).toList());
+        }
+        return response;
     }
 
     /** Sends up to 128 operations. Returns a response with status 200, or 409 if the transaction was rolled back. */

@@ -4,8 +4,10 @@ import dev.praetor.client.Key;
 import dev.praetor.client.UnreadableException;
 import dev.praetor.client.Versioned;
 import dev.praetor.client.http.AgentResponse;
+import dev.praetor.client.json.Fields;
 import dev.praetor.client.watch.Permission;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
@@ -20,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param session the session that holds the key's lock, or empty if it is unlocked
  * @param index the modify index
+ * @param flags the unsigned number that applications may store with a key
  */
-public record Entry(String key, byte[] value, String session, long index) {
+public record Entry(String key, byte[] value, String session, long index, long flags) {
 
     /** Returns the entries in a response, or an empty list for a 404. */
     public static List<Entry> parseAll(AgentResponse response) {
@@ -55,9 +58,24 @@ public record Entry(String key, byte[] value, String session, long index) {
                     ? Base64.getDecoder().decode(encoded)
                     : new byte[0];
             String session = fields.get("Session") instanceof String holder ? holder : "";
-            return new Entry(key, value, session, index.longValue());
+            return new Entry(
+                    key, value, session, index.longValue(), Fields.of(fields).number("Flags"));
         }
         throw new UnreadableException("Unexpected response: an entry has no Key or ModifyIndex.");
+    }
+
+    /** Returns a check-and-set write. An index of 0 requires that the key does not exist. */
+    public static Entry expecting(String key, byte[] value, long index) {
+        return new Entry(key, value, "", index, 0);
+    }
+
+    public Entry withValue(byte[] changed) {
+        return new Entry(key, changed, session, index, flags);
+    }
+
+    /** Returns the value as UTF-8 text. */
+    public String text() {
+        return new String(value, StandardCharsets.UTF_8);
     }
 
     /** Decodes the value and pairs it with the modify index. */

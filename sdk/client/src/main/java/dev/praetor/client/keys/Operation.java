@@ -1,6 +1,8 @@
 package dev.praetor.client.keys;
 
+import dev.praetor.client.json.Fields;
 import dev.praetor.client.json.JsonText;
+import java.math.BigInteger;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -27,8 +29,19 @@ public record Operation(String description, Map<String, Object> tree) {
         return of("put", "set", key, Map.of("Value", encoded(value)));
     }
 
-    static Operation replace(String key, byte[] value, long index) {
-        return of("replace", "cas", key, Map.of("Value", encoded(value), "Index", index));
+    /** Writes an entry if the key still has the entry's index. */
+    public static Operation replace(Entry entry) {
+        Map<String, Object> fields =
+                new LinkedHashMap<>(Map.of("Value", encoded(entry.value()), "Index", entry.index()));
+        if (entry.flags() != 0) {
+            fields.put("Flags", new BigInteger(Long.toUnsignedString(entry.flags())));
+        }
+        return of("replace", "cas", entry.key(), fields);
+    }
+
+    /** Deletes a key if it still has the entry's index. */
+    public static Operation delete(Entry entry) {
+        return of("delete", "delete-cas", entry.key(), Map.of("Index", entry.index()));
     }
 
     static Operation delete(String key) {
@@ -47,6 +60,10 @@ public record Operation(String description, Map<String, Object> tree) {
     /** Acquires the key's lock. Also succeeds if the session already holds it. */
     public static Operation lock(String key, String session) {
         return of("lock", "lock", key, Map.of("Session", session));
+    }
+
+    String key() {
+        return Fields.of(tree).object("KV").text("Key");
     }
 
     @Override

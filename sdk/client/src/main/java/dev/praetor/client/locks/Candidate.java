@@ -1,6 +1,8 @@
 package dev.praetor.client.locks;
 
 import dev.praetor.client.HeldLock;
+import dev.praetor.client.UncertainException;
+import dev.praetor.client.UnreachableException;
 import dev.praetor.client.context.Cluster;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -47,9 +49,16 @@ final class Candidate implements AutoCloseable {
         synchronized (this) {
             thread = Thread.currentThread();
         }
+        boolean unavailable = false;
         while (!isClosed()) {
             try (HeldLock lock = election.get()) {
+                unavailable = false;
                 lead(lock);
+            } catch (UnreachableException | UncertainException outage) {
+                LOG.log(
+                        unavailable ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
+                        "leader election is waiting for the cluster: " + outage.getMessage());
+                unavailable = true;
             } catch (RuntimeException failure) {
                 if (!isClosed()) {
                     LOG.log(

@@ -13,4 +13,9 @@ public interface Decoder<T> {
      * @throws PraetorException to keep the previous value
      */
     T decode(AgentResponse response, Consumer<PraetorException> warnings);
+
+    /** Returns whether this client's write to a key or prefix must arrive here before the write returns. */
+    default boolean awaitsWrite(String key) {
+        return false;
+    }
 }

@@ -76,6 +76,11 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
     }
 
     @Override
+    public boolean awaitsWrite(String key) {
+        return decoder.awaitsWrite(key);
+    }
+
+    @Override
     public void onResponse(AgentResponse response) {
         decodingProblem = null;
         try {

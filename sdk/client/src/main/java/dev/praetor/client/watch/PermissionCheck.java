@@ -62,7 +62,17 @@ public record PermissionCheck(Agents agents) {
             List<Permission> batch = named.subList(from, Math.min(named.size(), from + BATCH_SIZE));
             done = done.thenCompose(previous -> authorize(read, batch)).thenAccept(missing::addAll);
         }
-        return done.thenApply(finished -> missing);
+        return done.thenCompose(finished -> missing.isEmpty()
+                ? CompletableFuture.completedFuture(missing)
+                : requireResolvedToken(read).thenApply(resolved -> missing));
+    }
+
+    /**
+     * Fails with an {@code UnreachableException} if no server can resolve the token. Such a token seems to have no
+     * permissions, and only the error of a denied request tells the difference, so this reads a key.
+     */
+    public CompletableFuture<AgentResponse> requireResolvedToken(Request read) {
+        return send(read, Request.get("/v1/kv/praetor-acl-probe"));
     }
 
     /** A permission counts as missing unless the agent confirms it. */

@@ -63,6 +63,15 @@ public final class WatchLoop {
     /** The listeners that have not received {@link #latest}, because they are new or a permission is missing. */
     private final Set<WatchLoopListener> pendingListeners = new HashSet<>();
 
+    /** The watched key or prefix, or null for other queries. */
+    private final @Nullable String key;
+
+    /** Whether this client has written to the watched keys since the last refresh began. */
+    private boolean outdated;
+
+    /** Completes when the read that follows such a write has been delivered or has failed. */
+    private CompletableFuture<Boolean> refreshed = CompletableFuture.completedFuture(true);
+
     private Future<?> pending = new CompletableFuture<>();
     private ClientThread.Timer timer = () -> {};
 
@@ -78,6 +87,7 @@ public final class WatchLoop {
         this.thread = agents.thread();
         this.addresses = agents.addresses();
         this.query = request;
+        this.key = request.nonBlocking().key().orElse(null);
         this.streamable = request.isStreamable();
         this.reachability = new Reachability(thread);
         this.rateLimiter = new QueryRateLimiter(thread.nanoTime());
@@ -101,6 +111,11 @@ public final class WatchLoop {
         listeners.add(listener);
         if (end != null) {
             listener.onEnd(end);
+        } else if (key != null && listener.awaitsWrite(key) && (outdated || !refreshed.isDone())) {
+            pendingListeners.add(listener);
+            if (outdated) {
+                refresh();
+            }
         } else if (latest != null && required(listener, latest).isEmpty()) {
             listener.onResponse(latest);
         } else if (latest != null) {
@@ -113,10 +128,49 @@ public final class WatchLoop {
         }
     }
 
+    /** Notes a write by this client. The result completes once the listeners that await it are up to date. */
+    CompletableFuture<Boolean> onWrite(List<String> keys) {
+        for (String written : keys) {
+            if (key != null && end == null && (written.startsWith(key) || key.startsWith(written))) {
+                outdated = true;
+                if (listeners.stream().anyMatch(listener -> listener.awaitsWrite(written))) {
+                    refresh();
+                    return refreshed;
+                }
+            }
+        }
+        return CompletableFuture.completedFuture(true);
+    }
+
+    /** Abandons the pending query, whose response may predate a write, and reads again. */
+    private void refresh() {
+        stop();
+        outdated = false;
+        refreshed = refreshed.isDone() ? new CompletableFuture<>() : refreshed;
+        cursor = "";
+        poll();
+    }
+
+    /** Gives the listeners that waited for a failed refresh the last result, which is better than their defaults. */
+    private void abandonRefresh() {
+        AgentResponse last = latest;
+        if (!refreshed.isDone() && last != null) {
+            notifyListeners(listener -> {
+                if (required(listener, last).isEmpty()) {
+                    deliver(listener, last, Set.of());
+                }
+            });
+        }
+        refreshed.complete(false);
+    }
+
     /** Removes a listener and returns whether any remain. */
     boolean remove(WatchLoopListener listener) {
         listeners.remove(listener);
         pendingListeners.remove(listener);
+        if (listeners.isEmpty()) {
+            refreshed.complete(false);
+        }
         return !listeners.isEmpty();
     }
 
@@ -268,6 +322,7 @@ public final class WatchLoop {
         boolean changed = !response.hasSameContent(latest) || !pendingListeners.isEmpty();
         latest = response;
         notifyListeners(listener -> deliver(listener, response, missing));
+        refreshed.complete(true);
         if (changed && pendingListeners.isEmpty()) {
             onChange.accept(query, response);
             agents.exchanges().metrics().report(metrics -> metrics.watchUpdated(query.name()));
@@ -308,6 +363,7 @@ public final class WatchLoop {
             // A proxy may be buffering the events.
             streamable = false;
         }
+        abandonRefresh();
         closeStream();
         reachability.recordFailure();
         agents.reachability().recordFailure();
@@ -339,6 +395,7 @@ public final class WatchLoop {
     void end(PraetorException reason) {
         stop();
         end = reason;
+        refreshed.complete(false);
         notifyListeners(listener -> listener.onEnd(reason));
     }
 

@@ -23,4 +23,9 @@ public interface WatchLoopListener {
 
     /** Called when the query succeeds again after a warning, even if its result has not changed. */
     default void onRecovery() {}
+
+    /** Returns whether this client's write to a key or prefix must arrive here before the write returns. */
+    default boolean awaitsWrite(String key) {
+        return false;
+    }
 }

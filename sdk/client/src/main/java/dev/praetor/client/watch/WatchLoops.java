@@ -3,10 +3,14 @@ package dev.praetor.client.watch;
 import dev.praetor.client.EndedException;
 import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Agents;
+import dev.praetor.client.http.Calls;
+import dev.praetor.client.http.Futures;
+import dev.praetor.client.time.ClientThread;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +85,31 @@ public final class WatchLoops implements AutoCloseable {
         Subscription subscription = new Subscription(request, listener);
         agents.thread().execute(subscription::begin);
         return subscription;
+    }
+
+    /**
+     * Waits until configurations reflect a successful write to some keys or prefixes. Never throws: it gives up after
+     * a failed read, the call timeout or an interrupt.
+     */
+    public void awaitWrite(List<String> keys) {
+        CompletableFuture<Boolean> visible = new CompletableFuture<>();
+        agents.exchanges().failOnClose(visible);
+        agents.thread().execute(() -> {
+            CompletableFuture<?> reads = CompletableFuture.allOf(List.copyOf(loops.values()).stream()
+                    .map(loop -> loop.onWrite(keys))
+                    .toArray(CompletableFuture<?>[]::new));
+            ClientThread.Timer timeout =
+                    reads.isDone() ? () -> {} : agents.thread().after(agents.timeout(), () -> visible.complete(false));
+            Futures.whenDone(reads, (done, failure) -> {
+                timeout.cancel();
+                visible.complete(true);
+            });
+        });
+        try {
+            Calls.await(visible);
+        } catch (EndedException closedOrInterrupted) {
+            // The write itself has succeeded.
+        }
     }
 
     /** Stops all loops and notifies their listeners. */

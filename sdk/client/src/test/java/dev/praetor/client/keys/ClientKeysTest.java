@@ -134,6 +134,8 @@ final class ClientKeysTest {
     void replaceReturnsFalseOnConflict() throws InterruptedException {
         Versioned<Pool> seen = new Versioned<>(POOL, new Pool(8), 7);
         CompletableFuture<Boolean> replaced = fixture.callAsync(() -> keys.replace(seen, new Pool(9)));
+        // The client has not read this version itself, so it looks for the document to edit.
+        fixture.server.next().respond(404, 9, "");
         ReceivedRequest request = fixture.server.next();
         assertThat(request.method() + " " + request.target() + " " + request.body())
                 .isEqualTo("PUT /v1/kv/app/pool?cas=7 {\"size\":9}");

@@ -1,0 +1,115 @@
+package dev.praetor.client.json;
+
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/**
+ * Finds the stored element that each element of a changed list came from, so that unknown fields move with it. Not
+ * thread-safe.
+ */
+final class ElementMatcher {
+
+    static final int NONE = -1;
+
+    private final List<?> stored;
+    private final List<?> changed;
+    private final int[] origins;
+    private final BitSet taken = new BitSet();
+
+    private ElementMatcher(List<?> stored, List<?> changed) {
+        this.stored = stored;
+        this.changed = changed;
+        origins = new int[changed.size()];
+        Arrays.fill(origins, NONE);
+    }
+
+    /** Returns, for each changed tree, the index of a stored tree or {@link #NONE}. */
+    static int[] origins(List<?> stored, List<?> changed) {
+        ElementMatcher matcher = new ElementMatcher(stored, changed);
+        matcher.matchEqual();
+        matcher.matchByUniqueFields();
+        matcher.matchByPosition();
+        return matcher.origins;
+    }
+
+    private void matchEqual() {
+        for (int i = 0; stored.size() == changed.size() && i < stored.size(); i++) {
+            if (Objects.equals(stored.get(i), changed.get(i))) {
+                pair(i, i);
+            }
+        }
+        Map<Object, Deque<Integer>> positions = new HashMap<>();
+        for (int origin : freeOrigins()) {
+            positions
+                    .computeIfAbsent(stored.get(origin), first -> new ArrayDeque<>())
+                    .add(origin);
+        }
+        for (int element : freeElements()) {
+            Deque<Integer> equal = positions.get(changed.get(element));
+            if (equal != null && !equal.isEmpty()) {
+                pair(element, equal.remove());
+            }
+        }
+    }
+
+    /** A field value that only one stored element has, such as a name, is a vote for that element. */
+    private void matchByUniqueFields() {
+        Map<Object, Integer> owners = new HashMap<>();
+        for (int origin : freeOrigins()) {
+            for (Object field : Fields.of(stored.get(origin)).tree().entrySet()) {
+                owners.put(field, owners.containsKey(field) ? NONE : origin);
+            }
+        }
+        Map<List<Integer>, Integer> votes = new LinkedHashMap<>();
+        for (int element : freeElements()) {
+            for (Object field : Fields.of(changed.get(element)).tree().entrySet()) {
+                int origin = owners.getOrDefault(field, NONE);
+                if (origin != NONE) {
+                    votes.merge(List.of(element, origin), 1, Integer::sum);
+                }
+            }
+        }
+        votes.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                .forEachOrdered(vote -> pair(vote.getKey().get(0), vote.getKey().get(1)));
+    }
+
+    /** An element in the place of a stored one, after the same predecessor, is an edit of it. */
+    private void matchByPosition() {
+        int next = 0;
+        for (int element = 0; element < origins.length; element++) {
+            if (next < stored.size()) {
+                pair(element, next);
+            }
+            next = origins[element] == NONE ? next : origins[element] + 1;
+        }
+    }
+
+    private void pair(int element, int origin) {
+        if (origins[element] == NONE && !taken.get(origin)) {
+            origins[element] = origin;
+            taken.set(origin);
+        }
+    }
+
+    private int[] freeOrigins() {
+        return IntStream.range(0, stored.size())
+                .filter(origin -> !taken.get(origin))
+                .toArray();
+    }
+
+    private int[] freeElements() {
+        return IntStream.range(0, origins.length)
+                .filter(element -> origins[element] == NONE)
+                .toArray();
+    }
+}
