@@ -57,6 +57,7 @@ import dev.praetor.server.events.PoolBroadcast;
 import dev.praetor.server.feature.FeatureGate;
 import dev.praetor.server.feature.FeatureSource;
 import dev.praetor.server.feature.RpcFeatureSource;
+import dev.praetor.server.journal.JournalService;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.leader.LeaderTasks;
 import dev.praetor.server.leader.StateReplacement;
@@ -98,6 +99,7 @@ public final class ServerNode implements AutoCloseable {
     private final StoreQuota quota;
     private final Watches watches;
     private final SessionModule sessions;
+    private final HistoryModule history;
     private final OperatorModule operator = new OperatorModule();
     private final BackupModule backups = new BackupModule();
     private final PeeringModule peering = new PeeringModule();
@@ -126,8 +128,8 @@ public final class ServerNode implements AutoCloseable {
                 settings.watches(),
                 tools.random());
         sessions = new SessionModule(tools.clock(), tools.timers());
-        HistoryModule history = new HistoryModule(settings, tools);
-        List<ServerModule> modules = modules(settings, tools, history);
+        history = new HistoryModule(settings, tools);
+        List<ServerModule> modules = modules(settings, tools);
 
         // Modules come first, so that their state, such as a lock delay, is current when a watch fires.
         CommitListeners listeners = new CommitListeners();
@@ -212,7 +214,7 @@ public final class ServerNode implements AutoCloseable {
     }
 
     /** Lists the features of a server. Their leader tasks start in this order. */
-    private List<ServerModule> modules(ServerSettings settings, ServerTools tools, HistoryModule history) {
+    private List<ServerModule> modules(ServerSettings settings, ServerTools tools) {
         GatewayModule gateways = new GatewayModule();
         return List.of(
                 new ClockModule(tools.expiry()),
@@ -369,6 +371,10 @@ public final class ServerNode implements AutoCloseable {
     /** Returns the watch engine, for change streams and metrics. */
     public Watches watches() {
         return watches;
+    }
+
+    public JournalService history() {
+        return history.journalService();
     }
 
     public PeeringModule peering() {

@@ -27,6 +27,7 @@ final class AdvanceableClock implements Clock, OwnedTimers {
     private final ExecutorService thread = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("timers").factory());
     private volatile long offsetNanos;
+    private volatile long wallOffsetNanos;
     private long sequence;
     private boolean taskRunning;
     private boolean closed;
@@ -37,7 +38,17 @@ final class AdvanceableClock implements Clock, OwnedTimers {
 
     @Override
     public long wallMillis() {
-        return System.currentTimeMillis() + offsetNanos / NANOS_PER_MILLI;
+        return System.currentTimeMillis() + wallOffsetNanos / NANOS_PER_MILLI;
+    }
+
+    /** Returns how far the wall time is ahead of the system's. */
+    Duration wallOffset() {
+        return Duration.ofNanos(wallOffsetNanos);
+    }
+
+    /** Sets the wall time. The monotonic time and the timers are unaffected. */
+    synchronized void setWallOffset(Duration offset) {
+        wallOffsetNanos = offset.toNanos();
     }
 
     /** Starts at 0, so that times can be compared directly. */
@@ -103,7 +114,9 @@ final class AdvanceableClock implements Clock, OwnedTimers {
         awaitDue();
         boolean more = !tasks.isEmpty() && tasks.first().due() <= end;
         long target = more ? tasks.first().due() : end;
-        offsetNanos += Math.max(0, target - nanoTime());
+        long step = Math.max(0, target - nanoTime());
+        offsetNanos += step;
+        wallOffsetNanos += step;
         notifyAll();
         return more;
     }

@@ -71,6 +71,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     private volatile String datacenter = "";
     private @Nullable Mark firstMark;
     private @Nullable Mark mark;
+    private long historyOrigin;
     private final Deque<SavedMark> savedMarks = new ArrayDeque<>();
 
     /** A mark, with the services that each server had at the time. */
@@ -131,6 +132,7 @@ public final class EmbeddedCluster implements AutoCloseable {
             RuntimeConfig config = configuration(index, slot);
             datacenter = config.node().datacenter();
             EmbeddedServer server = new EmbeddedServer(this, config, slot.id);
+            server.beginHistoryAfter(historyOrigin);
             slot.server = server;
             slot.port = server.port();
             return slot.port;
@@ -207,10 +209,11 @@ public final class EmbeddedCluster implements AutoCloseable {
         }
     }
 
-    /** Records the current data and registrations for {@link #reset}. */
+    /** Records the current data and registrations for {@link #reset}, and clears the history as a reset does. */
     public void mark() throws InterruptedException {
         settle();
-        Mark now = new Mark(leader().log().snapshot());
+        Mark now = new Mark(leader().log().snapshot(), clock.wallOffset());
+        clearHistory();
         mark = now;
         if (firstMark == null) {
             firstMark = now;
@@ -268,7 +271,7 @@ public final class EmbeddedCluster implements AutoCloseable {
             throw new IllegalArgumentException("there is no mark to restore");
         }
         settle();
-        to.restore(leader().log());
+        to.restore(leader().log(), clock);
         // The restored data lacks later registrations and the current health of earlier ones.
         for (Slot slot : slots) {
             EmbeddedServer running = slot.server;
@@ -277,6 +280,17 @@ public final class EmbeddedCluster implements AutoCloseable {
             }
         }
         settle();
+        clearHistory();
+    }
+
+    private void clearHistory() throws InterruptedException {
+        historyOrigin = leader().log().snapshot().index();
+        for (Slot slot : slots) {
+            EmbeddedServer running = slot.server;
+            if (running != null) {
+                running.beginHistoryAfter(historyOrigin);
+            }
+        }
     }
 
     /** Lists the registered instances in the format of {@link Instances}. */

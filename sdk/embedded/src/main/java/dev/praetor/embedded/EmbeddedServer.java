@@ -183,6 +183,11 @@ final class EmbeddedServer implements ClusterEnvironment, AutoCloseable {
         agent.resume();
     }
 
+    /** Hides the history up to an index. */
+    void beginHistoryAfter(long index) {
+        Objects.requireNonNull(node).history().beginAfter(index, cluster.clock().wallMillis());
+    }
+
     boolean isLeader() {
         ServerNode started = node;
         return started != null && started.consensus().leadership().leading();

@@ -7,19 +7,22 @@ import dev.praetor.state.snapshot.StateStreamWriter;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.UUID;
 
 /**
- * A checkpoint of the cluster's data. It is serialized on the first restore, because many tests never restore it. Not
- * thread-safe.
+ * A checkpoint of the cluster's data and clock. It is serialized on the first restore, because many tests never
+ * restore it. Not thread-safe.
  */
 final class Mark {
 
     private final StateSnapshot state;
+    private final Duration wallOffset;
     private byte[] serialized = {};
 
-    Mark(StateSnapshot state) {
+    Mark(StateSnapshot state, Duration wallOffset) {
         this.state = state;
+        this.wallOffset = wallOffset;
     }
 
     /**
@@ -27,7 +30,8 @@ final class Mark {
      *
      * @param leader the leader's log
      */
-    void restore(Consensus leader) {
+    void restore(Consensus leader, AdvanceableClock clock) {
+        clock.setWallOffset(wallOffset);
         try {
             if (serialized.length == 0) {
                 ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -158,6 +158,10 @@ final class ClockSteps {
         return new Bounds(low, high);
     }
 
+    void forgetThrough(@Unsigned long index) {
+        steps.removeIf(step -> step.index() <= index);
+    }
+
     void addAll(ClockSteps other) {
         steps.addAll(other.steps);
     }

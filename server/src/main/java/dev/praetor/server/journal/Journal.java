@@ -428,6 +428,7 @@ public final class Journal implements CommitListener {
             store = writer.store;
             try {
                 change.accept(writer);
+                latestMillis = writer.manifest.millis;
                 return;
             } catch (StoreException cause) {
                 failure = cause;

@@ -4,6 +4,7 @@ import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.base.time.Timers;
+import dev.praetor.model.wire.Unsigned;
 import dev.praetor.server.settings.HistorySettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,6 +62,14 @@ public final class JournalService implements AutoCloseable {
 
     public Journal journal() {
         return journal;
+    }
+
+    /** Hides the records up to an index, as if they had never existed. For test servers, whose clock is also reset. */
+    public void beginAfter(@Unsigned long index, long nowMillis) {
+        journal.update(writer -> {
+            writer.manifest.origin = index;
+            writer.manifest.millis = Math.min(writer.manifest.millis, nowMillis);
+        });
     }
 
     /** Starts the background work once Raft has started, and returns the handler for the RPCs of peers. */

@@ -76,6 +76,7 @@ public final class JournalView {
         this.nowMillis = nowMillis;
         this.enabled = enabled;
         this.source = source;
+        manifest.applyOrigin();
     }
 
     public StateSnapshot state() {
@@ -128,10 +129,11 @@ public final class JournalView {
         ClockSteps.Bounds bounds =
                 manifest.steps.bounds(millis, nowMillis, strict && point instanceof Point.Ago, unreliable);
         requireNoFutureRecords(millis, bounds, unreliable);
-        @Unsigned long index = bounds.low();
+        @Unsigned long low = Math.max(bounds.low(), manifest.origin);
+        @Unsigned long index = low;
         for (Section section : Section.ALL) {
             SectionLog log = manifest.section(section);
-            if (log.floor > bounds.high() || (log.floor > bounds.low() && millis < log.floorMillis)) {
+            if (log.floor > bounds.high() || (log.floor > low && millis < log.floorMillis)) {
                 if (sections.contains(section)) {
                     throw missing(section, sections);
                 }

@@ -49,6 +49,10 @@ final class Manifest {
 
     int nextSegment;
 
+    /** Readers see a history that begins after this index. Only test servers set it, so it is not saved. */
+    @Unsigned
+    long origin;
+
     Manifest() {
         Section.ALL.forEach(_ -> sections.add(new SectionLog()));
     }
@@ -105,6 +109,14 @@ final class Manifest {
         return dropped;
     }
 
+    /** Removes everything up to the origin from a reader's copy. */
+    void applyOrigin() {
+        if (origin != 0) {
+            sections.forEach(section -> section.forgetThrough(origin));
+            steps.forgetThrough(origin);
+        }
+    }
+
     Manifest copy() {
         Manifest copy = new Manifest();
         Section.ALL.forEach(
@@ -112,6 +124,7 @@ final class Manifest {
         copy.erasures.addAll(erasures);
         copy.exclusions.addAll(exclusions);
         copy.head = head;
+        copy.origin = origin;
         copy.millis = millis;
         copy.maxMillis = maxMillis;
         copy.steps.addAll(steps);

@@ -43,9 +43,13 @@ final class SectionLog {
 
     /** Forgets the records at or below the floor, so that they can be copied again without duplicates. */
     void forgetHidden() {
-        segments.removeIf(segment -> segment.lastIndex() <= floor);
-        segments.replaceAll(segment -> segment.above(floor));
+        forgetThrough(floor);
         copied = "";
+    }
+
+    void forgetThrough(@Unsigned long index) {
+        segments.removeIf(segment -> segment.lastIndex() <= index);
+        segments.replaceAll(segment -> segment.above(index));
     }
 
     SectionLog copy() {

@@ -60,6 +60,10 @@ public final class HistoryModule implements ServerModule {
         return service.journal();
     }
 
+    public JournalService journalService() {
+        return service;
+    }
+
     /** Starts Raft and returns a view of it that stamps every proposal. If Raft does not start, closes the journal. */
     public Consensus startStamping(Supplier<Consensus> raft, String nodeName, Clock clock) {
         try {
