@@ -24,6 +24,7 @@ import dev.praetor.agent.start.Signals;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.agent.start.StartRules;
 import dev.praetor.agent.tls.AgentTls;
+import dev.praetor.base.Platform;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.log.LogSystem;
 import dev.praetor.base.task.ParallelTasks;
@@ -92,6 +93,11 @@ public final class AgentProcess {
         ServerName.ignoreInServers();
         Preloader preloader = Preloader.start();
         RuntimeConfig config = load();
+        if (config.node().server() && !config.node().devMode() && Platform.current() != Platform.UNIX) {
+            throw new StartException(
+                    "A server that stores its data on disk runs only on Linux. Use `agent -dev` or the container"
+                            + " image.");
+        }
         clusterSettings = FirstStart.settings(config);
         if (clusterSettings != null) {
             config = load();
