@@ -42,9 +42,12 @@
           <execution>
             <id>default-compile</id>
             <configuration>
-              <!-- Omits the names of local variables to keep the jar small. Stack traces keep their line numbers. -->
+              <!-- Omits the names of variables and parameters to keep the jar small. Stack traces keep their line numbers. -->
               <debuglevel>lines,source</debuglevel>
+              <parameters>false</parameters>
               <compilerArgs combine.children="append">
+                <!-- Smaller than the bootstrap methods of invokedynamic. -->
+                <arg>-XDstringConcat=inline</arg>
                 <!-- Checks the Javadoc of the public API. -->
                 <arg>-Xdoclint:all,-missing</arg>
                 <arg>-Xdoclint/package:dev.praetor.client</arg>
