@@ -16,7 +16,6 @@ import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.cluster.Pools;
-import dev.praetor.state.acl.Builtin;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -38,7 +37,7 @@ public record GrpcAddressEndpoint(RuntimeConfig config, AgentTls tls, Supplier<P
         if (CredentialFiles.of(config) == null) {
             return Response.text(404, "This agent was not set up with init or join");
         }
-        if (permissions.accessorId().equals(Builtin.ANONYMOUS_ACCESSOR)) {
+        if (!permissions.hasToken()) {
             permissions.require(Resource.AGENT, Access.READ, config.node().name());
         }
         NetworkConfig network = config.network();
