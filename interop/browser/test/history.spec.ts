@@ -39,7 +39,7 @@ test('the timeline shows who caused an incident and undoes the change', async ({
     );
     const change = await openDiff(records(page).nth(1));
     await expect(change).toHaveText(
-        /shop\/checkout.yaml updated.*Deploy pipeline · 127.0.0.1.*pool_size: 50.*pool_size: 5/,
+        /shop\/checkout.yaml updated.*Deploy pipeline · on server-1.*pool_size: 50.*pool_size: 5/,
     );
     await expect(page.getByRole('main')).not.toContainText('hunter2');
     await checkAppearance(page, 'timeline');
@@ -171,6 +171,9 @@ test('services and nodes have a history that outlives them', async ({ page, agen
     await page.goto(`${agent.url}/ui/dc1/services/past`);
     await page.getByRole('link', { name: 'History' }).click();
     const update = await openDiff(records(page).filter({ hasText: 'instance past-past-1 updated on past-1' }));
+    const registration = records(page).filter({ hasText: 'instance past-past-1 registered' });
+    await registration.getByRole('button', { name: 'with 1 check' }).click();
+    await expect(registration).toContainText('check “health” on past-1 registered');
     await expect(update).toContainText('9090');
     await expect(update).toContainText('db_password');
     await expect(update).not.toContainText('hunter2');

@@ -100,7 +100,7 @@ test('a service shows its topology, routing and proxies', async ({ page, launch 
 
     await open(page, agent, 'services/web/topology');
     await expect(page.getByRole('region', { name: 'Upstreams' })).toContainText(/api.*Deny/);
-    await fitsInAllWidths(page, 'topology');
+
     await open(page, agent, 'services/api/routing');
     await expect(page.getByRole('list', { name: 'Routes' })).toContainText(/\/beta100%api \(v2\).*90%api10%api \(v2\)/);
     await fitsInAllWidths(page, 'routing');
@@ -114,6 +114,78 @@ test('a service shows its topology, routing and proxies', async ({ page, launch 
     await open(page, agent, 'services/web/proxies');
     await expect(page.getByRole('list', { name: 'Proxies' })).toContainText(/^Disconnectedweb-sidecar-proxy/);
     await fitsInAllWidths(page, 'proxies');
+});
+
+test('a dead sidecar gives its service one state on every page', async ({ page, launch }) => {
+    const agent = await launch({ node: 'server' });
+    await agent.ready();
+    const upstreams = (...names: string[]) =>
+        names.map((DestinationName, index) => ({ DestinationName, LocalBindPort: 9100 + index }));
+    await registerProxy(agent, 'api', 8000, upstreams('db', 'cache', 'search'));
+    for (const name of ['db', 'cache', 'search']) {
+        await registerProxy(agent, name, 8000, []);
+    }
+    for (const name of [
+        'admin',
+        'billing',
+        'cart',
+        'checkout',
+        'fraud-detection-scoring-pipeline',
+        'mail',
+        'orders',
+        'reports',
+        'web',
+    ]) {
+        await registerProxy(agent, name, 8000, upstreams('api'));
+    }
+    await agent.put(EXACT, { Action: 'deny' });
+    await agent.put('/v1/config', { Kind: 'service-defaults', Name: 'search', Protocol: 'http' });
+    await agent.put('/v1/connect/intentions/exact?source=api&destination=search', {
+        Permissions: [{ Action: 'allow', HTTP: { PathPrefix: '/query' } }],
+    });
+    await agent.put('/v1/agent/check/register', { Name: 'Listening', ServiceID: 'db-sidecar-proxy', TTL: '1h' });
+    await agent.put('/v1/agent/check/fail/Listening?note=refused');
+    const cause = 'Sidecar: Listening: refused';
+    const rows = page.locator('.list-row');
+
+    await open(page, agent, 'overview');
+    await expect(page.getByRole('region', { name: 'Verdict' })).toContainText(
+        /1 service is down.*1 down0 degraded14 services/,
+    );
+    await expect(page.getByRole('list', { name: 'Causes' })).toHaveText(new RegExp(`^Downdb0 of 1 passing.*${cause}$`));
+    await expect(page.getByRole('img', { name: 'at worst: 1 critical, 0 warning' })).toBeVisible();
+    await expect(page.getByRole('list', { name: 'Recent changes' })).toContainText(
+        'service-defaults/search createdon server',
+    );
+    await expect(page.getByRole('list', { name: 'Servers' })).toContainText(/ · \d\S+\+\w+/);
+    await open(page, agent, 'services');
+    await expect(rows.first()).toHaveText(`dbDown0 of 1${cause}`);
+    await rows.first().getByRole('link').click();
+    await expect(page.locator('.page-head')).toContainText('dbDown');
+    await expect(page.getByRole('link', { name: 'Topology' })).toBeVisible();
+    await expect(rows).toContainText(cause);
+    await open(page, agent, 'services/db/instances/server/db');
+    await expect(page.getByRole('listitem').filter({ hasText: 'sidecar check' })).toContainText('Critical');
+    await open(page, agent, 'nodes/server/service-instances');
+    await expect(rows.first()).toHaveText(/^dbCritical/);
+    await open(page, agent, 'services/consul');
+    await expect(page.getByRole('navigation', { name: 'Tabs' }).getByRole('link')).toHaveText([
+        /Instances/,
+        /Tags/,
+        'History',
+    ]);
+
+    await open(page, agent, 'services/api/topology');
+    const side = (name: string) => page.getByRole('region', { name }).getByRole('listitem');
+    await expect(side('Upstreams')).toHaveText([
+        'searchPassing1 of 1Per request',
+        'cachePassing1 of 1Allow',
+        'dbDown0 of 1Allow',
+    ]);
+    await expect(side('Downstreams').first()).toHaveText('webPassing1 of 1Deny');
+    await checkAppearance(page, 'topology');
+    await page.getByRole('button', { name: 'Show 2 more' }).click();
+    await expect(side('Downstreams')).toHaveCount(9);
 });
 
 test('an intention is read-only without write permission', async ({ page, launch }) => {

@@ -76,6 +76,8 @@ test('the overview gives no all-clear that the token cannot back up', async ({ p
     await expect(title).toContainText('your token cannot see all checks');
     await open(`${services}${nodes}service "vault" { policy = "deny" }`);
     await expect(title).toContainText('your token cannot see all checks');
+    await expect(page.getByRole('img', { name: 'at worst: 0 critical' })).toBeVisible();
+    await expect(page.getByText('Includes only the checks that you can read')).toBeVisible();
     await page.getByRole('link', { name: 'Services', exact: true }).click();
     await expect(page.getByRole('note')).toContainText('Your token cannot read some services');
 
@@ -86,6 +88,14 @@ test('the overview gives no all-clear that the token cannot back up', async ({ p
     await register(aclAgent, instance('vault-1', 'vault', 'passing'));
     await expect(title).toHaveText('All checks are passing');
     await checkAppearance(page, 'overview-passing');
+});
+
+test('the overview works without history', async ({ page, launch }) => {
+    const agent = await launch({ node: 'server-1', configuration: 'history { enabled = false }' });
+    await agent.ready();
+    await page.goto(`${agent.url}/ui/dc1/overview`);
+    await expect(page.getByRole('region', { name: 'Health over time' })).toContainText('history is disabled');
+    await expect(verdict(page)).toContainText('All checks are passing');
 });
 
 test('a failed request withdraws the all-clear', async ({ page, aclAgent, watch }) => {

@@ -41,6 +41,17 @@ test('two clusters are peered, share a service and are separated', async ({ page
     await expect(list('Imported services')).toHaveText('Passingbilling1 instance');
     await fitsInAllWidths(page, 'peer');
 
+    await west.put('/v1/agent/service/register', { Name: 'billing', Port: 8001 });
+    await east.put('/v1/agent/check/register', { Name: 'ready', ServiceID: 'billing', TTL: '1h' });
+    await expect(list('Imported services')).toHaveText('Downbilling1 instance');
+    await page.goto(`${west.url}/ui/dc2/overview`);
+    await expect(list('Causes')).toHaveText(/^Downbilling0 of 1 passingPeer east reports/);
+    await page.goto(`${west.url}/ui/dc2/services?filter=billing`);
+    await expect(page.locator('.list-row')).toHaveText([/^billingpeer eastDown/, /^billingPassing/]);
+    await page.getByRole('link', { name: /peer east/ }).click();
+    await expect(page.locator('.page-head')).toContainText('billingDown');
+    await fitsInAllWidths(page, 'imported-service');
+
     await page.goto(`${east.url}/ui/dc1/peers/west/exported-services`);
     await expect(list('Exported services')).toHaveText('billing');
     await click('Delete');
@@ -48,4 +59,15 @@ test('two clusters are peered, share a service and are separated', async ({ page
     await expect(page.getByText('No peers')).toBeVisible();
     await page.goto(`${west.url}/ui/dc2/peers`);
     await expect(list('Peers')).toContainText('Terminatedeast');
+
+    const { PeeringToken } = await (await east.send('POST', '/v1/peering/token', { PeerName: 'again' })).json();
+    await west.send('DELETE', '/v1/peering/east');
+    await expect(page.getByText('No peers')).toBeVisible();
+    await west.send('POST', '/v1/peering/establish', { PeerName: 'east', PeeringToken });
+    await expect(list('Peers')).toContainText('Activeeast');
+    await east.kill();
+    await page.goto(`${west.url}/ui/dc2/overview`);
+    await expect(list('Peerings')).toContainText('Failingeast');
+    await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('1 peering is failing');
+    await fitsInAllWidths(page, 'overview-peering');
 });

@@ -4,6 +4,9 @@ import { parseJson, request, withQuery } from './client';
 
 export const ACL_KINDS = ['token', 'policy', 'role', 'auth-method', 'binding-rule'] as const;
 
+/** The kinds of records that people and applications cause. */
+export const CHANGES = `key,node,service,config,${ACL_KINDS},restore`;
+
 export type Kind = 'key' | 'node' | 'service' | 'check' | 'config' | 'restore' | 'leader' | (typeof ACL_KINDS)[number];
 
 /** An object as the API shows it. */
@@ -23,6 +26,8 @@ export interface HistoryRecord {
         readonly AccessorID: string;
         readonly Description: string;
         readonly Address: string;
+        /** The agent that received the request. */
+        readonly Node?: string;
     };
     /** Both are null if the values were erased. */
     readonly Before: Version | null;

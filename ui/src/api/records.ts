@@ -2,18 +2,29 @@
 
 export type Health = 'passing' | 'warning' | 'critical' | 'maintenance';
 
+export type CheckSummary = Pick<Check, 'CheckID' | 'Status'>;
+
+export interface InstanceSummary {
+    readonly Node: string;
+    readonly ID: string;
+    /** Its checks, and those of its node, that are not passing. */
+    readonly Failing?: readonly CheckSummary[];
+    /** For a proxy, the service and the instance behind it. */
+    readonly Destination?: string | undefined;
+    readonly DestinationID?: string | undefined;
+}
+
 export interface ServiceSummary {
     readonly Name: string;
     readonly Kind?: string;
+    readonly PeerName?: string;
     readonly Datacenter: string;
     readonly Tags: readonly string[] | null;
     readonly Nodes: readonly string[] | null;
     readonly ExternalSources: readonly string[] | null;
     readonly InstanceCount: number;
-    /** These count checks (of instances and their nodes), not instances. */
-    readonly ChecksPassing: number;
-    readonly ChecksWarning: number;
-    readonly ChecksCritical: number;
+    /** With the `instances` parameter: the failing instances, or all of them if the service has proxies. */
+    readonly Instances?: readonly InstanceSummary[];
     /** Whether the service is in the service mesh through a proxy, a gateway or native integration. */
     readonly ConnectedWithProxy?: boolean;
     readonly ConnectedWithGateway?: boolean;
@@ -32,6 +43,9 @@ export interface Check {
     readonly Type: string;
     readonly Interval: string;
     readonly Timeout: string;
+    /** Set by the UI on a check that counts for the instance behind a sidecar: the sidecar's service name. */
+    readonly Sidecar?: string;
+    readonly PeerName?: string;
     readonly CreateIndex: number;
     readonly ModifyIndex: number;
 }
@@ -42,6 +56,7 @@ export interface Weights {
 }
 
 export interface ProxyConfig {
+    readonly DestinationServiceName?: string;
     readonly DestinationServiceID?: string;
     readonly Upstreams?: readonly {
         readonly DestinationName: string;
@@ -70,6 +85,7 @@ export interface ServiceInstance {
     readonly Meta: Readonly<Record<string, string>> | null;
     readonly Port: number;
     readonly SocketPath?: string;
+    readonly PeerName?: string;
     readonly Proxy?: ProxyConfig;
     readonly Weights: Weights;
     readonly CreateIndex: number;

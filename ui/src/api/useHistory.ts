@@ -13,7 +13,7 @@ interface History extends Live<HistoryPage> {
 }
 
 /** Loads the first page of a history query and, if `isLive`, keeps adding new records. */
-export function useHistory(path: string, isLive: boolean): History {
+export function useHistory(path: string, isLive: boolean, seconds = POLL_SECONDS): History {
     const key = `${useSession()?.accessor} ${path}`;
     const [state, setState] = useState<{ key: string; history: History }>();
     useEffect(() => {
@@ -39,11 +39,11 @@ export function useHistory(path: string, isLive: boolean): History {
                 polling.abort();
             }
         };
-        void poll(() => feed.loadNewer(), onResult, POLL_SECONDS, polling.signal);
+        void poll(() => feed.loadNewer(), onResult, seconds, polling.signal);
         return () => {
             polling.abort();
             end.abort();
         };
-    }, [path, key, isLive]);
+    }, [path, key, isLive, seconds]);
     return state?.key === key ? state.history : NOTHING;
 }

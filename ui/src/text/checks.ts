@@ -14,13 +14,27 @@ export function worstFirst<C extends Check>(checks: readonly C[] | null | undefi
 
 /**
  * Returns the most urgent check, or undefined if all pass. An instance check wins over an equally bad node check,
- * unless the node's agent is unreachable, because then no other checks run. Pure.
+ * unless the node's agent is unreachable, because then no other checks run. A sidecar's checks come last,
+ * because one of them mirrors the others. Pure.
  */
 export function mostUrgentCheck<C extends Check>(own: readonly C[], ofNode: readonly C[]): C | undefined {
     const failing = [...worstFirst(own), ...worstFirst(ofNode)].filter((check) => check.Status !== 'passing');
     return (
         failing.find((check) => check.CheckID === SERF_HEALTH) ??
-        failing.sort((a, b) => byUrgency(healthOf(a), healthOf(b)))[0]
+        failing.sort(
+            (a, b) => byUrgency(healthOf(a), healthOf(b)) || Number('Sidecar' in a) - Number('Sidecar' in b),
+        )[0]
+    );
+}
+
+/** Returns the check that best explains the health of one instance or node. Maintenance explains all other failures. */
+export function causeAmong(checks: readonly Check[]): Check | undefined {
+    return (
+        checks.find((check) => healthOf(check) === 'maintenance') ??
+        mostUrgentCheck(
+            checks.filter((check) => check.ServiceID !== ''),
+            checks.filter((check) => check.ServiceID === ''),
+        )
     );
 }
 
@@ -44,6 +58,13 @@ export function summaryOf(check: Pick<Check, 'CheckID' | 'Name' | 'Notes' | 'Out
  * suggested fix, if known. Pure.
  */
 export function causeOf(check: Check, remedy = ''): string {
+    if (check.PeerName) {
+        // Peers export only the combined status of an instance.
+        return `Peer ${check.PeerName} reports ${check.ServiceID} as ${check.Status}`;
+    }
+    if (check.Sidecar && !/sidecar/i.test(summaryOf(check))) {
+        return `Sidecar: ${summaryOf(check)}`;
+    }
     if (check.CheckID === SERF_HEALTH) {
         return `The agent on ${check.Node} is unreachable`;
     }

@@ -15,7 +15,9 @@ export function healthOf(check: Pick<Check, 'CheckID' | 'Status'>): Health {
     if (check.CheckID === MAINTENANCE_OF_NODE || check.CheckID.startsWith(MAINTENANCE_OF_SERVICE)) {
         return 'maintenance';
     }
-    return check.Status === 'passing' || check.Status === 'warning' ? check.Status : 'critical';
+    return check.Status === 'passing' || check.Status === 'warning' || check.Status === 'maintenance'
+        ? check.Status
+        : 'critical';
 }
 
 /** Returns the worst health, ranked as servers do when filtering for healthy instances. */

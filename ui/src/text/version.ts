@@ -12,7 +12,21 @@ export function compareVersions(a: string, b: string): number {
     return Number(b.includes('-')) - Number(a.includes('-')) || (a < b ? -1 : a > b ? 1 : 0);
 }
 
+/** Describes an agent's release by its gossip tags. A Praetor build has the form VERSION+COMMIT. */
+export function memberVersion({ praetor_build: praetor, build = '' }: Readonly<Record<string, string>>): string {
+    return praetor === undefined ? `Consul ${build.split(':')[0]}` : praetor || 'Earlier Praetor';
+}
+
+/** Describes an agent of which only the Consul API version is known. */
+export const apiVersion = (version = '') => version && `API ${version}`;
+
+/** Whether a version is the wanted one, or belongs to a wanted series such as 1.21. */
+export const isVersion = (version: string, wanted: string) =>
+    version === wanted || `${withoutName(version)}.`.startsWith(`${wanted}.`);
+
+const withoutName = (version: string) => version.replace(/^\D+/, '');
+
 function numbersOf(version: string): readonly number[] {
-    const [numbers = ''] = version.split(/[-+]/);
+    const [numbers = ''] = withoutName(version).split(/[-+]/);
     return numbers === '' ? [] : numbers.split('.').map(Number);
 }

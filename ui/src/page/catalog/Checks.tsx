@@ -49,6 +49,7 @@ function OneCheck({ check, causes, isOfNode }: OneCheckProps): JSX.Element {
     const cause = causes(check);
     const facts = [
         isOfNode && 'node check',
+        check.Sidecar && 'sidecar check',
         check.Type,
         check.Interval && `every ${check.Interval}`,
         check.Timeout && `timeout ${check.Timeout}`,

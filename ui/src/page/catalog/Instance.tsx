@@ -1,9 +1,7 @@
 import type { JSX } from 'preact';
 import { withQuery } from '../../api/client';
 import { useCauses } from '../../api/explain';
-import { useLive } from '../../api/live';
 import type { Instance as Registered } from '../../api/records';
-import { Copy } from '../../part/Copy';
 import { FactRow } from '../../part/FactRow';
 import { Page } from '../../part/Page';
 import { Pairs } from '../../part/Pairs';
@@ -19,27 +17,28 @@ import { quote } from '../../text/serverFilter';
 import { ExposedPaths, Upstreams } from '../mesh/ProxyConfig';
 import { NotFound } from '../NotFound';
 import { Checks } from './Checks';
+import { InstanceAddress } from './InstanceAddress';
 import { combinedHealth, instanceRow } from './instanceRows';
 import { Listing } from './Listing';
 import { Maintenance } from './Maintenance';
 import { NamedProblem } from './NamedProblem';
 import { RemoveInstance } from './Remove';
 import { nameOf } from './serviceRows';
+import { useInstances } from './useInstances';
 
-const TABS = ['health-checks', 'addresses', 'metadata', 'upstreams', 'exposed-paths'];
+const MESH_TABS = [
+    { path: 'upstreams', name: 'Upstreams' },
+    { path: 'exposed-paths', name: 'Exposed paths' },
+];
+const TABS = ['health-checks', 'addresses', 'metadata', ...MESH_TABS.map(({ path }) => path)];
 
 /** A service instance with its checks, addresses and metadata. */
 export function Instance(): JSX.Element {
     const dc = useDatacenter();
     const [, service = '', , node = '', id = '', tab = ''] = useAddress().segments;
     const current = tab || 'health-checks';
-    const { value, error } = useLive<readonly Registered[]>(
-        withQuery(`/v1/health/service/${encodeURIComponent(service)}`, {
-            dc,
-            filter: `Node.Node == ${quote(node)} and Service.ID == ${quote(id)}`,
-        }),
-    );
-    const found = value?.[0];
+    const { value, isInMesh, error } = useInstances(service, { filter: `Node.Node == ${quote(node)}` });
+    const found = value?.find(({ Service }) => Service.ID === id);
     const row = found && instanceRow(found);
     const failing = (found?.Checks ?? []).filter((check) => check.Status !== 'passing');
     const causes = useCauses(withQuery('/v1/praetor/explain/health', { dc, node, id }), failing);
@@ -62,7 +61,7 @@ export function Instance(): JSX.Element {
         >
             {error && <NamedProblem error={error} name={service} />}
             {value === undefined && !error && <Loading />}
-            {value?.length === 0 && <Gone service={service} id={id} node={node} />}
+            {value && !found && <Gone service={service} id={id} node={node} />}
             {found && row && (
                 <>
                     <FactRow
@@ -76,13 +75,7 @@ export function Instance(): JSX.Element {
                                     </Link>
                                 </>,
                             ],
-                            [
-                                'Address',
-                                <>
-                                    <span class="mono">{row.address}</span>
-                                    <Copy text={row.address} what="address" />
-                                </>,
-                            ],
+                            ['Address', <InstanceAddress key="address" row={row} />],
                             ['Kind', nameOf(found.Service.Kind ?? '')],
                             ['Tags', row.tags.length > 0 && <Tags tags={row.tags} room={60} />],
                         ]}
@@ -98,8 +91,7 @@ export function Instance(): JSX.Element {
                                 count: sizeOf(found.Service.TaggedAddresses),
                             },
                             { path: 'metadata', name: 'Metadata', count: sizeOf(found.Service.Meta) },
-                            { path: 'upstreams', name: 'Upstreams' },
-                            { path: 'exposed-paths', name: 'Exposed paths' },
+                            ...(isInMesh || MESH_TABS.some(({ path }) => path === current) ? MESH_TABS : []),
                         ]}
                     />
                     {current === 'health-checks' && (

@@ -2,7 +2,6 @@ import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { Causes } from '../../api/explain';
 import type { Health } from '../../api/records';
-import { Copy } from '../../part/Copy';
 import { type Column, List } from '../../part/List';
 import { Empty } from '../../part/Problem';
 import { Choice, Search } from '../../part/Search';
@@ -13,6 +12,7 @@ import { useNarrow } from '../../part/useNarrow';
 import { pathOf } from '../../route/address';
 import { Link, useParameter } from '../../route/router';
 import { causeOf } from '../../text/checks';
+import { InstanceAddress } from './InstanceAddress';
 import { combinedHealth, INSTANCE_ORDERS, type InstanceRow, propertiesOfInstance } from './instanceRows';
 import './catalog.css';
 import './InstanceList.css';
@@ -32,6 +32,7 @@ export function InstanceList({ rows, causes, isOfNode = false }: InstanceListPro
     const [status] = useParameter('status');
     const sort = useParameter('sort', 'Status:asc');
     const isNarrow = useNarrow();
+    const hasFailures = rows.some((row) => row.worst);
     const isWanted = useMemo(() => (row: InstanceRow) => isAmong(combinedHealth(row), status), [status]);
     const shown = useRows({
         rows,
@@ -55,12 +56,12 @@ export function InstanceList({ rows, causes, isOfNode = false }: InstanceListPro
                 <List
                     label="Instances"
                     rows={shown}
-                    columns={columnsOf(causes, isOfNode, isNarrow)}
+                    columns={columnsOf(causes, isOfNode, isNarrow, hasFailures)}
                     keyOf={keyOf}
                     to={addressOfInstance}
                     sort={sort}
                     height={60}
-                    heightOnPhone={rows.some((row) => row.worst) ? 92 : 60}
+                    heightOnPhone={hasFailures ? 92 : 60}
                     detailOnPhone={(row) => <Visible text={row.worst ? causeOf(row.worst) : row.address} />}
                 />
             )}
@@ -69,13 +70,19 @@ export function InstanceList({ rows, causes, isOfNode = false }: InstanceListPro
 }
 
 const keyOf = (row: InstanceRow) => `${row.node}\n${row.id}`;
-const addressOfInstance = (row: InstanceRow) => pathOf('services', row.service, 'instances', row.node, row.id);
+const addressOfInstance = (row: InstanceRow) =>
+    row.isImported ? undefined : pathOf('services', row.service, 'instances', row.node, row.id);
 
-function columnsOf(causes: Causes, isOfNode: boolean, isNarrow: boolean): readonly Column<InstanceRow>[] {
+function columnsOf(
+    causes: Causes,
+    isOfNode: boolean,
+    isNarrow: boolean,
+    hasFailures: boolean,
+): readonly Column<InstanceRow>[] {
     return [
         {
             name: 'Instance',
-            width: 'minmax(0, 3fr)',
+            width: 'minmax(0, 4fr)',
             sort: 'Name',
             cell: (row) => (
                 <>
@@ -95,7 +102,7 @@ function columnsOf(causes: Causes, isOfNode: boolean, isNarrow: boolean): readon
         },
         {
             name: 'Health',
-            width: isNarrow ? '124px' : 'minmax(0, 4fr)',
+            width: isNarrow || !hasFailures ? '124px' : 'minmax(0, 4fr)',
             sort: 'Status',
             onPhone: true,
             cell: (row) => <State row={row} health={isNarrow ? combinedHealth(row) : row.health} causes={causes} />,
@@ -105,26 +112,27 @@ function columnsOf(causes: Causes, isOfNode: boolean, isNarrow: boolean): readon
             name: 'Address',
             width: 'minmax(0, 190px)',
             sort: 'Address',
-            cell: (row) => (
-                <span class="address">
-                    <span class="text mono cut">{row.address}</span>
-                    <Copy text={row.address} what="address" />
-                </span>
-            ),
+            cell: (row) => <InstanceAddress row={row} />,
         },
     ];
 }
 
 const NODE: Column<InstanceRow> = {
     name: 'Node',
-    width: 'minmax(0, 2fr)',
+    width: 'minmax(0, 3fr)',
     sort: 'Node',
     cell: (row) => (
         <span class="instance-node">
             <Status health={row.nodeHealth} bare />
-            <Link to={pathOf('nodes', row.node)} class="above cut">
-                <Visible text={row.node} />
-            </Link>
+            {row.isImported ? (
+                <span class="cut">
+                    <Visible text={row.node} />
+                </span>
+            ) : (
+                <Link to={pathOf('nodes', row.node)} class="above cut" title={row.node}>
+                    <Visible text={row.node} />
+                </Link>
+            )}
         </span>
     ),
 };

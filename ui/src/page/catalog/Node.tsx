@@ -15,12 +15,13 @@ import { pathOf } from '../../route/address';
 import { Link, useAddress, useDatacenter } from '../../route/router';
 import { groupBy } from '../../text/groups';
 import { worstOf } from '../../text/health';
+import { quote } from '../../text/serverFilter';
 import { NodeHistory } from '../history/ObjectHistory';
 import { NotFound } from '../NotFound';
 import { Checks } from './Checks';
 import { dnsFact } from './dnsFact';
 import { InstanceList } from './InstanceList';
-import { type InstanceRow, instanceRow } from './instanceRows';
+import { type InstanceRow, instanceRow, withSidecarChecks } from './instanceRows';
 import { Leader } from './Leader';
 import { Listing } from './Listing';
 import { Maintenance } from './Maintenance';
@@ -30,7 +31,7 @@ import { PartialResults } from './PartialResults';
 import { RemoveNode } from './Remove';
 import { RoundTrips } from './RoundTrips';
 import { Sessions } from './Sessions';
-import { useLeader } from './useNodes';
+import { useLeader, useVersions } from './useNodes';
 
 const PARENT = { to: 'nodes', name: 'Nodes' };
 
@@ -77,6 +78,7 @@ export function Node(): JSX.Element {
     const { value, isFiltered, error } = useLive<NodeDetail>(
         withQuery(`/v1/internal/ui/node/${encodeURIComponent(name)}`, { dc }),
     );
+    const versions = useVersions(dc, `Name == ${quote(name)}`);
     const isLeader = useLeader(dc) === name;
     const rows = useMemo(() => (value ? rowsOf(value) : []), [value]);
     const failing = useMemo(() => (value?.Checks ?? []).filter((check) => check.Status !== 'passing'), [value]);
@@ -124,7 +126,7 @@ export function Node(): JSX.Element {
                                 </>,
                             ],
                             dnsFact('node', value.Node, dc),
-                            ['Version', versionOf(value)],
+                            ['Version', versionOf(value, versions)],
                             [
                                 'ID',
                                 value.ID && (
@@ -158,13 +160,12 @@ export function Node(): JSX.Element {
 function rowsOf(node: NodeDetail): readonly InstanceRow[] {
     const checks = groupBy(node.Checks ?? [], (check) => check.ServiceID);
     const own = checks.get('') ?? [];
-    return (node.Services ?? []).map((service) =>
-        instanceRow({
-            Node: node,
-            Service: service,
-            Checks: [...own, ...(checks.get(service.ID) ?? [])],
-        }),
-    );
+    const instances = (node.Services ?? []).map((service) => ({
+        Node: node,
+        Service: service,
+        Checks: [...own, ...(checks.get(service.ID) ?? [])],
+    }));
+    return withSidecarChecks(instances, instances).map(instanceRow);
 }
 
 function Gone({ name }: { name: string }): JSX.Element {

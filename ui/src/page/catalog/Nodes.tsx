@@ -12,7 +12,7 @@ import { pathOf } from '../../route/address';
 import { useParameter } from '../../route/router';
 import { summaryOf } from '../../text/checks';
 import { count } from '../../text/numbers';
-import { compareVersions } from '../../text/version';
+import { compareVersions, isVersion } from '../../text/version';
 import { Leader } from './Leader';
 import { NODE_ORDERS, type NodeRow, propertiesOfNode } from './nodeRows';
 import { PartialResults } from './PartialResults';
@@ -54,8 +54,20 @@ const COLUMNS: readonly Column<NodeRow>[] = [
             </span>
         ),
     },
-    { name: 'Version', width: '90px', sort: 'Version', cell: (node) => <span class="text">{node.version}</span> },
+    {
+        name: 'Version',
+        width: 'minmax(0, 200px)',
+        sort: 'Version',
+        cell: (node) => (
+            <span class="version" title={node.version}>
+                {node.version}
+            </span>
+        ),
+    },
 ];
+
+/** Without a failure to explain, the names get the space. */
+const HEALTHY_COLUMNS = COLUMNS.map((column) => (column.name === 'Health' ? { ...column, width: '112px' } : column));
 
 function State({ node }: { node: NodeRow }): JSX.Element {
     const cause = useCause(node.worst);
@@ -102,9 +114,10 @@ export function Nodes(): JSX.Element {
     const isWanted = useCallback(
         (row: NodeRow) =>
             isAmong(row.health, status) &&
-            version.split(',').some((each) => each === '' || `${row.version}.`.startsWith(`${each}.`)),
+            version.split(',').some((each) => each === '' || isVersion(row.version, each)),
         [status, version],
     );
+    const hasFailures = rows?.some((node) => node.worst);
     const shown = useRows({
         rows,
         filter,
@@ -128,11 +141,11 @@ export function Nodes(): JSX.Element {
                 <List
                     label="Nodes"
                     rows={shown}
-                    columns={COLUMNS}
+                    columns={hasFailures ? COLUMNS : HEALTHY_COLUMNS}
                     keyOf={keyOf}
                     to={addressOfNode}
                     sort={sort}
-                    {...(rows?.some((node) => node.worst) && { heightOnPhone: 88 })}
+                    {...(hasFailures && { heightOnPhone: 88 })}
                     detailOnPhone={detailOf}
                 />
             )}
@@ -140,12 +153,12 @@ export function Nodes(): JSX.Element {
     );
 }
 
-/** Offers the major.minor versions present in the list. */
+/** Offers the versions present in the list. */
 function Versions({ rows }: { rows: readonly NodeRow[] | undefined }): JSX.Element {
     const options = useMemo(() => {
-        const versions = new Set((rows ?? []).map((row) => row.version.split('.', 2).join('.')));
+        const versions = new Set((rows ?? []).map((row) => row.version));
         versions.delete('');
-        const names = [...versions].sort(compareVersions).map((each) => [each, `Version ${each}`] as const);
+        const names = [...versions].sort(compareVersions).map((each) => [each, each] as const);
         return [['', 'Any version'] as const, ...names];
     }, [rows]);
     return <Choice name="Version" parameter="version" options={options} />;

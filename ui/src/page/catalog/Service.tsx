@@ -2,8 +2,6 @@ import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { withQuery } from '../../api/client';
 import { useCauses } from '../../api/explain';
-import { useLive } from '../../api/live';
-import type { Instance } from '../../api/records';
 import { FactRow } from '../../part/FactRow';
 import { Icon } from '../../part/Icon';
 import { Page } from '../../part/Page';
@@ -16,7 +14,7 @@ import { settings } from '../../settings';
 import { dashboardAddress } from '../../text/dashboard';
 import { count } from '../../text/numbers';
 import { ServiceHistory } from '../history/ObjectHistory';
-import { GATEWAY_TABS, MESH_TABS } from '../mesh/serviceTabs';
+import { GATEWAY_TABS, MESH_TABS, type ServiceTab } from '../mesh/serviceTabs';
 import { NotFound } from '../NotFound';
 import { dnsFact } from './dnsFact';
 import { InstanceList } from './InstanceList';
@@ -26,8 +24,9 @@ import { NamedProblem } from './NamedProblem';
 import { PartialResults } from './PartialResults';
 import { ServiceTags, tagCounts } from './ServiceTags';
 import { stateOf } from './serviceState';
+import { useInstances } from './useInstances';
 
-const OTHER_TABS = [{ path: 'history', name: 'History', component: ServiceHistory }, ...MESH_TABS];
+const HISTORY_TAB: ServiceTab = { path: 'history', name: 'History', component: ServiceHistory };
 
 const PARENT = { to: 'services', name: 'Services' };
 
@@ -36,9 +35,7 @@ export function Service(): JSX.Element {
     const dc = useDatacenter();
     const { segments } = useAddress();
     const [, name = '', tab = ''] = segments;
-    const { value, isFiltered, error } = useLive<readonly Instance[]>(
-        withQuery(`/v1/health/service/${encodeURIComponent(name)}`, { dc }),
-    );
+    const { value, isFiltered, isInMesh, error } = useInstances(name);
     const rows = useMemo(() => (value ?? []).map(instanceRow), [value]);
     const tags = useMemo(() => tagCounts(rows), [rows]);
     const failing = useMemo(() => rows.flatMap((row) => row.worst ?? []), [rows]);
@@ -47,7 +44,9 @@ export function Service(): JSX.Element {
     const current = tab || 'instances';
     // A gateway without instances has no known kind, but its tab still shows its config entry.
     const gatewayTabs = GATEWAY_TABS.filter(({ kind, path }) => path === current || kind === value?.[0]?.Service.Kind);
-    const OtherTab = [...gatewayTabs, ...OTHER_TABS].find(({ path }) => path === current)?.component;
+    // Outside the mesh, these tabs appear only after a link to one of them.
+    const meshTabs = isInMesh || MESH_TABS.some(({ path }) => path === current) ? MESH_TABS : [];
+    const OtherTab = [...gatewayTabs, HISTORY_TAB, ...meshTabs].find(({ path }) => path === current)?.component;
     if (OtherTab === undefined && current !== 'instances' && current !== 'tags') {
         return <NotFound />;
     }
@@ -83,11 +82,12 @@ export function Service(): JSX.Element {
                             { path: 'instances', name: 'Instances', count: rows.length },
                             ...gatewayTabs,
                             { path: 'tags', name: 'Tags', count: tags.length },
-                            ...OTHER_TABS,
+                            HISTORY_TAB,
+                            ...meshTabs,
                         ]}
                     />
                     {OtherTab ? (
-                        <OtherTab service={name} />
+                        <OtherTab service={name} kind={rows[0]?.kind ?? ''} />
                     ) : current === 'tags' ? (
                         <ServiceTags service={name} tags={tags} total={rows.length} />
                     ) : (

@@ -8,13 +8,13 @@ import { Choice, Search } from '../../part/Search';
 import { Status } from '../../part/Status';
 import { Tags } from '../../part/Tags';
 import { Visible } from '../../part/Visible';
-import { pathOf } from '../../route/address';
+
 import { useParameter } from '../../route/router';
 import { causeOf } from '../../text/checks';
 import { count } from '../../text/numbers';
 import { splitFilter } from '../../text/serverFilter';
 import { PartialResults } from './PartialResults';
-import { isFrom, isOfKind, nameOf, SERVICE_ORDERS, type ServiceRow } from './serviceRows';
+import { isFrom, isOfKind, nameOf, SERVICE_ORDERS, type ServiceRow, servicePath } from './serviceRows';
 import { HEALTHS, isAmong, useRows } from './useRows';
 import { useServices } from './useServices';
 import './catalog.css';
@@ -22,7 +22,7 @@ import './catalog.css';
 const COLUMNS: readonly Column<ServiceRow>[] = [
     {
         name: 'Service',
-        width: 'minmax(0, 3fr)',
+        width: 'minmax(0, 4fr)',
         sort: 'Name',
         cell: (service) => (
             <>
@@ -98,9 +98,11 @@ const SERVICE_HEALTHS = [
     ...HEALTHS.slice(2),
 ] as const;
 
-/** Shows a service's kind and external source, if it has either. */
+/** Shows a service's peer, kind and external source, if it has any. */
 function Origin({ service }: { service: ServiceRow }): JSX.Element | null {
-    const words = [service.kind, ...service.sources].filter((word) => word !== '').map(nameOf);
+    const words = [service.peer && `peer ${service.peer}`, service.kind, ...service.sources]
+        .filter((word) => word !== '')
+        .map(nameOf);
     return words.length === 0 ? null : (
         <span class="origin soft">
             <Visible text={words.join(', ')} />
@@ -119,14 +121,14 @@ function Count({ state, instances, passing }: ServiceRow): JSX.Element {
     );
 }
 
-const keyOf = (service: ServiceRow) => service.name;
-const addressOfService = (service: ServiceRow) => `${pathOf('services', service.name)}/instances`;
+const keyOf = (service: ServiceRow) => service.key;
 const propertiesOf = (service: ServiceRow) => ({
     name: [service.name],
     tag: service.tags,
     node: service.nodes,
     source: service.sources,
     kind: [service.kind],
+    peer: [service.peer],
 });
 
 /** Lists all services with their state, its cause and the number of passing instances. */
@@ -146,7 +148,7 @@ export function Services(): JSX.Element {
             sources.some((each) => isFrom(row, each));
     }, [status, kind, source]);
     const shown = useRows({ rows, filter: rest, propertiesOf, orders: SERVICE_ORDERS, sort: sort[0], isWanted });
-    const hasFailures = rows?.some((row) => row.state !== 'passing');
+    const hasFailures = rows?.some((row) => row.failures.length > 0);
     const total = rows?.filter((row) => isOfKind(row, '')).length;
     return (
         <Page title="Services">
@@ -169,7 +171,7 @@ export function Services(): JSX.Element {
                     heightOnPhone={hasFailures ? 76 : 60}
                     detailOnPhone={detailOf}
                     keyOf={keyOf}
-                    to={addressOfService}
+                    to={servicePath}
                     sort={sort}
                 />
             )}

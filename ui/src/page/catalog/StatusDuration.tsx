@@ -12,9 +12,9 @@ const SCROLL_DELAY_MS = 200;
 /** Loads the cause of one failing check, for lists that span many services and nodes. */
 export function useCause(check: Check | undefined): Cause | undefined {
     const dc = useDatacenter();
-    const about = check?.ServiceID === '' ? { node: check.Node } : { service: check?.ServiceName };
+    const about = check?.ServiceID === '' ? { node: check.Node } : { service: check?.Sidecar ?? check?.ServiceName };
     const path = withQuery('/v1/praetor/explain/health', { dc, ...about });
-    const causes = useCauses(path, check === undefined ? [] : [check], SCROLL_DELAY_MS);
+    const causes = useCauses(path, check === undefined || check.PeerName ? [] : [check], SCROLL_DELAY_MS);
     return check && causes(check);
 }
 

@@ -1,21 +1,51 @@
 import type { Check, Health, Instance } from '../../api/records';
-import { mostUrgentCheck } from '../../text/checks';
+import { causeAmong } from '../../text/checks';
 import { byUrgency, compareHealth, worstOf } from '../../text/health';
 import { placeOf } from '../../text/place';
+import { asSidecarCheck, indexSidecars } from './serviceState';
 
 export interface InstanceRow {
     readonly id: string;
     readonly service: string;
     readonly node: string;
-    /** The health of the instance's own checks, excluding node checks. */
+    readonly kind: string;
+    readonly isImported: boolean;
+    /** The health of the instance's own checks and its sidecar's, excluding node checks. */
     readonly health: Health;
     readonly nodeHealth: Health;
     /** The most urgent check, or undefined if all pass. */
     readonly worst: Check | undefined;
-    /** The address that clients connect to. */
+    /** The address that clients connect to. It has no port if a config entry defines the listeners. */
     readonly address: string;
     readonly tags: readonly string[];
     readonly meta: Readonly<Record<string, string>>;
+}
+
+/** These gateways listen on the ports of their config entry, and not on the port that they register. */
+export const hasListeners = (kind = '') => kind === 'api-gateway' || kind === 'ingress-gateway';
+
+/** Adds to each instance the checks of its sidecars among the candidates. Pure. */
+export function withSidecarChecks(
+    instances: readonly Instance[],
+    candidates: readonly Instance[],
+): readonly Instance[] {
+    const sidecarsOf = indexSidecars(
+        candidates
+            .filter(({ Service }) => Service.Proxy?.DestinationServiceName)
+            .map(({ Node, Service, Checks }) => ({
+                Node: Node.Node,
+                ID: Service.ID,
+                Destination: Service.Proxy?.DestinationServiceName,
+                DestinationID: Service.Proxy?.DestinationServiceID,
+                checks: (Checks ?? []).filter((check) => check.ServiceID !== ''),
+            })),
+    );
+    return instances.map(({ Node, Service, Checks }) => {
+        const added = sidecarsOf(Service.Service, Node.Node, Service.ID)
+            .flatMap(({ checks }) => checks)
+            .map((check) => asSidecarCheck(check, Service.Service, Service.ID));
+        return { Node, Service, Checks: [...(Checks ?? []), ...added] };
+    });
 }
 
 export function instanceRow({ Node, Service, Checks }: Instance): InstanceRow {
@@ -25,10 +55,14 @@ export function instanceRow({ Node, Service, Checks }: Instance): InstanceRow {
         id: Service.ID,
         service: Service.Service,
         node: Node.Node,
+        kind: Service.Kind ?? '',
+        isImported: Boolean(Service.PeerName),
         health: worstOf(own),
         nodeHealth: worstOf(ofNode),
-        worst: mostUrgentCheck(own, ofNode),
-        address: Service.SocketPath || placeOf(Service.Address || Node.Address, Service.Port),
+        worst: causeAmong(Checks ?? []),
+        address:
+            Service.SocketPath ||
+            placeOf(Service.Address || Node.Address, hasListeners(Service.Kind) ? 0 : Service.Port),
         tags: Service.Tags ?? [],
         meta: Service.Meta ?? {},
     };

@@ -2,7 +2,7 @@ import type { Check, Health, Node, ServiceSummary } from '../../api/records';
 import { worstFirst } from '../../text/checks';
 import { groupBy } from '../../text/groups';
 import { byUrgency, worstOf } from '../../text/health';
-import { compareVersions } from '../../text/version';
+import { apiVersion, compareVersions } from '../../text/version';
 
 export interface NodeRow {
     readonly name: string;
@@ -26,14 +26,14 @@ export interface NodeSources {
     readonly failing: readonly Check[];
     readonly services: readonly ServiceSummary[] | undefined;
     readonly leader: string | undefined;
-    /** Versions by node name, for agents that do not record theirs in node metadata. */
+    /** Versions by node name, from gossip. */
     readonly versions: ReadonlyMap<string, string>;
 }
 
 export function nodeRows({ nodes, failing, services, leader, versions }: NodeSources): readonly NodeRow[] {
     const checks = groupBy(failing, (check) => check.Node);
     const counts = new Map<string, number>();
-    for (const node of (services ?? []).flatMap((service) => service.Nodes ?? [])) {
+    for (const node of (services ?? []).flatMap((service) => (service.PeerName ? [] : (service.Nodes ?? [])))) {
         counts.set(node, (counts.get(node) ?? 0) + 1);
     }
     return nodes.map((node) => {
@@ -42,7 +42,7 @@ export function nodeRows({ nodes, failing, services, leader, versions }: NodeSou
         return {
             name: node.Node,
             address: node.Address,
-            version: versionOf(node) || (versions.get(node.Node) ?? ''),
+            version: versionOf(node, versions),
             health: worstOf(own),
             worst: worstFirst(own)[0],
             services: services && (counts.get(node.Node) ?? 0),
@@ -53,8 +53,9 @@ export function nodeRows({ nodes, failing, services, leader, versions }: NodeSou
     });
 }
 
-export function versionOf(node: Node): string {
-    return node.Meta?.['consul-version'] ?? '';
+/** Node metadata has only the compatible Consul version, which does not tell Praetor and Consul apart. */
+export function versionOf(node: Node, gossiped: ReadonlyMap<string, string>): string {
+    return gossiped.get(node.Node) ?? apiVersion(node.Meta?.['consul-version']);
 }
 
 const byName = (a: NodeRow, b: NodeRow) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0);

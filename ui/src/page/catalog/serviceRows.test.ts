@@ -1,16 +1,50 @@
 import { expect, it } from 'vitest';
 import type { Check, ServiceSummary } from '../../api/records';
-import { isFrom, isOfKind, serviceRows } from './serviceRows';
+import { isFrom, isOfKind, servicePath, serviceRows } from './serviceRows';
 
 const service = (Name: string, InstanceCount: number, more: Partial<ServiceSummary> = {}) =>
-    ({ Name, InstanceCount, ChecksCritical: 0, ChecksWarning: 0, ...more }) as ServiceSummary;
+    ({ Name, InstanceCount, ...more }) as ServiceSummary;
+
+const failingOn = (Status: string, ...nodes: string[]) => ({
+    Instances: nodes.map((Node) => ({ Node, ID: 'id', Failing: [{ CheckID: 'check', Status }] })),
+});
+
+it('keeps an imported service apart from a local one of the same name', () => {
+    const all = [service('db', 1), service('db', 1, { PeerName: 'east', ...failingOn('critical', 'a') })];
+    expect(serviceRows(all, all).map((row) => [servicePath(row), row.state])).toEqual([
+        ['services/db/instances', 'passing'],
+        ['peers/east/imported-services/db', 'down'],
+    ]);
+});
+
+it.each([
+    ['its sidecar', 'a', 'db-1', ['db degraded 1']],
+    ['a proxy for all its instances on a node', 'a', undefined, ['db down 0']],
+    ['the sidecar of a removed instance', 'a', 'db-3', ['db passing 2', 'proxy down 0']],
+    ['a proxy on another node', 'b', 'db-1', ['db passing 2', 'proxy down 0']],
+])('counts a failure once if it is in %s', (_, Node, DestinationID, expected) => {
+    const Failing = [{ CheckID: 'listening', Status: 'critical' }];
+    const proxy = service('proxy', 1, {
+        Kind: 'connect-proxy',
+        Instances: [{ Node, ID: 'proxy', Failing, Destination: 'db', DestinationID }],
+    });
+    // db-2 has recovered since the older summary.
+    const db = service('db', 2, {
+        Instances: [
+            { Node: 'a', ID: 'db-1' },
+            { Node: 'a', ID: 'db-2', Failing },
+        ],
+    });
+    const listed = serviceRows([db, proxy], [service('db', 0), proxy]).filter((row) => row.isListed);
+    expect(listed.map((row) => `${row.name} ${row.state} ${row.passing}`)).toEqual(expected);
+});
 
 it('counts passing instances', () => {
     const all = [service('web', 5), service('db', 2), service('old', 1)];
     const failing = [
-        service('web', 2, { ChecksCritical: 9 }),
-        service('db', 3, { ChecksWarning: 1 }),
-        service('new', 1, { ChecksCritical: 1 }),
+        service('web', 2, failingOn('critical', 'a', 'b')),
+        service('db', 3, failingOn('warning', 'a', 'b', 'c')),
+        service('new', 1, failingOn('critical', 'a')),
     ];
     expect(serviceRows(all, failing).map((row) => [row.name, row.health, row.passing, row.instances])).toEqual([
         ['web', 'critical', 3, 5],
@@ -25,8 +59,8 @@ it('builds a row again only if its inputs changed', () => {
     const all = [service('web', 5), service('db', 2)];
     const checks: Check[] = [];
     const rowsFor = (failure: Partial<ServiceSummary>, current = checks) =>
-        serviceRows(all, [service('web', 2, { ChecksCritical: 2, Nodes: ['a'], ...failure })], current);
-    const changes = [{ InstanceCount: 3 }, { ChecksCritical: 0 }, { Nodes: ['b'] }, { Nodes: ['a', 'b'] }];
+        serviceRows(all, [service('web', 2, { ...failingOn('critical', 'a'), ...failure })], current);
+    const changes = [failingOn('warning', 'a'), failingOn('critical', 'b'), failingOn('critical', 'a', 'b')];
     for (const change of [
         ...changes.map((each) => () => rowsFor(each)),
         () => rowsFor({}, []),

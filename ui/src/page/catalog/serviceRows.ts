@@ -1,28 +1,36 @@
 import type { Check, Health, ServiceSummary } from '../../api/records';
-import { type Diagnosis, diagnose, type FailingChecks, indexChecks, STATES } from './serviceState';
+import { pathOf } from '../../route/address';
+import { causeAmong, mostUrgentCheck } from '../../text/checks';
+import { type ChecksOf, type Failure, findFailures, indexChecks, serviceKey } from './failures';
+import { type ServiceState, STATES, stateOf } from './serviceState';
 
-export interface ServiceRow extends Diagnosis {
+export interface ServiceRow {
+    readonly key: string;
     readonly name: string;
+    /** The peer that the service is imported from, or empty. */
+    readonly peer: string;
+    readonly state: ServiceState;
+    /** Returns the check that best explains the state. Only the rows on screen need it. */
+    readonly findCause: () => Check | undefined;
+    /** Whether lists and counts include it. A proxy is included only if its failure counts for no other service. */
+    readonly isListed: boolean;
     readonly kind: string;
     readonly health: Health;
     readonly instances: number;
     readonly passing: number;
     readonly tags: readonly string[];
     readonly nodes: readonly string[];
-    /** The nodes with an instance that is not passing. */
-    readonly failingNodes: readonly string[];
+    readonly failures: readonly Failure[];
     readonly sources: readonly string[];
     readonly isInMesh: boolean;
 }
 
 const PROXY = 'connect-proxy';
 
-const PASSING: Diagnosis = { state: 'passing', findCause: () => undefined };
-
 /** A row and the inputs, other than the summary of all its instances, that it was built from. */
 interface BuiltRow {
     readonly row: ServiceRow;
-    readonly failed: ServiceSummary | undefined;
+
     readonly checks: readonly Check[];
 }
 
@@ -38,56 +46,65 @@ export function serviceRows(
     failing: readonly ServiceSummary[],
     checks: readonly Check[] = [],
 ): readonly ServiceRow[] {
-    const indexed = indexChecks(checks);
-    const failures = new Map(failing.map((service) => [service.Name, service]));
-    const rows = all.map((service) => {
-        const failed = failures.get(service.Name);
-        failures.delete(service.Name);
+    const checksOf = indexChecks(checks);
+    const services = new Map(all.map((service) => [serviceKey(service.Name, service.PeerName), service]));
+    const failed = findFailures(services, failing);
+    for (const service of failing) {
+        const key = serviceKey(service.Name, service.PeerName);
+        services.set(key, services.get(key) ?? service);
+    }
+    return Array.from(services, ([key, service]) => {
+        const failures = failed.get(key) ?? [];
         const built = builtRows.get(service);
-        if (built && (failed ? built.checks === checks && isSameFailure(failed, built.failed) : !built.failed)) {
+        if (built && areSame(failures, built.row.failures) && (failures.length === 0 || built.checks === checks)) {
             return built.row;
         }
-        const row = rowOf(service, failed, indexed);
-        builtRows.set(service, { row, failed, checks });
+        const row = rowOf(service, failures, checksOf);
+        builtRows.set(service, { row, checks });
         return row;
     });
-    return rows.concat(Array.from(failures.values(), (service) => rowOf(service, service, indexed)));
 }
 
-function isSameFailure(a: ServiceSummary, b: ServiceSummary | undefined): boolean {
-    return (
-        a.InstanceCount === b?.InstanceCount &&
-        a.ChecksCritical === b.ChecksCritical &&
-        a.Nodes?.length === b.Nodes?.length &&
-        (a.Nodes ?? []).every((node, index) => node === b.Nodes?.[index])
-    );
+function areSame(a: readonly Failure[], b: readonly Failure[]): boolean {
+    return a.length === b.length && (a.length === 0 || JSON.stringify(a) === JSON.stringify(b));
 }
 
-function rowOf(service: ServiceSummary, failed: ServiceSummary | undefined, checks: FailingChecks): ServiceRow {
-    const failures = failed?.InstanceCount ?? 0;
-    const instances = Math.max(service.InstanceCount, failures);
-    const { state, findCause } = failed ? diagnose(failed, instances, checks) : PASSING;
+function rowOf(service: ServiceSummary, failures: readonly Failure[], checksOf: ChecksOf): ServiceRow {
+    const passing = Math.max(0, service.InstanceCount - failures.length);
+    const healths = failures.map((failure) => failure.health);
     return {
+        key: serviceKey(service.Name, service.PeerName),
         name: service.Name,
+        peer: service.PeerName ?? '',
         kind: service.Kind ?? '',
-        health: failed === undefined ? 'passing' : failed.ChecksCritical > 0 ? 'critical' : 'warning',
-        state,
-        findCause,
-        instances,
-        passing: instances - failures,
+        health: healths.every((health) => health === 'warning') ? (healths[0] ?? 'passing') : 'critical',
+        state: stateOf(passing > 0 ? [...healths, 'passing'] : healths),
+        findCause: () =>
+            mostUrgentCheck(
+                failures.flatMap((failure) => causeAmong(checksOf(service, failure)) ?? []),
+                [],
+            ),
+        isListed: service.Kind !== PROXY || failures.some((failure) => !failure.isAttributed),
+        instances: passing + failures.length,
+        passing,
         tags: service.Tags ?? [],
         nodes: service.Nodes ?? [],
-        failingNodes: failed?.Nodes ?? [],
+        failures,
         sources: (service.ExternalSources ?? []).filter((source) => source !== ''),
         isInMesh: Boolean(service.ConnectedWithProxy || service.ConnectedWithGateway || service.ConnectNative),
     };
 }
 
-/** Whether a row matches a value of the `kind` parameter. Sidecar proxies appear only when requested. */
+/** Returns the path of a service's page. */
+export function servicePath({ name, peer }: Pick<ServiceRow, 'name' | 'peer'>): string {
+    return peer === '' ? pathOf('services', name, 'instances') : pathOf('peers', peer, 'imported-services', name);
+}
+
+/** Whether a row matches a value of the `kind` parameter. */
 export function isOfKind(row: ServiceRow, kind: string): boolean {
     switch (kind) {
         case '':
-            return row.kind !== PROXY;
+            return row.isListed;
         case 'service':
             return row.kind === '';
         case 'in-mesh':

@@ -3,9 +3,11 @@ import { type ApiError, withQuery } from '../../api/client';
 import { useLive } from '../../api/live';
 import type { Check, Node, ServiceSummary } from '../../api/records';
 import { useFetched } from '../../api/useFetched';
+import { usePolled } from '../../api/usePolled';
 import { useDatacenter } from '../../route/router';
 import { settings } from '../../settings';
-import { type NodeRow, nodeRows, versionOf } from './nodeRows';
+import { memberVersion } from '../../text/version';
+import { type NodeRow, nodeRows } from './nodeRows';
 import { failingChecksPath, servicesPath } from './useServices';
 
 interface Server {
@@ -37,7 +39,7 @@ export function useNodes(): Nodes {
     const isReady = nodes.value !== undefined && checks.value !== undefined;
     const services = useFetched<readonly ServiceSummary[]>(isReady ? servicesPath(dc) : undefined, checks, 10);
     const leader = useLeader(dc);
-    const versions = useVersions(dc, nodes.value);
+    const versions = useVersions(dc);
     const rows = useMemo(
         () =>
             nodes.value && checks.value
@@ -57,12 +59,9 @@ export function useLeader(dc: string): string | undefined {
     return servers?.find((server) => server.Address === host && String(server.ServicePort) === port)?.Node;
 }
 
-/** Agents older than Consul 1.16 publish their version only through gossip. */
-function useVersions(dc: string, nodes: readonly Node[] | undefined): ReadonlyMap<string, string> {
-    const isNeeded = dc === settings.datacenter && nodes?.some((node) => versionOf(node) === '');
-    const members = useFetched<readonly Member[]>(isNeeded ? '/v1/agent/members' : undefined, nodes, 30);
-    return useMemo(
-        () => new Map((members ?? []).map((member) => [member.Name, member.Tags?.build?.split(':')[0] ?? ''])),
-        [members],
-    );
+/** Returns the release of each agent that matches a filter. Gossip covers only the datacenter that serves the UI. */
+export function useVersions(dc: string, filter?: string): ReadonlyMap<string, string> {
+    const path = withQuery('/v1/agent/members', { builds: true, filter });
+    const members = usePolled<readonly Member[]>(dc === settings.datacenter ? path : undefined, 30).value;
+    return useMemo(() => new Map(members?.map((member) => [member.Name, memberVersion(member.Tags ?? {})])), [members]);
 }

@@ -3,9 +3,11 @@ import { type ApiError, withQuery } from '../../api/client';
 import { useLive } from '../../api/live';
 import type { Check, ServiceSummary } from '../../api/records';
 import { useFetchedOrError } from '../../api/useFetched';
+import { usePolled } from '../../api/usePolled';
 import { useKept } from '../../part/useKept';
 import { useDatacenter } from '../../route/router';
-import { both } from '../../text/serverFilter';
+import { both, quote } from '../../text/serverFilter';
+import { serviceKey } from './failures';
 import { type ServiceRow, serviceRows } from './serviceRows';
 
 interface Services {
@@ -17,7 +19,8 @@ interface Services {
     readonly error: ApiError | undefined;
 }
 
-export const servicesPath = (dc: string, filter?: string) => withQuery('/v1/internal/ui/services', { dc, filter });
+export const servicesPath = (dc: string, filter?: string) =>
+    withQuery('/v1/internal/ui/services', { dc, filter, instances: true });
 
 export const failingServicesPath = (dc: string, filter?: string) =>
     servicesPath(dc, both(filter, 'Checks.Status != "passing"'));
@@ -62,4 +65,28 @@ export function useServices(condition: string | undefined): Services {
         isFiltered: Boolean(failing.isFiltered || checks.isFiltered),
         error: failing.error ?? checks.error ?? error,
     };
+}
+
+/** With more names than this, one unfiltered request is cheaper for the servers than a long filter. */
+const MAX_FILTERED_NAMES = 20;
+
+/**
+ * Returns a lookup for the rows of some local services, for pages that mention them. Polls, because those pages need
+ * their connections for their own blocking queries.
+ */
+export function useServiceRows(names: readonly string[]): (name: string) => ServiceRow | undefined {
+    const dc = useDatacenter();
+    const filter =
+        names.length > MAX_FILTERED_NAMES
+            ? undefined
+            : names
+                  .map(quote)
+                  .map((name) => `Service.Service == ${name} or Service.Proxy.DestinationServiceName == ${name}`)
+                  .join(' or ');
+    const { value } = usePolled<readonly ServiceSummary[]>(
+        names.length === 0 ? undefined : servicesPath(dc, filter),
+        filter ? 2 : 10,
+    );
+    const rows = useMemo(() => new Map(value && serviceRows(value, value).map((row) => [row.key, row])), [value]);
+    return (name) => rows.get(serviceKey(name));
 }

@@ -11,6 +11,7 @@ import { settings } from '../../settings';
 import { groupBy } from '../../text/groups';
 import { counted } from '../../text/numbers';
 import { authorOf, keyOf } from './describe';
+import { type Entry, foldChecks } from './foldChecks';
 import './HistoryList.css';
 import { RecordRow, type RollbackTarget } from './RecordRow';
 import { RollbackDialog } from './RollbackDialog';
@@ -43,15 +44,27 @@ export function HistoryList({ selection, since = 0, until, author = '', folder }
     // The same element for the same record lets Preact skip the rows that an update leaves unchanged.
     // biome-ignore lint/correctness/useExhaustiveDependencies: the elements depend on the folder
     const rows = useMemo(() => new WeakMap<HistoryRecord, JSX.Element>(), [folder]);
-    const rowOf = (record: HistoryRecord) => {
-        const row = rows.get(record) ?? (
-            <RecordRow key={keyOf(record)} record={record} folder={folder} onRollBack={setRollback} />
-        );
+    const rowOf = ({ record, folded }: Entry) => {
+        const cached = rows.get(record);
+        const row =
+            cached && cached.props.folded.length === folded.length ? (
+                cached
+            ) : (
+                <RecordRow
+                    key={keyOf(record)}
+                    record={record}
+                    folded={folded}
+                    folder={folder}
+                    onRollBack={setRollback}
+                />
+            );
         rows.set(record, row);
         return row;
     };
     const matching = inRange?.filter(
-        (record) => author === '' || `${authorOf(record)} ${record.Author.AccessorID}`.toLowerCase().includes(author),
+        (record) =>
+            author === '' ||
+            `${authorOf(record)} ${record.Author.AccessorID} ${record.Author.Address}`.toLowerCase().includes(author),
     );
     const days = groupBy(matching ?? [], ({ Time }) => DAY.format(new Date(Time)));
     const hasOlder = value?.next !== undefined && inRange?.length === value.records.length;
@@ -80,7 +93,7 @@ export function HistoryList({ selection, since = 0, until, author = '', folder }
                 <section key={day}>
                     <h2 class="history-day soft">{day}</h2>
                     <ol class="card" aria-label={`History of ${day}`}>
-                        {records.map(rowOf)}
+                        {foldChecks(records).map(rowOf)}
                     </ol>
                 </section>
             ))}

@@ -6,8 +6,9 @@ import { Status } from '../../part/Status';
 import { Visible } from '../../part/Visible';
 import { Link } from '../../route/router';
 import { healthOf } from '../../text/health';
+import { counted } from '../../text/numbers';
 import { errorOf } from '../../text/output';
-import { actionOf, authorOf, field, labelOf, subjectOf } from './describe';
+import { actionOf, authorOf, field, keyOf, labelOf, subjectOf } from './describe';
 import { RecordDiff } from './RecordDiff';
 
 /** A request to restore the selected objects to their state before a record. */
@@ -18,6 +19,8 @@ export interface RollbackTarget {
 
 interface RecordRowProps {
     readonly record: HistoryRecord;
+    /** Check records that belong to this one. */
+    readonly folded?: readonly HistoryRecord[];
     /** A folder that can be rolled back as a whole. */
     readonly folder: string | undefined;
     readonly onRollBack: (target: RollbackTarget) => void;
@@ -26,10 +29,11 @@ interface RecordRowProps {
 const CLOCK = new Intl.DateTimeFormat(undefined, { timeStyle: 'medium' });
 
 /** One record. Expands to show its diff and the rollback buttons. */
-export function RecordRow({ record, folder, onRollBack }: RecordRowProps): JSX.Element {
+export function RecordRow({ record, folded = [], folder, onRollBack }: RecordRowProps): JSX.Element {
     const [isOpen, setOpen] = useState(false);
+    const [isUnfolded, setUnfolded] = useState(false);
     const { Kind: kind, Name, Time, Index, Author } = record;
-    const { name, to } = subjectOf(record);
+
     const hasDiff = kind !== 'leader' && kind !== 'restore';
     return (
         <li class="history-record">
@@ -39,16 +43,20 @@ export function RecordRow({ record, folder, onRollBack }: RecordRowProps): JSX.E
                 </time>
                 <span class={`tag history-kind-${kind}`}>{labelOf(record)}</span>
                 <div class="history-text">
-                    {to === undefined ? (
-                        <strong>
-                            <Visible text={name} />
-                        </strong>
-                    ) : (
-                        <Link to={to}>
-                            <Visible text={name} />
-                        </Link>
-                    )}{' '}
-                    <Visible text={actionOf(record)} /> {kind === 'check' && <Transition record={record} />}
+                    <Subject record={record} /> <Visible text={actionOf(record)} />{' '}
+                    {kind === 'check' && <Transition record={record} />}
+                    {folded.length > 0 && (
+                        <button
+                            type="button"
+                            class="history-fold"
+                            aria-expanded={isUnfolded}
+                            onClick={() => setUnfolded(!isUnfolded)}
+                        >
+                            {kind === 'check'
+                                ? `and ${counted(folded.length, 'more check')}`
+                                : `with ${counted(folded.length, 'check')}`}
+                        </button>
+                    )}
                 </div>
                 <span class="history-author soft">
                     <Visible text={authorOf(record)} />
@@ -97,8 +105,22 @@ export function RecordRow({ record, folder, onRollBack }: RecordRowProps): JSX.E
                     </div>
                 </div>
             )}
+            {isUnfolded && (
+                <ol class="history-detail">
+                    {folded.map((each) => (
+                        <RecordRow key={keyOf(each)} record={each} folder={folder} onRollBack={onRollBack} />
+                    ))}
+                </ol>
+            )}
         </li>
     );
+}
+
+/** The name of a record's object, linked to its page if it has one. */
+export function Subject({ record }: { record: HistoryRecord }): JSX.Element {
+    const { name, to } = subjectOf(record);
+    const text = <Visible text={name} />;
+    return to === undefined ? <strong>{text}</strong> : <Link to={to}>{text}</Link>;
 }
 
 /** A check's old and new status, and the reason for a failure. */

@@ -1,13 +1,11 @@
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { ACL_KINDS } from '../../api/history';
+import { ACL_KINDS, CHANGES } from '../../api/history';
 import { Page } from '../../part/Page';
 import { Choice, Search } from '../../part/Search';
 import { useParameter } from '../../route/router';
 import { HistoryList } from './HistoryList';
 import { localInputValue, parseFilter, parsePoint } from './timelineQuery';
-
-const CHANGES = `key,node,service,config,${ACL_KINDS},restore`;
 
 /** The values of the `kind` parameter, their labels and the record kinds that they select. */
 const KINDS = [

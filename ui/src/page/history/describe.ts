@@ -95,9 +95,12 @@ const CAUSES: Readonly<Record<string, string>> = {
 
 const ANONYMOUS = '00000000-0000-0000-0000-000000000002';
 
-/** The cause, token and address of a change, as far as they are known. */
-export function authorOf({ Author: { Cause, AccessorID, Description, Address } }: HistoryRecord): string {
+/** The cause, token, address and node of a change, as far as they are known. */
+export function authorOf({ Author: { Cause, AccessorID, Description, Address, Node } }: HistoryRecord): string {
     const token =
         AccessorID === ANONYMOUS ? 'anonymous' : Description || (AccessorID && `token ${AccessorID.slice(0, 8)}`);
-    return [CAUSES[Cause], token, Address].filter(Boolean).join(' · ');
+    // A client on the agent's own machine is best described by the node's name.
+    const isLocal = /^(127\..*|[0:]+:1|)$/.test(Address);
+    const origin = Node ? (isLocal ? `on ${Node}` : `${Address} via ${Node}`) : Address;
+    return [CAUSES[Cause], token, origin].filter(Boolean).join(' · ');
 }

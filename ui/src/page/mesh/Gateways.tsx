@@ -8,7 +8,8 @@ import { Empty, Loading, Problem } from '../../part/Problem';
 import { pathOf } from '../../route/address';
 import { useDatacenter } from '../../route/router';
 import { PartialResults } from '../catalog/PartialResults';
-import { nameOf } from '../catalog/serviceRows';
+import { nameOf, serviceRows } from '../catalog/serviceRows';
+import { servicesPath } from '../catalog/useServices';
 import { ServiceSummaryRow } from './ServiceSummaryRow';
 import { GATEWAY_TABS } from './serviceTabs';
 
@@ -17,9 +18,7 @@ const POLL_SECONDS = 15;
 /** The gateways that have instances or a config entry. */
 export function Gateways(): JSX.Element {
     const dc = useDatacenter();
-    const services = useLive<readonly ServiceSummary[] | null>(
-        withQuery('/v1/internal/ui/services', { dc, filter: 'Service.Kind matches "-gateway$"' }),
-    );
+    const services = useLive<readonly ServiceSummary[] | null>(servicesPath(dc, 'Service.Kind matches "-gateway$"'));
     const entries = [
         usePolled<readonly Entry[]>(withQuery('/v1/config/api-gateway', { dc }), POLL_SECONDS),
         usePolled<readonly Entry[]>(withQuery('/v1/config/ingress-gateway', { dc }), POLL_SECONDS),
@@ -29,11 +28,12 @@ export function Gateways(): JSX.Element {
     if (error || services.value === undefined || entries.some((each) => each.value === undefined)) {
         return error ? <Problem error={error} /> : <Loading />;
     }
-    const running = services.value ?? [];
-    const summaryOf = (name: string, kind: string) => running.find((each) => each.Name === name && each.Kind === kind);
+    const running = (services.value ?? []).filter(({ PeerName }) => !PeerName);
+    const rows = serviceRows(running, running);
+    const rowOf = (name: string, kind: string) => rows.find((row) => row.name === name && row.kind === kind);
     const gateways = [
         ...running,
-        ...entries.flatMap((each) => each.value ?? []).filter(({ Name, Kind }) => !summaryOf(Name, Kind)),
+        ...entries.flatMap((each) => each.value ?? []).filter(({ Name, Kind }) => !rowOf(Name, Kind)),
     ].sort((a, b) => a.Name.localeCompare(b.Name));
     if (gateways.length === 0) {
         return (
@@ -50,7 +50,8 @@ export function Gateways(): JSX.Element {
                     <ServiceSummaryRow
                         key={`${Kind} ${Name}`}
                         name={Name}
-                        summary={summaryOf(Name, Kind)}
+                        row={rowOf(Name, Kind)}
+                        instances={rowOf(Name, Kind)?.instances ?? 0}
                         to={pathOf(
                             'services',
                             Name,

@@ -7,6 +7,7 @@ import { Visible } from '../../part/Visible';
 import { pathOf } from '../../route/address';
 import { useDatacenter } from '../../route/router';
 import { PartialResults } from '../catalog/PartialResults';
+import { useServiceRows } from '../catalog/useServices';
 import { ServiceSummaryRow } from './ServiceSummaryRow';
 
 /** The services behind an ingress or terminating gateway. */
@@ -14,6 +15,7 @@ export function LinkedServices({ service }: { service: string }): JSX.Element {
     const { value, error, isFiltered } = useLive<readonly LinkedService[] | null>(
         withQuery(`/v1/internal/ui/gateway-services-nodes/${encodeURIComponent(service)}`, { dc: useDatacenter() }),
     );
+    const rowOf = useServiceRows(value?.map(({ Name }) => Name) ?? []);
     if (value === undefined || error) {
         return error ? <Problem error={error} /> : <Loading />;
     }
@@ -26,7 +28,8 @@ export function LinkedServices({ service }: { service: string }): JSX.Element {
                         <ServiceSummaryRow
                             key={each.Name}
                             name={each.Name}
-                            summary={each}
+                            row={rowOf(each.Name)}
+                            instances={each.InstanceCount}
                             to={pathOf('services', each.Name)}
                         >
                             <code class="push text">

@@ -13,6 +13,7 @@ import { pathOf } from '../../route/address';
 import { Link, useAddress } from '../../route/router';
 import { clockTime } from '../../text/time';
 import { PartialResults } from '../catalog/PartialResults';
+import { servicePath, serviceRows } from '../catalog/serviceRows';
 import { PeerStatus, stateHint, usePeerings } from './peerings';
 import { ServiceSummaryRow } from './ServiceSummaryRow';
 
@@ -71,19 +72,25 @@ export function PeerPage(): JSX.Element {
 
 function Imported({ peer }: { peer: string }): JSX.Element {
     const { value, error, isFiltered } = useLive<readonly ServiceSummary[] | null>(
-        withQuery('/v1/internal/ui/services', { peer }),
+        withQuery('/v1/internal/ui/services', { peer, instances: true }),
     );
     if (value === undefined || error) {
         return error ? <Problem error={error} /> : <Loading />;
     }
-    const services = (value ?? []).filter(({ Kind }) => Kind !== 'connect-proxy');
+    const services = serviceRows(value ?? [], value ?? []).filter((row) => row.isListed);
     return (
         <>
             {isFiltered && <PartialResults what="services" />}
             <ul class="card mesh-rows" aria-label={IMPORTED.name}>
                 {services.length === 0 && <li class="soft">No services are imported from this peer.</li>}
                 {services.map((each) => (
-                    <ServiceSummaryRow key={each.Name} name={each.Name} summary={each} />
+                    <ServiceSummaryRow
+                        key={each.key}
+                        name={each.name}
+                        row={each}
+                        instances={each.instances}
+                        to={servicePath(each)}
+                    />
                 ))}
             </ul>
         </>

@@ -1,6 +1,7 @@
 import type { ComponentType, JSX } from 'preact';
 import { CheckConnection } from './CheckConnection';
 import { Gateways } from './Gateways';
+import { ImportedService } from './ImportedService';
 import { IntentionList } from './IntentionList';
 import { IntentionPage, NewIntention } from './IntentionPage';
 import { MeshPage } from './MeshPage';
@@ -37,12 +38,12 @@ const NAMED = new Map<string, ComponentType>([
 ]);
 
 /** Returns the service mesh page for a path, or undefined if there is none. */
-export function meshPage([section, first = '', second = '']: readonly string[]): ComponentType | undefined {
+export function meshPage([section, first = '', second = '', third = '']: readonly string[]): ComponentType | undefined {
     if (section === 'intentions') {
         return (second === '' && NAMED.get(first)) || IntentionPage;
     }
     if (section === 'peers') {
-        return first === '' ? PeersTab : PeerPage;
+        return first === '' ? PeersTab : second === 'imported-services' && third !== '' ? ImportedService : PeerPage;
     }
     return section === 'gateways' ? GatewaysTab : undefined;
 }

@@ -1,4 +1,4 @@
-import type { ComponentType } from 'preact';
+import type { JSX } from 'preact';
 import type { Tab } from '../../part/Tabs';
 import { IntentionList } from './IntentionList';
 import { LinkedServices } from './LinkedServices';
@@ -7,7 +7,7 @@ import { Proxies } from './Proxies';
 import { Routing } from './Routing';
 import { Topology } from './Topology';
 
-type ServiceTab = Tab & { readonly component: ComponentType<{ service: string }> };
+export type ServiceTab = Tab & { readonly component: (props: { service: string; kind: string }) => JSX.Element };
 
 /** The service mesh tabs of a service's page. */
 export const MESH_TABS: readonly ServiceTab[] = [

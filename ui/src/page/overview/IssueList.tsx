@@ -8,6 +8,7 @@ import { Link } from '../../route/router';
 import { causeOf, summaryOf } from '../../text/checks';
 import { count, counted } from '../../text/numbers';
 import { useCause } from '../catalog/StatusDuration';
+import { servicePath } from '../catalog/serviceRows';
 import type { Issue } from './issues';
 
 /** Each issue sends a request for its duration, so they are shown in batches. */
@@ -35,7 +36,7 @@ export function IssueList({ issues }: { issues: readonly Issue[] }): JSX.Element
     );
 }
 
-const servicePath = (name: string) => pathOf('services', name, 'instances');
+const localPath = (name: string) => servicePath({ name, peer: '' });
 const nodePath = (name: string) => pathOf('nodes', name);
 
 function Item({ issue }: { issue: Issue }): JSX.Element {
@@ -46,14 +47,18 @@ function Item({ issue }: { issue: Issue }): JSX.Element {
     const isNodeCheck = check.ServiceID === '';
     const named = (isWanted: (state: string) => boolean) =>
         services.filter((row) => isWanted(row.state)).map((row) => row.name);
-    const state = service?.state === 'down' || (service && issue.health === 'critical') ? service.state : issue.health;
+    const state = service?.state ?? issue.health;
     return (
         <li>
             <div class="row">
                 <Status health={state} />
                 {isOneService || nodes.length === 1 ? (
                     <Link
-                        to={isOneService ? servicePath(check.ServiceName) : nodePath(check.Node)}
+                        to={
+                            isOneService
+                                ? servicePath({ name: check.ServiceName, peer: check.PeerName ?? '' })
+                                : nodePath(check.Node)
+                        }
                         class="overview-name cut"
                     >
                         <Visible text={isOneService ? check.ServiceName : check.Node} />
@@ -87,11 +92,11 @@ function Item({ issue }: { issue: Issue }): JSX.Element {
             {nodes.length > 1 && <Names label="Nodes" names={nodes} to={nodePath} />}
             {!isOneService && (
                 <>
-                    <Names label="Down" names={named((each) => each === 'down')} to={servicePath} />
+                    <Names label="Down" names={named((each) => each === 'down')} to={localPath} />
                     <Names
                         label={issue.health === 'critical' ? 'Degraded' : 'Affected'}
                         names={named((each) => each !== 'down')}
-                        to={servicePath}
+                        to={localPath}
                     />
                 </>
             )}

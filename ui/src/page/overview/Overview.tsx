@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { withQuery } from '../../api/client';
 import { useLive } from '../../api/live';
+import type { Peering } from '../../api/peering';
 import { usePolled } from '../../api/usePolled';
 import { Page } from '../../part/Page';
 import { Problem } from '../../part/Problem';
@@ -12,8 +13,11 @@ import { useServices } from '../catalog/useServices';
 import { Backups } from './Backups';
 import { Datacenters } from './Datacenters';
 import { Doctor, type Finding } from './Doctor';
+import { HealthChart } from './HealthChart';
 import { IssueList } from './IssueList';
 import { issuesOf } from './issues';
+import { Peerings } from './Peerings';
+import { RecentChanges } from './RecentChanges';
 import { Zones } from './Zones';
 import './Overview.css';
 import { coverageOf, useAccess, useReports } from './reports';
@@ -21,7 +25,7 @@ import { type Autopilot, Servers } from './Servers';
 import { VerdictCard } from './VerdictCard';
 import { overallVerdict, verdictOf } from './verdict';
 
-/** The start page: a verdict, the causes of all failures, doctor's findings, the other datacenters and the servers. */
+/** The start page: a verdict, the causes of all failures, recent history, and the state of servers and other sites. */
 export function Overview(): JSX.Element {
     // Nothing that one token has read may support the verdict for another.
     return <Content key={useSession()?.secret} />;
@@ -37,12 +41,17 @@ function Content(): JSX.Element {
     const runsDoctor = dc === settings.datacenter && (readsOperator ?? access.error?.isDenied === false);
     const findings = usePolled<readonly Finding[]>(runsDoctor ? '/v1/praetor/doctor' : undefined, 30);
     const doctorFailures = findings.value?.filter(({ Level }) => Level === 'fail').length ?? 0;
+    const listsPeers = dc === settings.datacenter && access.value?.readsPeerings;
+    const peers = usePolled<readonly Peering[]>(listsPeers ? '/v1/peerings' : undefined, 5).value ?? [];
+    const failingPeerings = peers.filter(({ State }) => State === 'FAILING').length;
     const issues = useMemo(() => rows && checks && issuesOf(checks, rows), [rows, checks]);
     const coverage = access.value && coverageOf(access.value, isFiltered);
     const unhealthyServers = Object.values(autopilot.value?.Servers ?? {}).filter((server) => !server.Healthy).length;
     const error = readError ?? access.error;
     const local = verdictOf(
-        rows && issues && coverage && { coverage, services: rows, issues, unhealthyServers, doctorFailures },
+        rows &&
+            issues &&
+            coverage && { coverage, services: rows, issues, unhealthyServers, doctorFailures, failingPeerings },
         error,
     );
 
@@ -73,12 +82,17 @@ function Content(): JSX.Element {
                             </>
                         )}
                     </section>
+                    {checks && coverage && coverage !== 'none' && (
+                        <HealthChart checks={checks} isPartial={coverage !== 'all'} />
+                    )}
+                    {coverage && <RecentChanges />}
                     <Doctor findings={findings} />
                 </div>
                 <div>
                     {others !== undefined && others.size > 0 && (
                         <Datacenters verdicts={new Map([[dc, local], ...others])} reports={reports} />
                     )}
+                    {peers.length > 0 && <Peerings peers={peers} />}
                     <Servers
                         autopilot={autopilot}
                         isDenied={readsOperator === false}

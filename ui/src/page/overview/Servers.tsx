@@ -8,8 +8,10 @@ import { pathOf } from '../../route/address';
 import { Link, useDatacenter } from '../../route/router';
 import { SERF_HEALTH } from '../../text/checks';
 import { toleranceText } from '../../text/tolerance';
+import { apiVersion } from '../../text/version';
 import { Leader } from '../catalog/Leader';
 import type { ServiceRow } from '../catalog/serviceRows';
+import { useVersions } from '../catalog/useNodes';
 
 interface Server {
     readonly ID: string;
@@ -57,6 +59,7 @@ export function Servers({
     isStale,
 }: ServersProps): JSX.Element | null {
     const dc = useDatacenter();
+    const versions = useVersions(dc, 'Tags.role == "consul"');
     if (value === undefined && error === undefined && !isDenied) {
         return null;
     }
@@ -87,7 +90,7 @@ export function Servers({
                             )}
                         </div>
                         <p class="soft text">
-                            {server.Address} · {server.Version}
+                            {server.Address} · {versions.get(server.Name) ?? apiVersion(server.Version)}
                             {server.RedundancyZone && ` · zone ${server.RedundancyZone}`}
                             {server.Status !== 'leader' && ` · last contact ${server.LastContact}`}
                         </p>

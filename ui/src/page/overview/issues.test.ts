@@ -17,10 +17,12 @@ const check = (
 /** Builds the responses of the servers for services with one instance on each of the given nodes. */
 function report(placement: Record<string, readonly string[]>, checks: readonly Check[], coverage: Coverage = 'all') {
     const summary = (Name: string, Nodes: readonly string[]) => {
-        const ChecksCritical = checks.filter(
-            (each) => each.Status === 'critical' && Nodes.includes(each.Node) && [Name, ''].includes(each.ServiceName),
-        ).length;
-        return { Name, Nodes, InstanceCount: Nodes.length, ChecksCritical } as unknown as ServiceSummary;
+        const Instances = Nodes.map((Node) => ({
+            Node,
+            ID: Name,
+            Failing: checks.filter((each) => each.Node === Node && [Name, ''].includes(each.ServiceName)),
+        }));
+        return { Name, Nodes, InstanceCount: Nodes.length, Instances } as unknown as ServiceSummary;
     };
     const fails = (name: string, node: string) =>
         checks.some((each) => each.Node === node && [name, ''].includes(each.ServiceName));

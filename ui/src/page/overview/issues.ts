@@ -1,10 +1,10 @@
 import type { Check, Health } from '../../api/records';
-import { mostUrgentCheck } from '../../text/checks';
+import { causeAmong, mostUrgentCheck } from '../../text/checks';
 import { groupBy } from '../../text/groups';
 import { byUrgency, healthOf } from '../../text/health';
 import { errorOf } from '../../text/output';
 import { SERVICE_ORDERS, type ServiceRow } from '../catalog/serviceRows';
-import { indexChecks } from '../catalog/serviceState';
+import { asSidecarCheck } from '../catalog/serviceState';
 
 /** One cause and everything that it affects. */
 export interface Issue {
@@ -23,7 +23,13 @@ const SERVICES_TO_SUSPECT_NODE = 3;
 
 /** Groups the checks that are not passing by cause, worst first. Pure. */
 export function issuesOf(checks: readonly Check[], rows: readonly ServiceRow[]): readonly Issue[] {
-    const { ofNode, ofService } = indexChecks(checks);
+    const failing = rows.filter((row) => row.isListed && row.failures.length > 0).sort(SERVICE_ORDERS.Status);
+    const local = failing.filter((row) => row.peer === '');
+    const ofNode = groupBy(
+        checks.filter((check) => check.ServiceID === ''),
+        (check) => check.Node,
+    );
+    const ofService = groupBy(instanceChecks(checks, local), (check) => check.ServiceName);
     const nodeCauses = new Map([...ofNode].map(([node, found]) => [node, causeAmong(found)]));
     const isExplainedByNode = (check: Check) => (nodeCauses.get(check.Node)?.Status ?? 'warning') !== 'warning';
     const failures = [...ofService.values()].flatMap((found) => {
@@ -35,14 +41,15 @@ export function issuesOf(checks: readonly Check[], rows: readonly ServiceRow[]):
         const check = mostUrgentCheck(causes, []);
         return check ? [{ check, isOnOneNode: causes.every((each) => each.Node === check.Node) }] : [];
     });
-    const failing = rows.filter((row) => row.state !== 'passing').sort(SERVICE_ORDERS.Status);
+
     const isDown = (issue: Issue) => Number(issue.health === 'critical' && issue.services[0]?.state === 'down');
     return [
         ...nodeIssues(
             [...nodeCauses.values()].flatMap((check) => check ?? []),
-            failing,
+            local,
         ),
-        ...serviceIssues(failures, failing),
+        ...serviceIssues(failures, local),
+        ...failing.filter((row) => row.peer !== '').flatMap(importedIssue),
     ].sort(
         (a, b) =>
             isDown(b) - isDown(a) ||
@@ -52,9 +59,27 @@ export function issuesOf(checks: readonly Check[], rows: readonly ServiceRow[]):
     );
 }
 
-/** Maintenance explains the other failures of its node or instance. */
-function causeAmong(checks: readonly Check[]): Check | undefined {
-    return checks.find((check) => healthOf(check) === 'maintenance') ?? mostUrgentCheck(checks, []);
+/** Returns the checks of instances, with those of each sidecar moved to the instance behind it. */
+function instanceChecks(checks: readonly Check[], failing: readonly ServiceRow[]): readonly Check[] {
+    const owners = new Map(
+        failing.flatMap(({ name, failures }) =>
+            failures.flatMap(({ node, id, sidecars }) =>
+                sidecars.map((sidecar) => [`${node}\n${sidecar}`, { name, id }] as const),
+            ),
+        ),
+    );
+    return checks
+        .filter((check) => check.ServiceID !== '')
+        .map((check) => {
+            const owner = owners.get(`${check.Node}\n${check.ServiceID}`);
+            return owner ? asSidecarCheck(check, owner.name, owner.id) : check;
+        });
+}
+
+/** A peer does not say why a service fails, so each imported service is an issue of its own. */
+function importedIssue(row: ServiceRow): Issue[] {
+    const check = row.findCause();
+    return check ? [{ key: `peer ${row.key}`, nodes: [], health: healthOf(check), check, services: [row] }] : [];
 }
 
 /** Nodes on which the same check fails form one issue, such as a rack that lost power. */
@@ -62,7 +87,7 @@ function nodeIssues(causes: readonly Check[], failing: readonly ServiceRow[]): I
     const groups = groupBy(causes, (check) => `node ${check.Status} ${check.CheckID} ${check.Notes}`);
     return [...groups].flatMap(([key, found]) => {
         const nodes = new Set(found.map((check) => check.Node));
-        const services = failing.filter((row) => row.failingNodes.some((node) => nodes.has(node)));
+        const services = failing.filter((row) => row.failures.some(({ node }) => nodes.has(node)));
         return found
             .slice(0, 1)
             .map((check) => ({ key, nodes: [...nodes].sort(), health: healthOf(check), check, services }));

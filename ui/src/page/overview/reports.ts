@@ -17,24 +17,29 @@ const TIMEOUT_SECONDS = 15;
 export interface Access {
     readonly coverage: Coverage;
     readonly readsOperator: boolean;
+    readonly readsPeerings: boolean;
 }
 
 async function loadAccess(dc: string, signal: AbortSignal): Promise<Access> {
     if (!settings.aclsEnabled) {
-        return { coverage: 'all', readsOperator: true };
+        return { coverage: 'all', readsOperator: true, readsPeerings: true };
     }
-    const body = ['service', 'node', 'operator'].map((Resource) => ({ Resource, Access: 'read', Segment: '' }));
+    const body = ['service', 'node', 'operator', 'peering'].map((Resource) => ({
+        Resource,
+        Access: 'read',
+        Segment: '',
+    }));
     const path = withQuery('/v1/internal/acl/authorize', { dc });
     const { value } = await read<readonly { Allow: boolean }[]>(path, { method: 'POST', body, signal });
-    const [readsServices, readsNodes, readsOperator = false] = value.map((each) => each.Allow);
+    const [readsServices, readsNodes, readsOperator = false, readsPeerings = false] = value.map((each) => each.Allow);
     if (readsServices && readsNodes) {
-        return { coverage: session() === null ? 'anonymous' : 'all', readsOperator };
+        return { coverage: session() === null ? 'anonymous' : 'all', readsOperator, readsPeerings };
     }
     // Every check belongs to a node, and is hidden with it.
     const seesNodes =
         readsNodes ||
         (await read<readonly unknown[]>(withQuery('/v1/catalog/nodes', { dc }), { signal })).value.length > 0;
-    return { coverage: seesNodes ? 'some' : 'none', readsOperator };
+    return { coverage: seesNodes ? 'some' : 'none', readsOperator, readsPeerings };
 }
 
 /** Rules that deny single names show only in the results, as a header. */
@@ -56,10 +61,11 @@ export function useAccess(dc: string): Live<Access> {
 async function loadReport(dc: string, signal: AbortSignal): Promise<Report> {
     const checks = await read<readonly Check[]>(failingChecksPath(dc), { signal });
     const coverage = coverageOf(await loadAccess(dc, signal), checks.isFiltered);
-    if (checks.value.length === 0) {
+    const failing = await read<readonly ServiceSummary[]>(failingServicesPath(dc), { signal });
+    if (checks.value.length === 0 && failing.value.length === 0) {
         return { coverage, services: [], issues: [], unhealthyServers: 0 };
     }
-    const failing = await read<readonly ServiceSummary[]>(failingServicesPath(dc), { signal });
+
     const all = await read<readonly ServiceSummary[]>(servicesPath(dc), { signal });
     const services = serviceRows(all.value, failing.value, checks.value);
     return { coverage, services, issues: issuesOf(checks.value, services), unhealthyServers: 0 };

@@ -19,6 +19,8 @@ export interface Report {
     readonly unhealthyServers: number;
     /** The number of doctor's findings with the level `fail`, if known. */
     readonly doctorFailures?: number;
+    /** The number of peerings whose connection is down, if known. */
+    readonly failingPeerings?: number;
 }
 
 export interface Verdict {
@@ -50,7 +52,7 @@ export function verdictOf(report: Report | undefined, error: ApiError | undefine
     if (report === undefined) {
         return { state: 'unknown', title: 'Checking health…', details: [] };
     }
-    const services = (state: State) => report.services.filter((row) => row.state === state).length;
+    const services = (state: State) => report.services.filter((row) => row.isListed && row.state === state).length;
     const nodes = (state: State) =>
         new Set(report.issues.flatMap((issue) => (issue.health === state ? issue.nodes : []))).size;
     const counts: readonly (readonly [State, number, string, string])[] = [
@@ -58,6 +60,7 @@ export function verdictOf(report: Report | undefined, error: ApiError | undefine
         ['critical', report.unhealthyServers, 'server', 'unhealthy'],
         ['degraded', services('degraded'), 'service', 'degraded'],
         ['critical', nodes('critical'), 'node', 'failing'],
+        ['critical', report.failingPeerings ?? 0, 'peering', 'failing'],
         ['critical', report.doctorFailures ?? 0, 'doctor check', 'failing'],
         ['warning', services('warning'), 'service', 'reporting warnings'],
         ['warning', nodes('warning'), 'node', 'reporting warnings'],

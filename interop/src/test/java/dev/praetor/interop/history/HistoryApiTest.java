@@ -74,11 +74,12 @@ final class HistoryApiTest {
             assertRollsBackAndErases(client, recorded.keySet().iterator().next());
             deleteFromOtherAddress(client, "/v1/kv/app/a?" + TOKEN);
             assertThat(compact(get(server, "praetor/history?kind=key&limit=1&")))
-                    .contains("\"Address\":\"127.0.0.9\"");
+                    .contains("\"Address\":\"127.0.0.9\",\"Node\":\"client\"");
 
             byte[] snapshot = sendFromOtherAddress(client, "GET", "/v1/snapshot?" + TOKEN, new byte[0]);
             sendFromOtherAddress(client, "PUT", "/v1/snapshot?" + TOKEN, snapshot);
-            assertThat(compact(get(server, "praetor/history?kind=restore&"))).contains("\"Address\":\"127.0.0.9\"");
+            assertThat(compact(get(server, "praetor/history?kind=restore&")))
+                    .contains("\"Address\":\"127.0.0.9\",\"Node\":\"client\"");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.praetor.server.members;
 
+import dev.praetor.base.Build;
 import dev.praetor.gossip.Member;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,12 +19,17 @@ public final class PraetorTag {
      */
     private static final String VALUE = "1";
 
+    /** Holds Praetor's version and commit. Consul's {@code build} tag must keep the compatible Consul version. */
+    private static final String BUILD_TAG = "praetor_build";
+
     private PraetorTag() {}
 
     /** Returns the tags with the marker added. */
     public static Map<String, String> addTo(Map<String, String> tags) {
         Map<String, String> marked = new TreeMap<>(tags);
         marked.put(TAG, VALUE);
+        Build build = Build.current();
+        marked.put(BUILD_TAG, build.version() + "+" + build.commit());
         return marked;
     }
 
@@ -34,8 +40,18 @@ public final class PraetorTag {
         }
         Map<String, String> visible = new TreeMap<>(tags);
         visible.remove(TAG);
+        visible.remove(BUILD_TAG);
         visible.remove(CapacityTag.TAG);
         visible.remove(RaftClusters.TAG);
+        return visible;
+    }
+
+    /** Like {@link #without}, but keeps a Praetor agent's build, which is empty if its release does not publish one. */
+    public static Map<String, String> withOnlyBuild(Member member) {
+        Map<String, String> visible = new TreeMap<>(without(member.tags()));
+        if (isSet(member)) {
+            visible.put(BUILD_TAG, member.tag(BUILD_TAG));
+        }
         return visible;
     }
 

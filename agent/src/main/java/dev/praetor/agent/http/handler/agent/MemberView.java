@@ -42,6 +42,11 @@ public record MemberView(
         return of(member, tags);
     }
 
+    /** Also shows a Praetor agent's own version. */
+    static MemberView withBuild(Member member) {
+        return of(member, PraetorTag.withOnlyBuild(member));
+    }
+
     private static MemberView of(Member member, Map<String, String> tags) {
         Member.Versions versions = member.versions();
         return new MemberView(

@@ -54,8 +54,9 @@ public final class Members implements LocalHandler {
                 .toList();
         Filter<MemberView> filter = CommonParameters.filter(request, MemberSelectors.ALL);
         int clusters = RaftClusters.conflicting(all).size();
+        Function<Member, MemberView> usual = clusters == 0 ? MemberView::of : MemberView::withCluster;
         List<MemberView> views = visible.stream()
-                .map(clusters == 0 ? MemberView::of : MemberView::withCluster)
+                .map(request.parameters().has("builds") ? MemberView::withBuild : usual)
                 .filter(filter)
                 .toList();
         JsonWriter out = new JsonWriter();

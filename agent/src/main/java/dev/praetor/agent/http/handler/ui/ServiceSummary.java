@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param transparentProxy whether all of its proxies are transparent
  * @param connectedWithProxy whether it has a sidecar proxy
  * @param connectedWithGateway whether a gateway routes to it
+ * @param instances an extension, present only on request; see {@link InstanceSummary#addTo}
  */
 @GoStruct("ServiceListingSummary")
 record ServiceSummary(
@@ -34,4 +35,5 @@ record ServiceSummary(
         boolean connectNative,
         @OmitEmpty String peerName,
         boolean connectedWithProxy,
-        boolean connectedWithGateway) {}
+        boolean connectedWithGateway,
+        @OmitEmpty @Nullable List<InstanceSummary> instances) {}

@@ -130,7 +130,8 @@ final class ServiceSummaryAccumulator {
                 isNative,
                 "",
                 hasProxy(),
-                behindGateway);
+                behindGateway,
+                null);
     }
 
     private static @Nullable List<String> orNull(Collection<String> values) {

@@ -9,6 +9,7 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.catalog.GatewayService;
 import dev.praetor.model.catalog.IndexedNodesWithGateways;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.ServiceDumpRequest;
@@ -35,13 +36,15 @@ final class UiServices implements Handler {
     }
 
     private enum EncodingKey {
-        SUMMARIES
+        SUMMARIES,
+        WITH_INSTANCES
     }
 
     @Override
     public Reply<Response> handle(Request request) {
         common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
+        EncodingKey key = request.parameters().has("instances") ? EncodingKey.WITH_INSTANCES : EncodingKey.SUMMARIES;
         ServiceDumpRequest call = new ServiceDumpRequest(
                 common.datacenter(request),
                 "",
@@ -52,12 +55,13 @@ final class UiServices implements Handler {
                 options);
         return QueryMetaHeaders.onFailure(api.router()
                 .call(InternalMethods.SERVICE_DUMP, call, common.caller(request))
-                .map(UiServices::response));
+                .map(response -> response(response, key)));
     }
 
     /** Lists the local services, and then those of each peer. */
-    private static List<ServiceSummary> summaries(IndexedNodesWithGateways dump) {
-        List<ServiceSummary> summaries = new ArrayList<>(ServiceSummaries.of(
+    private static List<ServiceSummary> summaries(IndexedNodesWithGateways dump, EncodingKey key) {
+        List<ServiceSummary> summaries = new ArrayList<>(summaries(
+                key,
                 Objects.requireNonNullElse(dump.nodes(), List.of()),
                 Objects.requireNonNullElse(dump.gateways(), List.of())));
         Map<String, List<CheckServiceNode>> byPeer =
@@ -67,18 +71,24 @@ final class UiServices implements Handler {
                                         Objects.requireNonNull(instance.node()).peerName(),
                                 TreeMap::new,
                                 Collectors.toList()));
-        byPeer.forEach((peer, instances) -> ServiceSummaries.of(instances)
+        byPeer.forEach((peer, instances) -> summaries(key, instances, List.of())
                 .forEach(summary -> summaries.add(
                         ServiceSummaryBuilder.from(summary).peerName(peer).build())));
         return summaries;
     }
 
-    private static Response response(RpcResponse<IndexedNodesWithGateways> response) {
+    private static List<ServiceSummary> summaries(
+            EncodingKey key, List<CheckServiceNode> instances, List<GatewayService> links) {
+        List<ServiceSummary> summaries = ServiceSummaries.of(instances, links);
+        return key == EncodingKey.WITH_INSTANCES ? InstanceSummary.addTo(summaries, instances) : summaries;
+    }
+
+    private static Response response(RpcResponse<IndexedNodesWithGateways> response, EncodingKey key) {
 
         return Response.json(
                         response.encodings(),
-                        EncodingKey.SUMMARIES,
-                        out -> JsonLists.write(out, summaries(response.value()), ServiceSummaryCodec.INSTANCE))
+                        key,
+                        out -> JsonLists.write(out, summaries(response.value(), key), ServiceSummaryCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(response.value().meta()));
     }
 }
