@@ -16,7 +16,6 @@ import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.CallOrigin;
 import dev.praetor.rpc.RejectedCallException;
 import dev.praetor.server.dispatch.Services;
-import dev.praetor.server.members.WriteOrigins;
 import java.net.InetAddress;
 
 /**

@@ -8,7 +8,7 @@ import dev.praetor.model.snapshot.SnapshotRequest;
 import dev.praetor.model.snapshot.SnapshotResponse;
 import dev.praetor.rpc.SnapshotExchange;
 import dev.praetor.rpc.SnapshotRpcHandler;
-import dev.praetor.server.members.WriteOrigins;
+import dev.praetor.server.route.WriteOrigins;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 

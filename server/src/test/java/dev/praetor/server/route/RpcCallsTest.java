@@ -15,7 +15,6 @@ import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.rpc.CallOrigin;
 import dev.praetor.server.dispatch.Services;
-import dev.praetor.server.members.WriteOrigins;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;

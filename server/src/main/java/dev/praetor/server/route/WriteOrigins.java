@@ -1,4 +1,4 @@
-package dev.praetor.server.members;
+package dev.praetor.server.route;
 
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * cannot write history in the name of another. Only servers, which forward writes, may name other nodes. Thread-safe.
  */
 public final class WriteOrigins {
+
+    private static final String SERVER_ROLE = "consul";
 
     private final AddressIndex lan;
     private final AddressIndex wan;
@@ -40,7 +42,7 @@ public final class WriteOrigins {
     private String node(String reported, InetAddress sender) {
         List<Member> members = lan.at(sender);
         for (Member member : members) {
-            if (member.name().equals(reported) || member.tag("role").equals(ServerMember.ROLE)) {
+            if (member.name().equals(reported) || member.tag("role").equals(SERVER_ROLE)) {
                 return reported;
             }
         }

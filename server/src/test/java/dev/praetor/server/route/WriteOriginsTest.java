@@ -1,9 +1,10 @@
-package dev.praetor.server.members;
+package dev.praetor.server.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.gossip.Member;
 import dev.praetor.model.history.WriteOrigin;
+import dev.praetor.server.members.ServerTags;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
