@@ -38,11 +38,11 @@ final class JoinInputs {
     static CaRotationCommand rotation(Random random) {
         String step =
                 List.of("", "ca/trust", "ca/reissue", "ca/retire", "ca/done").get(random.nextInt(5));
-        return switch (random.nextInt(3)) {
-            case 0 ->
+        return switch (random.nextInt(5)) {
+            case 0, 1, 2 ->
                 CaRotationCommand.start(
                         "", new CaRotation("ca", CaRotation.TRUST, "new", "key", "", "old", List.of("old"), 0));
-            case 1 -> CaRotationCommand.confirm(step, node(random));
+            case 3 -> CaRotationCommand.confirm(step, node(random));
             default -> CaRotationCommand.advance(step);
         };
     }

@@ -21,7 +21,7 @@ public final class JoinStateModule {
 
     public static final CommandType CA_ROTATION = CommandType.of(
             "CA_ROTATION",
-            125,
+            123,
             Feature.CA_ROTATION,
             CaRotationCommandCodec.INSTANCE,
             new ApplyCaRotation(),
