@@ -39,4 +39,15 @@ final class FileRulesTest {
                     call -> call.getTargetOwner().isEquivalentTo(Files.class)
                             && call.getName().startsWith("write")))
             .because("a crash leaves such a file truncated; use DurableFile");
+
+    @ArchTest
+    static final ArchRule onlyFileModesUsesPosixPermissions = noClasses()
+            .that()
+            // The durable log exists only on Linux.
+            .haveNameNotMatching(".*\\.(FileModes|jraft\\.storage\\.PrivateFiles)")
+            .should()
+            .callMethodWhere(DescribedPredicate.describe(
+                    "the target reads or sets POSIX permissions",
+                    call -> call.getName().matches("asFileAttribute|[gs]etPosixFilePermissions")))
+            .because("Windows has none; use FileModes");
 }
