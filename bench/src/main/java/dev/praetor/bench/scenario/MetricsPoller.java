@@ -19,6 +19,11 @@ import java.util.regex.Pattern;
 /** Reads each ten-second interval of the servers' metrics, for GC pauses and installed snapshots. Thread-safe. */
 final class MetricsPoller implements AutoCloseable {
 
+    /** Consul sets these gauges to NaN when it starts or loses leadership, and then cannot encode the interval. */
+    static final String CONFIGURATION = """
+        telemetry { disable_hostname = true, prefix_filter = ["-consul.autopilot", "-consul.mesh"] }
+        """;
+
     private static final long INTERVAL_MILLIS = 10_000;
 
     /** How long after the end of an interval to read it. */

@@ -110,7 +110,8 @@ public enum Production {
 
     private Servers.Settings clusterSettings(Settings settings) {
         // All connections come from one address.
-        List<String> hcl = new ArrayList<>(List.of("limits { http_max_conns_per_client = 1000 }"));
+        List<String> hcl =
+                new ArrayList<>(List.of("limits { http_max_conns_per_client = 1000 }", MetricsPoller.CONFIGURATION));
         if (this == ENDURANCE) {
             hcl.addAll(Maintenance.configuration(settings.endurance(), settings.rate() * WRITE_PERCENT / 100));
         }
