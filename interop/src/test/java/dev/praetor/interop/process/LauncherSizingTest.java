@@ -129,6 +129,12 @@ final class LauncherSizingTest {
     }
 
     @Test
+    void keepsTheCacheWithASmallHeapInASmallContainer() throws IOException {
+        write("cgroup/memory.max", Long.toString(100 << 20));
+        assertThat(launch("-Xmx32m", "agent")).contains("/cache/client.aot ");
+    }
+
+    @Test
     void worksWithoutProc() throws IOException {
         Files.move(directory.resolve("proc"), directory.resolve("elsewhere"));
         assertThat(launch("", "agent -server"))
