@@ -148,6 +148,9 @@ public record Routing<Q>(
 
     /** Returns whether the request is served from local state without a leadership check that could fail midway. */
     public boolean readsLocalState(Q request) {
-        return options != null && !options.apply(request).requireConsistent();
+        // A leader that is short of CPU also confirms default reads.
+        return options != null
+                && acceptsStale(request)
+                && !options.apply(request).requireConsistent();
     }
 }

@@ -7,6 +7,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.consensus.Leadership;
+import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.protocol.Routing;
@@ -59,5 +60,24 @@ class PlacementTest {
             assertThat(outcomes).containsExactly(new Outcome.Success<>("done"));
             assertThat(attempts).isEqualTo(2);
         }
+    }
+
+    @Test
+    void forwardsDefaultReadWhoseLeadershipCheckFails() {
+        LeaderHold forwarding = new LeaderHold(Duration.ofSeconds(7), timers, Runnable::run, new Random(1), true);
+        forwarding.leadership(new Leadership(1, "me", true));
+        new Placement("dc1", forwarding)
+                .dispatch(
+                        READ,
+                        new QueryOptionsBuilder().build(),
+                        () -> Reply.failed(new NotLeaderException("deposed")),
+                        () -> Reply.of("from the new leader"),
+                        Reply::of)
+                .whenDone(outcomes::add);
+
+        forwarding.leadership(new Leadership(2, "other", false));
+        timers.advance(Duration.ofSeconds(1));
+
+        assertThat(outcomes).containsExactly(new Outcome.Success<>("from the new leader"));
     }
 }
