@@ -48,7 +48,8 @@ start_trained() {
     [ "$name" != peer ] || recording=-XX:TieredStopAtLevel=1
     # Only a server needs the profiles that the optimizing compiler collects.
     compilation=-XX:TieredStopAtLevel=1
-    [ "$name" != agent ] || compilation=$server_compilation
+    # Lower thresholds would mark much more code as hot, and every server would compile it at startup.
+    [ "$name" != agent ] || compilation="$server_compilation -XX:CompileThresholdScaling=1"
     # shellcheck disable=SC2086
     "$jdk/bin/java" $flags $serial $compilation "$libraries" $server_sizes $any_processor -XX:CompileCommandFile="$home/lib/not-trained" \
         "$recording" -cp "$classpath" $main agent -node "$name" \
