@@ -324,8 +324,16 @@ public final class GossipPools implements AutoCloseable {
         });
     }
 
-    /** Completes {@link #join}, because the agent has reached its cluster by another route. Thread-safe and idempotent. */
+    /** Runs the callback of {@link #join}, because another route has reached a member. Thread-safe and idempotent. */
     public void markJoined() {
+        lanJoin.reportJoined();
+    }
+
+    /**
+     * Ends {@link #join}. Call only once a leader is found: until then, the configured addresses may be the only route
+     * to the other servers, or to the survivors of a quorum recovery. Thread-safe and idempotent.
+     */
+    public void completeJoin() {
         lanJoin.complete();
     }
 

@@ -82,6 +82,11 @@ public final class RetryJoin {
     void complete() {
         stop();
         reportAttempt();
+        reportJoined();
+    }
+
+    /** Reports success, at most once, while the attempts continue. Call after {@link #start}. Thread-safe. */
+    void reportJoined() {
         Runnable joined = onJoined.getAndSet(null);
         if (joined != null) {
             joined.run();

@@ -56,6 +56,9 @@ final class ClusterRejoin implements Routine {
         Consensus consensus = agent.consensus().get();
         keysVerified = isConnected
                 && (keysVerified || (consensus != null && consensus.leadership().leading()));
+        if (keysVerified) {
+            gossip.completeJoin();
+        }
         if (keysVerified || lan.self().status() != MemberStatus.ALIVE) {
             attempts = 0;
             stored.clear();

@@ -24,10 +24,13 @@ record DnsAccess(EnrolledAgent agent, MembershipFiles files, GossipPools gossip)
 
     @Override
     public Duration runOnce() throws IOException, InterruptedException {
-        ACLToken token = readToken();
+        ACLToken token = readToken(true);
+        if (token != null && !hasPolicy(token) && files.isDnsEnabled()) {
+            // A restarted server may still have the token from before DNS was enabled.
+            token = readToken(false);
+        }
         if (token != null) {
-            boolean enabled =
-                    DnsPolicyLinker.links(token).anyMatch(link -> link.name().equalsIgnoreCase(DnsPolicy.NAME));
+            boolean enabled = hasPolicy(token);
             agent.tokens().useEnrolledForDns(enabled);
             files.setDnsEnabled(enabled);
         }
@@ -35,7 +38,11 @@ record DnsAccess(EnrolledAgent agent, MembershipFiles files, GossipPools gossip)
                 INTERVAL_PER_MEMBER.multipliedBy(gossip.pools().lan().aliveMembers()));
     }
 
-    private @Nullable ACLToken readToken() throws InterruptedException {
+    private static boolean hasPolicy(ACLToken token) {
+        return DnsPolicyLinker.links(token).anyMatch(link -> link.name().equalsIgnoreCase(DnsPolicy.NAME));
+    }
+
+    private @Nullable ACLToken readToken(boolean allowStale) throws InterruptedException {
         String secret = agent.tokens().enrolled();
         if (secret.isEmpty() || gossip.servers().alive().isEmpty()) {
             return null;
@@ -45,7 +52,7 @@ record DnsAccess(EnrolledAgent agent, MembershipFiles files, GossipPools gossip)
                 ACLTokenGetRequest.SECRET,
                 false,
                 agent.config().get().node().datacenter(),
-                new QueryOptionsBuilder().token(secret).allowStale(true).build());
+                new QueryOptionsBuilder().token(secret).allowStale(allowStale).build());
         try {
             return Routine.await(agent.router().call(AclMethods.TOKEN_READ, request, Caller.SELF))
                     .value()

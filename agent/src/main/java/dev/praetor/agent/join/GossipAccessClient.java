@@ -88,14 +88,18 @@ record GossipAccessClient(EnrolledAgent agent, GossipPools gossip) {
     private static List<GossipAccess> collect(BlockingQueue<Outcome<GossipAccess>> outcomes, int count)
             throws InterruptedException {
         List<GossipAccess> responses = new ArrayList<>();
+        List<Throwable> failures = new ArrayList<>();
         for (int i = 0; i < count && responses.stream().noneMatch(each -> each.leader() && each.quorum()); i++) {
             switch (outcomes.take()) {
                 case Outcome.Success<GossipAccess>(GossipAccess response) -> responses.add(response);
-                case Outcome.Failure<GossipAccess>(Throwable cause) ->
-                    (ErrorCode.of(cause).isDenial() ? log.atWarn() : log.atDebug())
-                            .addKeyValue("error", cause.getMessage())
-                            .log("failed to fetch the gossip keys");
+                case Outcome.Failure<GossipAccess>(Throwable cause) -> failures.add(cause);
             }
+        }
+        for (Throwable cause : failures) {
+            // A server that is catching up also denies nodes that are enrolled.
+            (responses.isEmpty() && ErrorCode.of(cause).isDenial() ? log.atWarn() : log.atDebug())
+                    .addKeyValue("error", cause.getMessage())
+                    .log("failed to fetch the gossip keys");
         }
         return responses;
     }

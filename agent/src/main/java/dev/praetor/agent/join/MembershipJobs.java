@@ -32,14 +32,15 @@ public final class MembershipJobs {
         if (files == null) {
             return;
         }
+        if (agent.config().get().node().server()) {
+            run(new DnsPolicyLinker(agent, files), "failed to enable DNS for enrolled agents", blocking);
+            run(new KeyRotationSnapshot(agent, gossip.pools().lan()), "failed to take a Raft snapshot", blocking);
+        }
         MembershipRecorder started = new MembershipRecorder(agent, files, gossip);
         recorder = started;
         run(new ClusterRejoin(agent, files, gossip, started::isConnected), "failed to rejoin the cluster", blocking);
         run(started, "failed to store the server list and gossip keys", blocking);
         run(new DnsAccess(agent, files, gossip), "failed to store the DNS setting", blocking);
-        if (agent.config().get().node().server()) {
-            run(new DnsPolicyLinker(agent, files), "failed to enable DNS for enrolled agents", blocking);
-        }
     }
 
     /** Returns the finding for {@code doctor}, or none unless the jobs are running. Thread-safe. */

@@ -48,6 +48,18 @@ class AgentTokensTest {
     }
 
     @Test
+    void enrolledTokenAppliesOnlyToTheDnsPort() throws IOException {
+        AgentTokens tokens = loadTokens(false);
+        tokens.setEnrolled("enrolled");
+        assertThat(tokens.ofDns()).isEqualTo("standard");
+        tokens.useEnrolledForDns(true);
+        assertThat(tokens.ofDns()).isEqualTo("enrolled");
+        assertThat(tokens.ofGrpcDns()).isEqualTo("standard");
+        tokens.set(AgentToken.DNS, "names");
+        assertThat(tokens.ofDns()).isEqualTo("names");
+    }
+
+    @Test
     void recoveryTokenMustMatchExactly() throws IOException {
         AgentTokens tokens = loadTokens(false);
         assertThat(tokens.isRecovery("rescue")).isTrue();

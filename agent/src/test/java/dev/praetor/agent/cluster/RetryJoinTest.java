@@ -2,6 +2,7 @@ package dev.praetor.agent.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
@@ -73,6 +74,32 @@ class RetryJoinTest {
         assertThat(attempted).isEqualTo(1);
         assertThat(joined).isEqualTo(1);
         assertThat(timers.waiting()).isZero();
+    }
+
+    @Test
+    void reachingAMemberByAnotherRouteEndsNeitherTheAttemptNorTheRetries() {
+        PendingReply<Integer> first = new PendingReply<>();
+        RetryJoin retry = new RetryJoin(
+                new RetryJoin.Plan("LAN", List.of("a"), Duration.ofSeconds(30), 0),
+                requested -> {
+                    joins.add(requested);
+                    return joins.size() == 1 ? first : Reply.failed(new PoolException("nobody"));
+                },
+                timers,
+                () -> attempted++,
+                fatalErrors::add);
+        retry.start(() -> joined++);
+        retry.reportJoined();
+        assertThat(joined).isEqualTo(1);
+        assertThat(attempted).isZero();
+
+        first.fail(new PoolException("nobody"));
+        timers.advance(Duration.ofSeconds(30));
+        retry.complete();
+        timers.advance(Duration.ofMinutes(10));
+        assertThat(joins).hasSize(2);
+        assertThat(joined).isEqualTo(1);
+        assertThat(attempted).isEqualTo(1);
     }
 
     @Test

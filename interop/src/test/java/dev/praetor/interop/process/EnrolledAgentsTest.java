@@ -61,9 +61,12 @@ final class EnrolledAgentsTest {
         Files.move(directory.resolve("c1/data"), directory.resolve("lost"));
         String oldKey =
                 Files.readString(directory.resolve("c1/cluster/gossip.keyring")).replaceAll("[^\\w+/=]", "");
+        long beforeJoin = raftIndex(first, "last_log_index");
+        run(Map.of(), "join", configure("c2", -1), run(first, "join-token", "create"));
         for (String step : List.of("-install=" + NEW_KEY, "-use=" + NEW_KEY, "-remove=" + oldKey)) {
             await().untilAsserted(() -> run(first, "keyring", step));
         }
+        await().until(() -> raftIndex(first, "last_snapshot_index") > beforeJoin);
         run(first, "setup", "dns");
         await().until(() -> get(first, "status/peers").contains(","));
         await().until(() -> !get(first, "operator/raft/configuration").contains("\"Voter\":false"));
@@ -105,6 +108,10 @@ final class EnrolledAgentsTest {
 
     private String get(TestAgent agent, String path) {
         return agent.get("/v1/" + path + "?token=" + token).body();
+    }
+
+    private long raftIndex(TestAgent server, String name) {
+        return Long.parseLong(get(server, "agent/self").replaceFirst("(?s)^.*\"" + name + "\":\"(\\d+)\".*", "$1"));
     }
 
     private String lookUp() {
