@@ -39,6 +39,7 @@ import dev.praetor.agent.http.handler.praetor.ExplainConnection;
 import dev.praetor.agent.http.handler.snapshot.SnapshotEndpoint;
 import dev.praetor.agent.http.handler.ui.UiEndpoints;
 import dev.praetor.agent.http.page.WebUi;
+import dev.praetor.agent.join.CredentialFiles;
 import dev.praetor.agent.join.EnrolledAgent;
 import dev.praetor.agent.join.GrpcAddressEndpoint;
 import dev.praetor.agent.join.MembershipJobs;
@@ -268,6 +269,7 @@ public final class Agent implements AutoCloseable {
                 localApi,
                 description,
                 gossip::get,
+                CredentialFiles.of(config) == null ? null : api.router(),
                 tokens,
                 metrics,
                 host.logs(),

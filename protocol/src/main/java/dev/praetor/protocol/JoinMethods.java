@@ -15,6 +15,8 @@ import dev.praetor.model.join.JoinTokenRequest;
 import dev.praetor.model.join.JoinTokenRequestCodec;
 import dev.praetor.model.join.NodeProof;
 import dev.praetor.model.join.NodeProofCodec;
+import dev.praetor.model.removal.RemoveRequest;
+import dev.praetor.model.removal.RemoveRequestCodec;
 import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.Codecs;
 
@@ -63,6 +65,17 @@ public final class JoinMethods {
             Routing.openWrite(_ -> ""),
             NodeProofCodec.INSTANCE,
             Codecs.STRING);
+
+    /** Revokes a node for {@code force-leave -prune}, and returns whether it was enrolled. Release 30ddcf6 lacks it. */
+    public static final Method<RemoveRequest, Boolean> REMOVE = new Method<>(
+            "Join.Remove",
+            Feature.BASELINE,
+            PermissionRules.of(PermissionRule.require(Resource.OPERATOR, Access.WRITE)),
+            RateClass.WRITE,
+            MethodMetrics.NONE,
+            Routing.write(),
+            RemoveRequestCodec.INSTANCE,
+            Codecs.BOOL);
 
     private JoinMethods() {}
 

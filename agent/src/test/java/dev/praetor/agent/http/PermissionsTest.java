@@ -218,6 +218,7 @@ class PermissionsTest {
                 api,
                 new StandaloneAgent(),
                 () -> Reply.of(Done.DONE),
+                null,
                 new AgentTokens(null),
                 metrics,
                 new LogSystem(),

@@ -61,7 +61,8 @@ public final class ForceLeaveCommand implements Command {
               Marks a failed member as left. Use this for nodes that will not return. A
               member that is still running rejoins automatically.
 
-              -prune    Removes the member from the member list immediately
+              -prune    Removes the member from the member list immediately. In a cluster
+                        from "praetor init", also revokes its certificate and token
               -wan      Applies the change to the WAN pool only\
             """, client.flags(), commandFlags.and(scope.tenancyFlags()));
     }

@@ -12,6 +12,7 @@ import dev.praetor.server.backup.BackupModule;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.join.ClusterCaReport;
+import dev.praetor.server.join.DepartedServerCheck;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
@@ -118,6 +119,13 @@ public final class RecoveryModule implements ServerModule {
                 .ifPresent(findings::add);
         findings.addAll(ClusterCaReport.findings(
                 context.consensus().snapshot(), context.pools().lan().members(), now));
+        // Without a leader, this server may be the one that is cut off.
+        if (!context.consensus().leadership().leaderId().isEmpty()) {
+            DepartedServerCheck.of(
+                            context.consensus().snapshot(),
+                            context.pools().lan().members())
+                    .ifPresent(findings::add);
+        }
         return findings;
     }
 }

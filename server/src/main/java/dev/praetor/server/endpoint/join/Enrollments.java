@@ -86,13 +86,30 @@ record Enrollments(ServerContext context) {
             throw new RpcException(
                     JoinErrors.INVALID + "HTTPSPort is " + request.httpsPort() + "; it must be 1 to " + MAX_PORT);
         }
+        requireRevocable(request.node(), "choose another with -node");
+    }
+
+    /** Revokes a node, and returns whether it was enrolled. */
+    Reply<Boolean> remove(String name) {
+        EnrolledNode node = JoinTables.node(context.proposals().state(), name);
+        if (node == null) {
+            return Reply.of(false);
+        }
+        requireRevocable(name, "stop its agent, and try again once it is listed as failed or left");
+        return propose(EnrollmentCommand.remove(node)).map(_ -> {
+            LOG.atInfo().addKeyValue("node", node.name()).log("revoked node");
+            return true;
+        });
+    }
+
+    private void requireRevocable(String name, String adviceIfAlive) {
         for (Member member : context.pools().lan().members()) {
-            if (member.status() == MemberStatus.ALIVE && Names.same(member.name(), request.node())) {
-                throw new RpcException(JoinErrors.CONFLICT + "node name " + GoQuote.quote(request.node())
-                        + " belongs to a live member; choose another with -node");
+            if (member.status() == MemberStatus.ALIVE && Names.same(member.name(), name)) {
+                throw new RpcException(JoinErrors.CONFLICT + "node name " + GoQuote.quote(name)
+                        + " belongs to a live member; " + adviceIfAlive);
             }
         }
-        String objection = new QuorumGuard(context).objection(request.node());
+        String objection = new QuorumGuard(context).objection(name);
         if (objection != null) {
             throw new RpcException(JoinErrors.CONFLICT + objection);
         }

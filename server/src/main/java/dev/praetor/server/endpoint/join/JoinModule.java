@@ -28,6 +28,8 @@ public final class JoinModule implements ServerModule {
                 (request, _) -> tokens.delete(request.id()).map(Responses::unshared));
         registry.method(
                 JoinMethods.ENROLL, (request, _) -> nodes.enroll(request).map(Responses::unshared));
+        registry.method(
+                JoinMethods.REMOVE, (request, _) -> nodes.remove(request.node()).map(Responses::unshared));
         registry.method(JoinMethods.RENEW, (proof, _) -> nodes.renew(proof).map(Responses::unshared));
         registry.method(
                 JoinMethods.AGENT_TOKEN, (proof, _) -> nodes.agentToken(proof).map(Responses::unshared));

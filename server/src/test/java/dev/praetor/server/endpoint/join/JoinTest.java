@@ -47,6 +47,7 @@ import dev.praetor.server.TestServer;
 import dev.praetor.server.auth.NodeTokens;
 import dev.praetor.server.auth.StateTokenResolver;
 import dev.praetor.server.join.ClusterCaReport;
+import dev.praetor.server.join.DepartedServerCheck;
 import dev.praetor.server.join.NodeCertificates;
 import dev.praetor.server.join.NodeClaim;
 import dev.praetor.server.join.Revocations;
@@ -69,6 +70,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -400,6 +402,33 @@ class JoinTest {
 
         assertThat(server.rejection(JoinMethods.ENROLL, request(token, "server-" + TestCluster.id(2))))
                 .contains("the quorum depends on server");
+    }
+
+    @Test
+    void serverThatLeftIsReportedUntilPruningRevokesIt() {
+        NodeClaim claim = claim(server.call(JoinMethods.ENROLL, request(token(true, 1), "s4")));
+        join("stopped-client");
+        RemoveRequest prune = new RemoveRequest("", "S4", "", false, TestServer.NO_TOKEN);
+        cluster.gossip.alive(FakeGossip.client("s4", UUID.randomUUID().toString()));
+        assertThat(server.rejection(JoinMethods.REMOVE, prune))
+                .startsWith(JoinErrors.CONFLICT)
+                .contains("live member");
+        assertThat(departedServers()).isEmpty();
+
+        cluster.gossip.left("s4");
+        assertThat(departedServers()).contains("These servers are not in the cluster, but are not revoked: s4");
+        assertThat(second.call(JoinMethods.REMOVE, prune)).isTrue();
+
+        assertThat(new Revocations("s2", new Leadership(1, "", false), state()).isRevoked(claim))
+                .isTrue();
+        assertThat(departedServers()).isEmpty();
+        assertThat(second.call(JoinMethods.REMOVE, prune)).isFalse();
+    }
+
+    private Optional<String> departedServers() {
+        return DepartedServerCheck.of(
+                        state(), cluster.gossip.pools(TestServer.NODE).lan().members())
+                .map(Finding::message);
     }
 
     private ClusterCaStatus rotate() {

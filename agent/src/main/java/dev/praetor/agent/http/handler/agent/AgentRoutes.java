@@ -11,11 +11,13 @@ import dev.praetor.agent.local.Requesters.Requester;
 import dev.praetor.base.log.LogSystem;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.protocol.Router;
 import dev.praetor.server.auth.Permissions;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Registers the endpoints under {@code /v1/agent}. */
 public final class AgentRoutes {
@@ -58,6 +60,7 @@ public final class AgentRoutes {
     /**
      * Registers the endpoints for the agent itself.
      *
+     * @param enrollment revokes nodes; null unless {@code init} or {@code join} set up this agent
      * @param logs the log source of {@code /v1/agent/monitor}
      * @param blocking runs blocking work
      */
@@ -66,6 +69,7 @@ public final class AgentRoutes {
             LocalApi api,
             AgentDescription agent,
             Supplier<? extends Reply<?>> pools,
+            @Nullable Router enrollment,
             AgentTokens tokens,
             Metrics metrics,
             LogSystem logs,
@@ -96,7 +100,8 @@ public final class AgentRoutes {
                 .route(
                         "/v1/agent/force-leave/",
                         PUT,
-                        guard.operatorWrite(new GossipReadyGate(pools, new ForceLeaveHandler(parameters, agent))))
+                        guard.operatorWrite(
+                                new GossipReadyGate(pools, new ForceLeaveHandler(parameters, agent, enrollment))))
                 .route(
                         "/v1/agent/token/",
                         PUT,

@@ -6,7 +6,15 @@ import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.error.ErrorMessages;
+import dev.praetor.model.removal.RemoveRequest;
+import dev.praetor.model.request.WriteRequest;
+import dev.praetor.protocol.JoinMethods;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.members.ForceLeave;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,8 +28,11 @@ public final class ForceLeaveHandler implements Handler {
 
     private final CommonParameters parameters;
     private final AgentDescription agent;
+    private final @Nullable Router enrollment;
 
-    public ForceLeaveHandler(CommonParameters parameters, AgentDescription agent) {
+    /** @param enrollment revokes pruned nodes; null unless {@code init} or {@code join} set up this agent */
+    public ForceLeaveHandler(CommonParameters parameters, AgentDescription agent, @Nullable Router enrollment) {
+        this.enrollment = enrollment;
         this.parameters = parameters;
         this.agent = agent;
     }
@@ -38,7 +49,14 @@ public final class ForceLeaveHandler implements Handler {
         String pool = wan ? "(WAN) " : "";
         LOG.atInfo().addKeyValue("node", name).log("{}Force leaving node", pool);
         ForceLeave forceLeave = new ForceLeave(agent.pools(), agent.node().datacenter());
-        Reply<Boolean> left = wan ? forceLeave.inWanPool(name, prune) : forceLeave.inBothPools(name, prune);
+        Reply<Boolean> left;
+        if (wan) {
+            left = forceLeave.inWanPool(name, prune);
+        } else if (prune && enrollment != null) {
+            left = revokeAndPrune(enrollment, forceLeave, request);
+        } else {
+            left = forceLeave.inBothPools(name, prune);
+        }
         return left.map(found -> {
             if (found) {
                 return Response.empty();
@@ -48,5 +66,28 @@ public final class ForceLeaveHandler implements Handler {
             LOG.atWarn().addKeyValue("node", name).addKeyValue("error", message).log("{}Failed to remove node", pool);
             throw new HttpError(500, message);
         });
+    }
+
+    /** Revokes first, while the leader can still tell whether the node is alive. Pruning needs no leader. */
+    private Reply<Boolean> revokeAndPrune(Router router, ForceLeave forceLeave, Request request) {
+        String name = request.argumentText();
+        RemoveRequest removal = new RemoveRequest(
+                agent.node().datacenter(), name, "", false, new WriteRequest(parameters.token(request)));
+        return router.call(JoinMethods.REMOVE, removal, parameters.caller(request))
+                .map(RpcResponse::value)
+                .otherwise(cause -> switch (ErrorCode.of(cause)) {
+                    case CONFLICT -> Reply.failed(new HttpError(409, ErrorMessages.original(cause)));
+                    case PERMISSION_DENIED, TOKEN_NOT_FOUND -> Reply.failed(cause);
+                    default -> forceLeave.inBothPools(name, true).then(_ -> Reply.failed(notRevoked(cause)));
+                })
+                .then(revoked -> forceLeave.inBothPools(name, true).map(found -> found || revoked));
+    }
+
+    private static HttpError notRevoked(Throwable cause) {
+        return new HttpError(
+                500,
+                "Pruned the node, but failed to revoke its certificate; try again when the servers are upgraded and"
+                        + " have a leader: "
+                        + cause.getMessage());
     }
 }

@@ -1,0 +1,33 @@
+package dev.praetor.server.join;
+
+import dev.praetor.gossip.Member;
+import dev.praetor.gossip.MemberStatus;
+import dev.praetor.model.doctor.Finding;
+import dev.praetor.model.join.EnrolledNode;
+import dev.praetor.state.join.JoinTables;
+import dev.praetor.state.table.StateReader;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/** Reports servers that have left, or that autopilot has removed, but that are not revoked. Stateless. */
+public final class DepartedServerCheck {
+    private DepartedServerCheck() {}
+
+    public static Optional<Finding> of(StateReader state, Collection<Member> members) {
+        List<String> departed = state.table(JoinTables.NODES).rows().prefix(new byte[0]).toList().stream()
+                .filter(EnrolledNode::server)
+                .map(EnrolledNode::name)
+                .filter(name -> members.stream()
+                        .noneMatch(
+                                member -> member.status() != MemberStatus.LEFT && name.equalsIgnoreCase(member.name())))
+                .toList();
+        if (departed.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Finding.warn(
+                "certificates",
+                "These servers are not in the cluster, but are not revoked: " + String.join(", ", departed),
+                "Start each server, or if it is gone for good, run: praetor force-leave -prune NAME"));
+    }
+}
