@@ -91,7 +91,14 @@ only_purge_disables_the_service() {
     need not called disable
     need test -L $link -a -f $config
     quiet_dpkg --purge praetor
-    need test ! -L $link -a ! -e /etc/praetor -a ! -e /var/lib/praetor
+    need test ! -L $link -a ! -e /etc/praetor -a ! -e /var/lib/praetor -a ! -e /var/backups/praetor
+}
+
+purge_keeps_backups_and_their_owner() {
+    quiet_dpkg --install praetor_1_all.deb
+    install -o praetor /dev/null /var/backups/praetor/consul-1.snap
+    quiet_dpkg --purge praetor
+    need test "$(stat -c %U /var/backups/praetor/consul-1.snap)" = praetor
 }
 
 "$2"

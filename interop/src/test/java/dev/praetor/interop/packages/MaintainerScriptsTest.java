@@ -22,7 +22,8 @@ final class MaintainerScriptsTest {
                 "upgrade_keeps_an_edited_configuration",
                 "upgrade_keeps_a_deleted_configuration_deleted",
                 "policy_can_forbid_the_restart",
-                "only_purge_disables_the_service"
+                "only_purge_disables_the_service",
+                "purge_keeps_backups_and_their_owner"
             })
     void scenarioPasses(String scenario, @TempDir Path directory)
             throws IOException, InterruptedException, URISyntaxException {
