@@ -1,6 +1,7 @@
 package dev.praetor.interop.documents;
 
 import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.agent.ExternalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ final class ClusterGuidesTest {
     @MethodSource("pages")
     void commandsProduceTheDocumentedOutput(String page, @TempDir Path directory)
             throws IOException, InterruptedException {
+        ExternalProgram.require("dig");
         PageRun.installEnvoy(directory);
         PageRun.checkOnCluster(page, Files.readString(Executable.root().resolve(page)), directory);
     }

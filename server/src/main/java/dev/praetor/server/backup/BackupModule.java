@@ -2,6 +2,7 @@ package dev.praetor.server.backup;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.backup.BackupReadiness;
 import dev.praetor.model.backup.BackupReport;
@@ -75,8 +76,10 @@ public final class BackupModule implements ServerModule {
         if (stopped) {
             return;
         }
-        Objects.requireNonNull(task).refresh(current.plan());
-        current.plan().inspectDirectories();
+        Tasks.run("backup", () -> {
+            Objects.requireNonNull(task).refresh(current.plan());
+            current.plan().inspectDirectories();
+        });
         Reply.done().then(_ -> current.offer()).whenDone(outcome -> {
             // Failures are routine during elections and upgrades, and doctor reports a lasting one.
             if (outcome instanceof Outcome.Failure<Boolean>(Throwable cause)) {

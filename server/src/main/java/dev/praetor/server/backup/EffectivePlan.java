@@ -1,5 +1,6 @@
 package dev.praetor.server.backup;
 
+import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.backup.BackupReadiness;
@@ -24,6 +25,7 @@ final class EffectivePlan {
     private final AtomicBoolean inspecting = new AtomicBoolean();
     private volatile String directoryProblem = "";
 
+    private @Nullable SharedSchedule shared;
     private String settings = "";
     private BackupPlan plan = BackupPlan.NONE;
 
@@ -35,7 +37,7 @@ final class EffectivePlan {
 
     /** Returns the same instance until the settings change. */
     synchronized BackupPlan get() {
-        SharedSchedule shared = BackupTable.shared(consensus.snapshot());
+        shared = readShared();
         String current = shared != null && config.settings().isEmpty() && !config.disabled()
                 ? shared.settings()
                 : config.settings();
@@ -44,6 +46,14 @@ final class EffectivePlan {
             plan = current.isEmpty() ? BackupPlan.NONE : parse(current);
         }
         return plan;
+    }
+
+    private @Nullable SharedSchedule readShared() {
+        try {
+            return BackupTable.shared(consensus.snapshot());
+        } catch (MemoryLimitException installingSnapshot) {
+            return shared;
+        }
     }
 
     private BackupPlan parse(String json) {
@@ -65,7 +75,6 @@ final class EffectivePlan {
         if (!scheduled) {
             return settings.isEmpty() ? "" : "cannot use the cluster's schedule (see its log)";
         }
-        SharedSchedule shared = BackupTable.shared(consensus.snapshot());
         return directoryProblem.isEmpty()
                         && shared != null
                         && !shared.settings().equals(settings)

@@ -7,6 +7,7 @@ import dev.praetor.model.backup.BackupReadiness;
 import dev.praetor.model.backup.ScheduleOffer;
 import dev.praetor.model.backup.SharedSchedule;
 import dev.praetor.model.feature.Feature;
+import dev.praetor.model.recovery.ServerStatus;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.protocol.BackupMethods;
 import dev.praetor.protocol.Method;
@@ -81,10 +82,12 @@ final class ScheduleSharing {
         if (!supersedes(own.schedule(), disabled, stored, stored == null ? List.of() : peers())) {
             return Reply.of(false);
         }
-        return isNeeded().then(needed -> {
-            if (!needed) {
-                return Reply.of(false);
-            }
+        return isNeeded().then(needed -> needed ? send() : Reply.of(false));
+    }
+
+    /** Checks the gate first, because an older leader would log an error for each attempt. */
+    private Reply<Boolean> send() {
+        return context.features().require(Feature.BACKUP_SCHEDULE).then(_ -> {
             Leadership leadership = context.consensus().leadership();
             return leadership.leading() ? accept(own) : call(leadership.leaderId(), BackupMethods.OFFER, own);
         });
@@ -95,13 +98,19 @@ final class ScheduleSharing {
         Reply<Boolean> needed =
                 Reply.of(UsedFeatures.contains(context.consensus().snapshot(), Feature.BACKUP_SCHEDULE));
         for (String peer : peers()) {
-            needed = needed.then(found -> found
-                    ? Reply.of(true)
-                    : readinessOf(peer)
-                            .map(other -> !other.configured() && !other.disabled())
+            needed = needed.then(found -> found || peer.equals(own.schedule().server())
+                    ? Reply.of(found)
+                    : call(peer, RecoveryMethods.STATUS, DCSpecificRequestCodec.ZERO)
+                            .map(ScheduleSharing::needsSchedule)
                             .otherwise(_ -> Reply.of(false)));
         }
         return needed;
+    }
+
+    /** A read replica needs none, because it never becomes the leader. */
+    static boolean needsSchedule(ServerStatus server) {
+        BackupReadiness backup = server.backup();
+        return backup != null && !backup.configured() && !backup.disabled() && !server.readReplica();
     }
 
     /** Stores an offer once its server has confirmed it at its own address. */

@@ -2,11 +2,17 @@ package dev.praetor.server.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.consensus.Consensus;
+import dev.praetor.model.backup.BackupReadiness;
 import dev.praetor.model.backup.ScheduleOffer;
 import dev.praetor.model.backup.SharedSchedule;
 import dev.praetor.model.feature.Feature;
+import dev.praetor.model.recovery.ServerStatus;
+import dev.praetor.model.recovery.ServerStatusCodec;
 import dev.praetor.protocol.BackupMethods;
 import dev.praetor.server.TestServer;
+import dev.praetor.server.endpoint.Proposals;
+import dev.praetor.state.backup.BackupStateModule;
 import dev.praetor.state.feature.UsedFeatures;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,6 +61,40 @@ class ScheduleSharingTest {
             }
             assertThat(UsedFeatures.contains(server.node.consensus().snapshot(), Feature.BACKUP_SCHEDULE))
                     .isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        # configured, disabled, read replica, expected
+        false, false, false, true
+        true,  false, false, false
+        false, true,  false, false
+        false, false, true,  false
+        """)
+    void onlyAPossibleLeaderWithoutABlockNeedsTheSchedule(
+            boolean configured, boolean disabled, boolean readReplica, boolean expected) {
+        BackupReadiness backup = new BackupReadiness(configured, disabled, configured, "", "");
+        ServerStatus status =
+                new ServerStatus("b", "b", readReplica, ServerStatusCodec.ZERO.raft(), "", 0, 0, 0, 0, 0, backup);
+
+        assertThat(ScheduleSharing.needsSchedule(status)).isEqualTo(expected);
+    }
+
+    @Test
+    void keepsTheInheritedScheduleWhileARaftSnapshotIsInstalled(@TempDir Path directory) {
+        BackupPlan hourly = new BackupPlan(Duration.ofHours(1), 1, List.of(new LocalDestination(directory)));
+        try (TestServer server = new TestServer()) {
+            Consensus consensus = server.node.consensus();
+            new Proposals(server.node.consensus())
+                    .propose(BackupStateModule.SHARE_BACKUP_SCHEDULE, new SharedSchedule("other", "hourly"), "")
+                    .whenDone(_ -> {});
+            EffectivePlan plan = new EffectivePlan(new BackupConfig("", false, _ -> hourly), consensus, null);
+            assertThat(plan.get()).isEqualTo(hourly);
+
+            consensus.snapshot().discard();
+
+            assertThat(plan.readiness("")).isEqualTo(new BackupReadiness(false, false, true, "", ""));
         }
     }
 
