@@ -73,11 +73,6 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
         return headers.containsKey("x-consul-results-filtered-by-acls");
     }
 
-    /** Whether ACLs hid some results, or might have done so without reporting it. */
-    public boolean mayBeFilteredByAcls() {
-        return isFilteredByAcls() || "deny".equals(headers.get("x-consul-default-acl-policy"));
-    }
-
     /** Returns this response if its status is 200, and throws otherwise. */
     public AgentResponse requireSuccess() throws ClientException {
         if (status == 200) {

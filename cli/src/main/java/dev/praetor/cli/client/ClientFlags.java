@@ -83,7 +83,7 @@ public final class ClientFlags {
             throw new ClientException("the ACL token contains a newline or another control character");
         }
         if (!secret.isEmpty()) {
-            headers.add("X-Consul-Token: " + secret);
+            headers.add(ConsulClient.TOKEN_HEADER + secret);
         }
         String basic = terminal.variable("CONSUL_HTTP_AUTH");
         if (!basic.isEmpty()) {

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** An HTTP client for the agent's API. Opens one connection per request. */
 public final class ConsulClient {
 
+    static final String TOKEN_HEADER = "X-Consul-Token: ";
+
     private static final int MAX_REDIRECTS = 10;
     private static final int UPLOAD_CHUNK = 64 << 10;
     private static final byte[] LINE_END = {'\r', '\n'};
@@ -29,6 +31,13 @@ public final class ConsulClient {
         this.route = route;
         this.address = route.address();
         this.headers = headers;
+    }
+
+    /** Whether ACLs hid some results, or might have: an agent does not tell callers that have no token. */
+    public boolean mayBeFilteredByAcls(AgentResponse response) {
+        boolean anonymous = headers.stream().noneMatch(header -> header.startsWith(TOKEN_HEADER));
+        return response.isFilteredByAcls()
+                || (anonymous && "deny".equals(response.headers().get("x-consul-default-acl-policy")));
     }
 
     public AgentResponse get(Target target) throws ClientException {

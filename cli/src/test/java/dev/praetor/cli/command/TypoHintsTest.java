@@ -90,6 +90,11 @@ class TypoHintsTest {
     }
 
     @Test
+    void emptyCatalogListsDoNotBlameASufficientToken() {
+        assertThat(run("root", "catalog nodes -service=biling").error()).endsWith("try expanding your search.\n");
+    }
+
+    @Test
     void historyAcceptsDays() {
         Run history = run("root", "history -since=1d -prefix=config/");
         assertThat(history.error()).isEmpty();
@@ -102,5 +107,6 @@ class TypoHintsTest {
         assertThat(run("root", "history -prefix=/config/").error()).isEqualTo(warning + "No changes found.\n");
         assertThat(run("root", "history erase -prefix=/config/").error()).startsWith(warning);
         assertThat(run("root", "rollback -prefix=/config/ -to=0s").error()).startsWith(warning);
+        assertThat(run("root", "history -prefix=/").error()).endsWith("no leading slash.\nNo changes found.\n");
     }
 }

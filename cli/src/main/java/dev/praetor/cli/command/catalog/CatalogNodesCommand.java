@@ -49,7 +49,10 @@ public final class CatalogNodesCommand implements Command {
         }
         if (nodes.isEmpty()) {
             CatalogRequests.reportEmpty(
-                    "nodes", byService ? "node:read and service:read" : "node:read", response, terminal);
+                    "nodes",
+                    byService ? "node:read and service:read" : "node:read",
+                    agent.mayBeFilteredByAcls(response),
+                    terminal);
             return 0;
         }
         Table table = detailed.get() ? details(nodes, byService ? "NodeMeta" : "Meta") : table(nodes);

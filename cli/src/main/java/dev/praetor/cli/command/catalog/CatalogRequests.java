@@ -1,6 +1,5 @@
 package dev.praetor.cli.command.catalog;
 
-import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.ScopedRequests;
@@ -46,9 +45,9 @@ final class CatalogRequests {
     }
 
     /** Reports an empty list of nodes or services, and the permissions that it needs if ACLs may be the cause. */
-    static void reportEmpty(String kind, String permissions, AgentResponse response, Terminal terminal) {
+    static void reportEmpty(String kind, String permissions, boolean mayBeFiltered, Terminal terminal) {
         terminal.error().println("No " + kind + " match the given query - try expanding your search.");
-        if (response.mayBeFilteredByAcls()) {
+        if (mayBeFiltered) {
             terminal.error()
                     .println("Listing them requires an ACL token with " + permissions
                             + ". Pass one with -token or CONSUL_HTTP_TOKEN.");

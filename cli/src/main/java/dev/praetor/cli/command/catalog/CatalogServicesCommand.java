@@ -51,7 +51,10 @@ public final class CatalogServicesCommand implements Command {
                 byNode ? tagsByName(Fields.object(body.get("Services"))) : tagsByService(body);
         if (services.isEmpty()) {
             CatalogRequests.reportEmpty(
-                    "services", byNode ? "node:read and service:read" : "service:read", response, terminal);
+                    "services",
+                    byNode ? "node:read and service:read" : "service:read",
+                    agent.mayBeFilteredByAcls(response),
+                    terminal);
             return 0;
         }
         if (!tags.get()) {

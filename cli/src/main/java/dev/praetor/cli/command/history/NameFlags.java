@@ -40,9 +40,10 @@ final class NameFlags {
     /** Unlike {@code kv get}, these commands keep a leading slash: without it, a rollback would select other keys. */
     void warnAboutLeadingSlash(Terminal terminal) {
         if (hasLeadingSlash()) {
-            terminal.error()
-                    .println("Warning: keys normally have no leading slash. Did you mean "
-                            + (isName() ? "-name=" : "-prefix=") + Change.quote(value().substring(1)) + "?");
+            String rest = value().replaceFirst("^/+", "");
+            String flag = isName() ? "-name=" : "-prefix=";
+            String suggestion = rest.isEmpty() ? "" : " Did you mean " + flag + Change.quote(rest) + "?";
+            terminal.error().println("Warning: keys normally have no leading slash." + suggestion);
         }
     }
 

@@ -95,7 +95,8 @@ final class ServicesExportCommand extends PeeringCommand {
     private static boolean isMissing(ConsulClient agent, Target target) {
         try {
             AgentResponse response = agent.get(target);
-            return response.status() == 404 || (List.of().equals(response.json()) && !response.isFilteredByAcls());
+            return response.status() == 404
+                    || (List.of().equals(response.json()) && !agent.mayBeFilteredByAcls(response));
         } catch (ClientException e) {
             return false;
         }
