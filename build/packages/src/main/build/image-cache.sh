@@ -22,6 +22,7 @@ if unshare --map-root-user --mount --net --pid --fork sh -c '
     mkdir -p "$work/cache/usr/lib/praetor"
     mv "$root/usr/lib/praetor/cache" "$work/cache/usr/lib/praetor"
 else
-    echo "packages: could not create the startup cache, so the $2 image and Debian package will start more slowly: $(tail -n 1 "$work/cache.log")"
+    echo "packages: could not create the startup cache, so the $2 image and Debian package will start more slowly:"
+    cat "$work/cache.log"
 fi
 rm -rf "$root"
