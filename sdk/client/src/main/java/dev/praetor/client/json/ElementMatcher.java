@@ -1,15 +1,15 @@
 package dev.praetor.client.json;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -61,7 +61,10 @@ final class ElementMatcher {
         }
     }
 
-    /** A field value that only one stored element has, such as a name, is a vote for that element. */
+    /**
+     * A field value that only one stored element has identifies it. Elements may swap other values, such as weights,
+     * so an ID or name decides first, then the other strings in their order, then the rest.
+     */
     private void matchByUniqueFields() {
         Map<Object, Integer> owners = new HashMap<>();
         for (int origin : freeOrigins()) {
@@ -69,18 +72,30 @@ final class ElementMatcher {
                 owners.put(field, owners.containsKey(field) ? NONE : origin);
             }
         }
-        Map<List<Integer>, Integer> votes = new LinkedHashMap<>();
+        Map<Long, List<Runnable>> pairings = new TreeMap<>();
         for (int element : freeElements()) {
-            for (Object field : Fields.of(changed.get(element)).tree().entrySet()) {
+            long position = 0;
+            for (Map.Entry<?, ?> field : Fields.of(changed.get(element)).tree().entrySet()) {
                 int origin = owners.getOrDefault(field, NONE);
                 if (origin != NONE) {
-                    votes.merge(List.of(element, origin), 1, Integer::sum);
+                    pairings.computeIfAbsent((rank(field) << 32) + position, first -> new ArrayList<>())
+                            .add(() -> pair(element, origin));
                 }
+                position++;
             }
         }
-        votes.entrySet().stream()
-                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-                .forEachOrdered(vote -> pair(vote.getKey().get(0), vote.getKey().get(1)));
+        pairings.values().forEach(equallyRanked -> equallyRanked.forEach(Runnable::run));
+    }
+
+    private static long rank(Map.Entry<?, ?> field) {
+        String name = String.valueOf(field.getKey());
+        if (name.equalsIgnoreCase("id")) {
+            return 0;
+        }
+        if (name.equalsIgnoreCase("name")) {
+            return 1;
+        }
+        return field.getValue() instanceof String ? 2 : 3;
     }
 
     /** An element in the place of a stored one, after the same predecessor, is an edit of it. */

@@ -23,6 +23,8 @@ final class QueryRateLimiter {
     Duration acquire(long now) {
         long oldest = now - BURST * REFILL_NANOS;
         emptyAt = (emptyAt - oldest < 0 ? oldest : emptyAt) + REFILL_NANOS;
+        // The reads after this client's own writes do not wait, so they must not run up a debt.
+        emptyAt = now + Math.min(emptyAt - now, REFILL_NANOS);
         return Duration.ofNanos(Math.max(0, emptyAt - now));
     }
 }

@@ -134,12 +134,20 @@ public final class WatchLoop {
             if (key != null && end == null && (written.startsWith(key) || key.startsWith(written))) {
                 outdated = true;
                 if (listeners.stream().anyMatch(listener -> listener.awaitsWrite(written))) {
-                    refresh();
-                    return refreshed;
+                    // Restarting a running refresh would let a steady stream of writes starve it.
+                    return refreshed.isDone() ? catchUp(true) : refreshed.thenCompose(this::catchUp);
                 }
             }
         }
         return CompletableFuture.completedFuture(true);
+    }
+
+    /** All writes that arrived during one refresh share the next one, unless the first has failed. */
+    private CompletableFuture<Boolean> catchUp(boolean proceed) {
+        if (proceed && outdated) {
+            refresh();
+        }
+        return refreshed;
     }
 
     /** Abandons the pending query, whose response may predate a write, and reads again. */
@@ -148,6 +156,8 @@ public final class WatchLoop {
         outdated = false;
         refreshed = refreshed.isDone() ? new CompletableFuture<>() : refreshed;
         cursor = "";
+        // The agent that accepted the write may be the only one that responds.
+        address = addresses.latest();
         poll();
     }
 

@@ -28,6 +28,10 @@ final class DocumentEditorTest {
 
     record Hosts(List<Host> hosts, Map<String, Host> zones, List<String> tags) {}
 
+    record Backend(int weight, String role, String name) {}
+
+    record Backends(List<Backend> all) {}
+
     private static final String YAML = """
         ---
         # Shared settings
@@ -102,6 +106,15 @@ final class DocumentEditorTest {
                 .isEqualTo(
                         json(
                                 "{'hosts':[{'host_name':'c','port':2,'x':'C'},{'host_name':'b','port':1,'x':'B'},{'host_name':'d','port':3}]}"));
+    }
+
+    @Test
+    void elementsThatSwapValuesKeepTheirOwnUnknownFields() {
+        String document = json(
+                "{'all':[{'name':'blue','weight':%d,'role':'%s','ip':'B'},{'name':'green','weight':%d,'role':'%s','ip':'G'}]}");
+        Backends swapped = new Backends(List.of(new Backend(0, "idle", "blue"), new Backend(9, "live", "green")));
+        assertThat(edit(document.formatted(9, "live", 0, "idle"), Backends.class, old -> swapped))
+                .isEqualTo(document.formatted(0, "idle", 9, "live"));
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -51,8 +52,13 @@ public final class ManualClientThread implements ClientThread, AutoCloseable {
     @Override
     public Timer after(Duration delay, Runnable task) {
         if (delay.isZero() || delay.isNegative()) {
-            execute(task);
-            return () -> {};
+            AtomicBoolean cancelled = new AtomicBoolean();
+            execute(() -> {
+                if (!cancelled.get()) {
+                    task.run();
+                }
+            });
+            return () -> cancelled.set(true);
         }
         ScheduledTask timer = new ScheduledTask(now + delay.toNanos(), order.incrementAndGet(), task);
         timers.add(timer);

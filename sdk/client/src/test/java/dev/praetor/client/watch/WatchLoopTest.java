@@ -9,6 +9,7 @@ import dev.praetor.client.http.Addresses;
 import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Agents;
 import dev.praetor.client.http.Exchanges;
+import dev.praetor.client.http.Futures;
 import dev.praetor.client.http.MetricsReporter;
 import dev.praetor.client.http.Reachability;
 import dev.praetor.client.http.Request;
@@ -87,6 +88,11 @@ final class WatchLoopTest {
                 }
 
                 @Override
+                public boolean awaitsWrite(String key) {
+                    return true;
+                }
+
+                @Override
                 public void onWarning(PraetorException problem) {
                     events.add("warned: " + problem.getMessage());
                 }
@@ -138,6 +144,48 @@ final class WatchLoopTest {
         startBlockingQuery(7).respond(200, 9, "two");
         assertThat(events()).isEqualTo("200 two");
         assertThat(advanceUntilRequest().target()).endsWith("index=9&wait=60s");
+    }
+
+    private CompletableFuture<Boolean> write() {
+        CompletableFuture<Boolean> visible = new CompletableFuture<>();
+        thread.execute(() -> Futures.whenDone(loop.onWrite(List.of("a")), (done, failure) -> visible.complete(done)));
+        return visible;
+    }
+
+    @Test
+    void writesDuringARefreshShareTheNextOne() throws InterruptedException {
+        startBlockingQuery(7);
+        CompletableFuture<Boolean> first = write();
+        ReceivedRequest running = next();
+        List<CompletableFuture<Boolean>> later = List.of(write(), write());
+        thread.settle();
+        assertThat(hasNoNewRequest()).isTrue();
+
+        running.respond(200, 8, "two");
+        assertThat(first.join()).isTrue();
+        ReceivedRequest shared = next();
+        assertThat(later).noneMatch(CompletableFuture::isDone);
+        shared.respond(200, 10, "four");
+        assertThat(later).allMatch(CompletableFuture::join);
+        assertThat(events).containsExactly("200 two", "200 four");
+    }
+
+    @Test
+    void resumesWatchingWithinASecondOfManyWrites() throws InterruptedException {
+        startBlockingQuery(7);
+        for (int index = 10; index <= 20; index++) {
+            CompletableFuture<Boolean> visible = write();
+            next().respond(200, index, "value " + index);
+            assertThat(visible.join()).isTrue();
+            thread.settle();
+            if (!hasNoNewRequest()) {
+                // The burst allowed a blocking query, which the next write abandons.
+                next();
+            }
+        }
+        thread.advance(Duration.ofSeconds(1));
+        assertThat(hasNoNewRequest()).isFalse();
+        assertThat(next().target()).endsWith("index=20&wait=60s");
     }
 
     @Test
