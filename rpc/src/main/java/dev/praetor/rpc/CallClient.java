@@ -21,7 +21,7 @@ public interface CallClient extends AutoCloseable {
     /**
      * Like {@link #call}, but tells the server which client the call is made for. Consul ignores that.
      *
-     * @param client an IP address, or empty for none
+     * @param client the origin of a write, or {@link WriteOrigin#UNKNOWN}
      */
     default Reply<byte[]> callFor(
             WriteOrigin client, ServerAddress server, String method, byte[] body, Duration timeout) {

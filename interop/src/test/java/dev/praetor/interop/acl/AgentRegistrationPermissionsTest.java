@@ -45,15 +45,37 @@ class AgentRegistrationPermissionsTest {
     }
 
     private static Response register(String name, String id, String checkId) {
-        return register(name, id, checkId, "1h");
-    }
-
-    private static Response register(String name, String id, String checkId, String ttl) {
         String body = """
-            {"Name": "%s", "ID": "%s", "Check": {"CheckID": "%s", "TTL": "%s", "Status": "passing"}}\
-            """.formatted(name, id, checkId, ttl);
+            {"Name": "%s", "ID": "%s", "Check": {"CheckID": "%s", "TTL": "1h", "Status": "passing"}}\
+            """.formatted(name, id, checkId);
         return agent.send(
                 "PUT", "/v1/agent/service/register", body, writerOf(name).secret(), true);
+    }
+
+    /** Registers a service with an alias check, whose status changes have no caller and so no caller's token. */
+    private static void registerWithAlias(String name) {
+        String source = name + "-source";
+        register(source, source, source);
+        String body = """
+            {"Name": "%s", "Check": {"CheckID": "%s-alive", "AliasService": "%s", "Status": "passing"}}\
+            """.formatted(name, name, source);
+        assertThat(agent.send(
+                                "PUT",
+                                "/v1/agent/service/register",
+                                body,
+                                writerOf(name).secret(),
+                                true)
+                        .status())
+                .isEqualTo(200);
+    }
+
+    /** Changes the status of a service's alias check, and waits until the agent has tried to sync it. */
+    private static void setAliasStatus(String name, String status) {
+        agent.put("/v1/agent/check/update/" + name + "-source", "{\"Status\": \"" + status + "\"}");
+        await().untilAsserted(() -> assertThat(get("/v1/agent/health/service/id/" + name + "?format=text"))
+                .isEqualTo(status));
+        // The response to a registration follows the sync of all earlier changes.
+        register("barrier", "barrier-" + name + "-" + status, "");
     }
 
     private static void deleteTokenOf(String service) {
@@ -107,12 +129,14 @@ class AgentRegistrationPermissionsTest {
     }
 
     @Test
-    void anExpiredCheckIsWrittenWithTheAgentTokenAfterItsOwnIsDeleted() {
-        register("job", "job", "job-alive", "500ms");
+    void aCheckIsWrittenWithTheAgentTokenAfterItsOwnIsDeleted() {
+        registerWithAlias("job");
         deleteTokenOf("job");
 
-        agent.put("/v1/agent/check/pass/job-alive", "");
-        await().untilAsserted(() -> assertThat(get("/v1/health/checks/job")).contains("TTL expired"));
+        setAliasStatus("job", "critical");
+        await().untilAsserted(() -> assertThat(get("/v1/health/checks/job")).contains("\"critical\""));
+        setAliasStatus("job", "passing");
+        await().untilAsserted(() -> assertThat(get("/v1/health/checks/job")).contains("\"passing\""));
     }
 
     @Test
@@ -150,11 +174,14 @@ class AgentRegistrationPermissionsTest {
     @Test
     void aFailingInstanceIsRemovedWhenNoTokenMayUpdateItsCheck() {
         agent.setToken("agent", agent.token(NODE_IDENTITY).secret());
-        register("api", "api", "api-alive", "500ms");
+        registerWithAlias("api");
         deleteTokenOf("api");
 
-        agent.put("/v1/agent/check/pass/api-alive", "");
-        await().until(() -> get("/v1/health/service/api").strip().equals("[]"));
+        setAliasStatus("api", "warning");
+        assertThat(get("/v1/health/service/api")).contains("api-alive").doesNotContain("\"warning\"");
+        setAliasStatus("api", "critical");
+        await().untilAsserted(
+                        () -> assertThat(get("/v1/health/service/api").strip()).isEqualTo("[]"));
 
         agent.put("/v1/agent/service/register", """
             {"Name": "api", "Check": {"CheckID": "api-alive", "TTL": "1h"}}\

@@ -19,7 +19,7 @@ final class ReleasedInterfaces {
 
     private ReleasedInterfaces() {}
 
-    /** Returns the entries of a kind: {@code command}, {@code flag}, {@code type} or {@code member}. */
+    /** Returns the entries of a kind, which is the first word of their line. */
     static List<String> list(String kind) {
         try (InputStream in = requireNonNull(ReleasedInterfaces.class.getResourceAsStream(RESOURCE), RESOURCE)) {
             List<String> entries = new String(in.readAllBytes(), StandardCharsets.UTF_8)

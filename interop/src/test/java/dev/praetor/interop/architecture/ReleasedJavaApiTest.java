@@ -9,6 +9,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.Arrays;
@@ -53,6 +54,30 @@ final class ReleasedJavaApiTest {
                         .filter(member -> !released.contains(member)))
                 .as("new abstract methods, which break existing implementations; give them a default")
                 .isEmpty();
+    }
+
+    @Test
+    void releasedRecordsKeepTheirComponents() {
+        assertThat(releasedTypes()
+                        .filter(Class::isRecord)
+                        .map(type -> listing(
+                                type, Arrays.stream(type.getRecordComponents()).map(RecordComponent::getName))))
+                .as("record components; adding or reordering them breaks record patterns")
+                .containsExactlyInAnyOrderElementsOf(ReleasedInterfaces.list("record"));
+    }
+
+    @Test
+    void releasedEnumsKeepTheirConstants() {
+        assertThat(releasedTypes()
+                        .filter(Class::isEnum)
+                        .map(type -> listing(
+                                type, Arrays.stream(type.getEnumConstants()).map(each -> ((Enum<?>) each).name()))))
+                .as("enum constants; adding one breaks exhaustive switches")
+                .containsExactlyInAnyOrderElementsOf(ReleasedInterfaces.list("enum"));
+    }
+
+    private static String listing(Class<?> type, Stream<String> names) {
+        return type.getName() + ": " + names.collect(joining(", "));
     }
 
     private static Stream<Class<?>> releasedTypes() {

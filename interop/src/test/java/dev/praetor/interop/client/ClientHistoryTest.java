@@ -59,8 +59,6 @@ final class ClientHistoryTest extends SecuredAgentContract {
                         tuple("app/size", Optional.of("8"), Optional.of("0"), "deploy"),
                         tuple("app/new", Optional.empty(), Optional.of("x"), "deploy"));
 
-        assertThat(push.get(0).author().node()).isEqualTo("interop");
-
         assertThat(app.rollBackTo(push.get(0).index() - 1)).isEqualTo(2);
         assertThat(admin.keys().list("app/")).isEqualTo(Map.of("app/size", "8"));
     }

@@ -43,20 +43,6 @@ public record Change(
      * @param accessorId the accessor ID of the ACL token
      * @param description the description of the token; requires {@code acl:read}
      * @param address the address of the HTTP client; requires {@code acl:read}
-     * @param node the agent that received the request; requires {@code acl:read}
      */
-    public record Author(String cause, String accessorId, String description, String address, String node) {
-
-        /**
-         * Creates an author whose node is unknown.
-         *
-         * @param cause the cause of the write
-         * @param accessorId the accessor ID of the ACL token
-         * @param description the description of the token
-         * @param address the address of the HTTP client
-         */
-        public Author(String cause, String accessorId, String description, String address) {
-            this(cause, accessorId, description, address, "");
-        }
-    }
+    public record Author(String cause, String accessorId, String description, String address) {}
 }

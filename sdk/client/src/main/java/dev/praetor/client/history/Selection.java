@@ -187,8 +187,7 @@ final class Selection implements History.KeyChanges {
                             author.text("Cause"),
                             author.text("AccessorID"),
                             author.text("Description"),
-                            author.text("Address"),
-                            author.text("Node")),
+                            author.text("Address")),
                     content(record, "Before"),
                     content(record, "After")));
         }
