@@ -171,7 +171,7 @@ train() {
         fail_training
         return 1
     fi
-    # Stop the client first, because it leaves the cluster through the server. Each agent writes its cache on exit.
+    # Each agent writes its cache on exit.
     kill $client $server $peer 2>/dev/null
     use_trained dev $dev "$dev_port"
     kill $dev 2>/dev/null

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The JVM options that the launcher derives from an agent's role and limits. */
 final class LauncherSizingTest {
@@ -81,6 +82,19 @@ final class LauncherSizingTest {
                 .contains("/cache/" + cache + ".aot ")
                 .doesNotContain("--make-cache")
                 .hasLineCount(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"node_meta\":{\"rack\":\"#4\",\"url\":\"http://a/\\\"\"},\"server\":true}",
+                "server = true // was server = false",
+                "/* role */ server = \"true\" /* not server = false */",
+                "server = true\nnode_meta { note = \"never set server = false\" }"
+            })
+    void stringsAndCommentsDoNotHideAServer(String config) throws IOException {
+        write("config/agent.hcl", config);
+        assertThat(launch("", "agent -config-dir config")).contains("+UseG1GC", "/cache/agent.aot ");
     }
 
     @ParameterizedTest
@@ -155,6 +169,13 @@ final class LauncherSizingTest {
                 .contains("+Use" + collector + "GC")
                 .doesNotContain("-Xmx")
                 .hasLineCount(1);
+    }
+
+    /** The default initial heap would override these options, or conflict with them and keep the JVM from starting. */
+    @ParameterizedTest
+    @ValueSource(strings = {"-Xms2g", "-XX:InitialHeapSize=128m", "-XX:MinHeapSize=1g", "-XX:MaxRAM=1g", "@options"})
+    void yieldsTheInitialHeap(String option) {
+        assertThat(launch(option, "agent -server")).contains("-XX:MaxNewSize=").doesNotContain("-Xms");
     }
 
     @Test

@@ -74,6 +74,7 @@ final class LauncherTest {
     @ParameterizedTest
     @CsvSource({
         "-XX:Tier3DelayOn=5, true",
+        "-XX:CompileThresholdScaling=1, true",
         "-Xmx2g, true",
         "-XX:+UseG1GC, true",
         "-XX:+UseZGC, false",
