@@ -53,7 +53,7 @@ record Partition(Shape shape) implements Nemesis {
         for (int time = 0; time < times; time++) {
             cut(cluster, context);
             if (shape == Shape.FLAPPING) {
-                context.sleep(Duration.ofMillis(100), Duration.ofMillis(800));
+                context.sleep(Duration.ofMillis(100), Duration.ofMillis(1400));
             } else {
                 context.sleep(Duration.ofSeconds(1), Duration.ofSeconds(8));
             }

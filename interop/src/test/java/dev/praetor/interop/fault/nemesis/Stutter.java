@@ -20,10 +20,10 @@ record Stutter() implements Nemesis {
 
     @Override
     public void inject(Cluster cluster, FaultContext context) throws IOException {
-        for (int round = 0; round < 12; round++) {
+        for (int round = 0; round < 8; round++) {
             ServerProcess server = cluster.any(context.random());
             server.pause();
-            context.sleep(Duration.ZERO, Duration.ofMillis(600));
+            context.sleep(Duration.ZERO, Duration.ofMillis(1200));
             server.resume();
             context.sleep(Duration.ofMillis(100));
         }
