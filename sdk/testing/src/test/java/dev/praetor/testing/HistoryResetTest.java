@@ -8,6 +8,7 @@ import dev.praetor.client.PraetorClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +35,15 @@ class HistoryResetTest {
 
         server.clock().advance(Duration.ofMillis(millis));
         client.keys().put("a", "from the future");
+    }
+
+    @RepeatedTest(3)
+    void keysExpireOnTimeAfterTheClockWasSetBack(PraetorServer server, PraetorClient client) {
+        client.keys().put("lease", "1", Duration.ofMinutes(5));
+        server.clock().advance(Duration.ofMinutes(1));
+        assertThat(client.keys().get("lease")).contains("1");
+        server.clock().advance(Duration.ofMinutes(5));
+        assertThat(client.keys().get("lease")).isEmpty();
     }
 
     @Test
