@@ -10,8 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the memory of all requests being received or served to a quarter of the heap, but always allows one body of
- * the maximum size. Thread-safe.
+ * Limits the memory of all requests being received or served to a quarter of the heap. Thread-safe.
  */
 final class BodyMemory {
     private static final Logger LOG = LoggerFactory.getLogger("agent.http");
@@ -31,8 +30,7 @@ final class BodyMemory {
     }
 
     static BodyMemory ofProcess() {
-        return new BodyMemory(
-                Math.max(2 * HttpServerContext.MAX_BODY, Runtime.getRuntime().maxMemory() / 4));
+        return new BodyMemory(Runtime.getRuntime().maxMemory() / 4);
     }
 
     /** One connection's share of the budget. Confined to its event loop. */

@@ -12,7 +12,12 @@ record HttpServerContext(
         RequestAuditor auditor,
         Clock clock) {
     /** The body size limit for endpoints without their own, in bytes. */
-    static final long MAX_BODY = 8 * 1024 * 1024;
+    static final long MAX_BODY = maxBody(Runtime.getRuntime().maxMemory());
+
+    /** A body is copied while it grows and again when it is decoded, so a few large ones would exhaust a small heap. */
+    static long maxBody(long heap) {
+        return Math.min(8 << 20, heap / 10);
+    }
 
     long bodyLimit(Route route) {
         return route.bodyLimit() == Route.NO_LIMIT ? MAX_BODY : route.bodyLimit();

@@ -17,6 +17,12 @@ final class LargeRequestTest {
 
     /** Copying the earlier data for each chunk would move about two terabytes. */
     @Test
+    void bodyLimitShrinksOnlyWithASmallHeap() {
+        assertThat(HttpServerContext.maxBody(30 << 20)).isEqualTo(3 << 20);
+        assertThat(HttpServerContext.maxBody(96 << 20)).isEqualTo(8 << 20);
+    }
+
+    @Test
     void acceptsABodyOfMillionsOfTinyChunks() {
         int chunks = 2_000_000;
         RequestParser parser = new RequestParser(HttpSettings.DEFAULT_MAX_HEADER_BYTES);
