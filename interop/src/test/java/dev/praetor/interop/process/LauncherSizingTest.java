@@ -149,6 +149,12 @@ final class LauncherSizingTest {
     }
 
     @Test
+    void regionsHoldSeveralValuesOfTheMaximumSize() {
+        assertThat(launch("-Xmx512m", "agent -server")).contains("-XX:G1HeapRegionSize=4m ");
+        assertThat(launch("-Xmx16g", "agent -server")).doesNotContain("G1HeapRegionSize");
+    }
+
+    @Test
     void worksWithoutProc() throws IOException {
         Files.move(directory.resolve("proc"), directory.resolve("elsewhere"));
         assertThat(launch("", "agent -server"))
