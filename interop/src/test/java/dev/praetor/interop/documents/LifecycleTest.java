@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Maintains, destroys and restores a cluster while applications use it. The steps are in {@code lifecycle.md}. */
+/** Maintains, destroys and restores a cluster while applications use it. The steps are in {@code lifecycle/lifecycle.md}. */
 @Tag("slow")
 final class LifecycleTest {
 
