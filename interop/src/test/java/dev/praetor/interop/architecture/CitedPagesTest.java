@@ -69,7 +69,12 @@ final class CitedPagesTest {
     private String page(String name) {
         return pages.computeIfAbsent(
                 name,
-                key -> Stream.of("docs/reference", "docs", "", "build/distribution/src/main/notices")
+                key -> Stream.of(
+                                "docs/reference",
+                                "docs",
+                                "",
+                                "build/distribution/src/main/notices",
+                                "interop/src/test/resources/lifecycle")
                         .map(ROOT::resolve)
                         .flatMap(directory ->
                                 Stream.of(key, lowerCase(key)).map(file -> directory.resolve(file + ".md")))
