@@ -113,7 +113,8 @@ class KillTest {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:-UsePerfData",
-                "-Xmx256m",
+                // Log files scale with the heap, and must be able to outgrow the full-disk test's limit.
+                "-Xmx1g",
                 "-cp",
                 classPath(),
                 WriterProcess.class.getName(),
