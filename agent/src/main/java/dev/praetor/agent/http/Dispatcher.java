@@ -206,10 +206,9 @@ final class Dispatcher {
      * Whether encoding the response would block an event loop for too long, because a shared body must be encoded or a
      * large body must be indented or compressed.
      *
-     * @param onConnectionLoop whether the current loop is the connection's, whose handlers already encode large results
-     *     elsewhere
+     * @param builtInline whether the connection's own loop built the result, which it does only for small ones
      */
-    boolean isSlowToEncode(HttpRequest request, Outcome<Response> outcome, boolean onConnectionLoop) {
+    boolean isSlowToEncode(HttpRequest request, Outcome<Response> outcome, boolean builtInline) {
         if (!(outcome instanceof Outcome.Success<Response>(Response response)) || response.stream() != null) {
             return false;
         }
@@ -224,7 +223,7 @@ final class Dispatcher {
                     && compressed(formatted).knownLength() < 0;
         }
         int compact = response.body().knownLength();
-        return compact < 0 ? formatted.isShared() || !onConnectionLoop : compact > MAX_INLINE_BYTES;
+        return compact < 0 ? formatted.isShared() || !builtInline : compact > MAX_INLINE_BYTES;
     }
 
     private EncodedResponse encode(HttpRequest request, Response response) {

@@ -1,5 +1,6 @@
 package dev.praetor.agent.http;
 
+import dev.praetor.base.reply.HandOff;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import java.util.function.Consumer;
@@ -17,6 +18,10 @@ final class Exchange implements Consumer<Outcome<Response>> {
     private final Workers workers;
     private final HttpRequest request;
     private final long startNanos = System.nanoTime();
+
+    /** Whether the handler used another thread. Its large result may be ready before the handler returns. */
+    private boolean handedOff;
+
     private @Nullable Reply<Response> reply;
     private @Nullable EncodedResponse response;
 
@@ -33,6 +38,10 @@ final class Exchange implements Consumer<Outcome<Response>> {
     }
 
     void start() {
+        HandOff.observe(this::invoke, () -> handedOff = true);
+    }
+
+    private void invoke() {
         Reply<Response> started = request.isSlow()
                 ? workers.switchToWorker().then(now -> Dispatcher.invoke(request))
                 : Dispatcher.invoke(request);
@@ -49,7 +58,7 @@ final class Exchange implements Consumer<Outcome<Response>> {
 
     @Override
     public void accept(Outcome<Response> outcome) {
-        if (Workers.isNeeded() && dispatcher.isSlowToEncode(request, outcome, loop.isCurrent())) {
+        if (Workers.isNeeded() && dispatcher.isSlowToEncode(request, outcome, loop.isCurrent() && !handedOff)) {
             workers.execute(() -> finish(outcome));
         } else {
             finish(outcome);

@@ -1,6 +1,6 @@
 package dev.praetor.agent.http;
 
-import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.HandOff;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.protocol.RpcException;
 import io.netty.util.concurrent.FastThreadLocalThread;
@@ -34,13 +34,7 @@ final class Workers implements AutoCloseable {
 
     /** Returns a reply that completes on a worker, or fails immediately if the queue is full. */
     Reply<Boolean> switchToWorker() {
-        PendingReply<Boolean> turn = new PendingReply<>();
-        try {
-            threads.execute(() -> turn.succeed(true));
-        } catch (RejectedExecutionException full) {
-            return Reply.failed(new RpcException(OVERLOADED));
-        }
-        return turn;
+        return new HandOff(threads, () -> new RpcException(OVERLOADED));
     }
 
     /** Runs a task on a worker, or on the calling thread if the queue is full. */

@@ -50,4 +50,16 @@ class ReplyTest {
         assertThat(cancelled).hasValue(1);
         assertThat(outcomes).isEmpty();
     }
+
+    @Test
+    void handOffRunsItsConsumerOnTheExecutorEvenIfThatIsFaster() {
+        ScopedValue<String> thread = ScopedValue.newInstance();
+        List<Outcome<String>> seen = new ArrayList<>();
+
+        new HandOff(ScopedValue.where(thread, "worker")::run, IllegalStateException::new)
+                .map(_ -> thread.orElse("caller"))
+                .whenDone(seen::add);
+
+        assertThat(seen).containsExactly(new Outcome.Success<>("worker"));
+    }
 }

@@ -1,7 +1,7 @@
 package dev.praetor.server.watch;
 
+import dev.praetor.base.reply.HandOff;
 import dev.praetor.base.reply.Outcome;
-import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -149,13 +148,7 @@ public final class Watches implements CommitListener {
      * full.
      */
     public Reply<Boolean> onReadExecutor() {
-        PendingReply<Boolean> scheduled = new PendingReply<>();
-        try {
-            readExecutor.execute(() -> scheduled.succeed(true));
-        } catch (RejectedExecutionException full) {
-            return Reply.failed(new RpcException(OVERLOADED));
-        }
-        return scheduled;
+        return new HandOff(readExecutor, () -> new RpcException(OVERLOADED));
     }
 
     /**
