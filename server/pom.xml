@@ -10,6 +10,12 @@
   <artifactId>praetor-server</artifactId>
   <dependencies>
     <dependency>
+      <groupId>org.jetbrains.lincheck</groupId>
+      <artifactId>lincheck</artifactId>
+      <version>3.7</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>dev.praetor</groupId>
       <artifactId>praetor-protocol</artifactId>
       <version>${project.version}</version>
