@@ -14,10 +14,12 @@ import java.util.Optional;
 public final class DepartedServerCheck {
     private DepartedServerCheck() {}
 
-    public static Optional<Finding> of(StateReader state, Collection<Member> members) {
+    /** Skips the nodes in {@code raftPeers}, because gossip forgets a dead peer when all other servers restart. */
+    public static Optional<Finding> of(StateReader state, Collection<Member> members, List<String> raftPeers) {
         List<String> departed = state.table(JoinTables.NODES).rows().prefix(new byte[0]).toList().stream()
                 .filter(EnrolledNode::server)
                 .map(EnrolledNode::name)
+                .filter(name -> raftPeers.stream().noneMatch(name::equalsIgnoreCase))
                 .filter(name -> members.stream()
                         .noneMatch(
                                 member -> member.status() != MemberStatus.LEFT && name.equalsIgnoreCase(member.name())))

@@ -121,9 +121,13 @@ public final class RecoveryModule implements ServerModule {
                 context.consensus().snapshot(), context.pools().lan().members(), now));
         // Without a leader, this server may be the one that is cut off.
         if (!context.consensus().leadership().leaderId().isEmpty()) {
+            List<String> raftPeers = context.consensus().members().stream()
+                    .map(peer -> context.nodeNames().apply(peer.id()))
+                    .toList();
             DepartedServerCheck.of(
                             context.consensus().snapshot(),
-                            context.pools().lan().members())
+                            context.pools().lan().members(),
+                            raftPeers)
                     .ifPresent(findings::add);
         }
         return findings;

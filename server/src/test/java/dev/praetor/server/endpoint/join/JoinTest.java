@@ -417,6 +417,7 @@ class JoinTest {
 
         cluster.gossip.left("s4");
         assertThat(departedServers()).contains("These servers are not in the cluster, but are not revoked: s4");
+        assertThat(departedServers("s4")).isEmpty();
         assertThat(second.call(JoinMethods.REMOVE, prune)).isTrue();
 
         assertThat(new Revocations("s2", new Leadership(1, "", false), state()).isRevoked(claim))
@@ -425,9 +426,9 @@ class JoinTest {
         assertThat(second.call(JoinMethods.REMOVE, prune)).isFalse();
     }
 
-    private Optional<String> departedServers() {
+    private Optional<String> departedServers(String... raftPeers) {
         return DepartedServerCheck.of(
-                        state(), cluster.gossip.pools(TestServer.NODE).lan().members())
+                        state(), cluster.gossip.pools(TestServer.NODE).lan().members(), List.of(raftPeers))
                 .map(Finding::message);
     }
 
