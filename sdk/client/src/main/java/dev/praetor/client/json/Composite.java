@@ -6,6 +6,8 @@ import java.util.Map;
 
 /** Lets a list or object be given as a string, so that a single key can hold it. */
 public final class Composite {
+    static final String BYTE_ORDER_MARK = "\uFEFF";
+
     private Composite() {}
 
     /** Parses a string that contains a JSON or YAML object or list. Returns any other tree unchanged. */
@@ -14,12 +16,17 @@ public final class Composite {
             return tree;
         }
         try {
-            String bare = text.strip();
+            String bare = bare(text);
             Object opened = isJson(bare) ? JsonText.read(bare) : YamlParser.read(text);
             return opened instanceof Map || opened instanceof List ? opened : tree;
         } catch (JsonException invalid) {
             throw place.isEmpty() ? invalid : new JsonException(place + ": " + invalid.getMessage());
         }
+    }
+
+    /** Removes the byte-order mark that some editors add, and the surrounding whitespace. */
+    private static String bare(String text) {
+        return (text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text).strip();
     }
 
     static boolean isJson(String bare) {
@@ -36,7 +43,7 @@ public final class Composite {
         if (!(tree instanceof String text)) {
             return tree;
         }
-        String bare = text.strip();
+        String bare = bare(text);
         if (!isCommaSeparated(bare)) {
             return opened(tree, place);
         }

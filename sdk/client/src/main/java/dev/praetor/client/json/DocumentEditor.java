@@ -37,6 +37,13 @@ public final class DocumentEditor {
      * @throws JsonException if the document is invalid
      */
     public static String edit(String stored, Update update) {
+        if (stored.startsWith(Composite.BYTE_ORDER_MARK)) {
+            return Composite.BYTE_ORDER_MARK + editWithoutMark(stored.substring(1), update);
+        }
+        return editWithoutMark(stored, update);
+    }
+
+    private static String editWithoutMark(String stored, Update update) {
         if (update.tree() instanceof List<?> list && Composite.isCommaSeparated(stored.strip())) {
             List<String> words = list.stream().map(String::valueOf).toList();
             boolean plain = words.stream().allMatch(word -> word.matches("\\w[\\w./:@-]*"));

@@ -97,6 +97,14 @@ final class DocumentEditorTest {
                 .isEqualTo("# load\nload-factor: 2.5 # high\npool-name: main\n");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"\uFEFF{'load_factor':1%s}", "\uFEFF{'load_factor':1%s\r\n}\r\n"})
+    void jsonWithAByteOrderMarkStaysJson(String document) {
+        Pool pool = new Pool(0, 1, null, Optional.of("main"));
+        assertThat(edit(json(document.formatted("")), Pool.class, old -> pool))
+                .isEqualTo(json(document.formatted(",'pool_name':'main'")));
+    }
+
     @Test
     void unknownFieldsMoveWithTheirElements() {
         String stored = json(
