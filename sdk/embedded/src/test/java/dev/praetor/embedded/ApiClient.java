@@ -3,6 +3,7 @@ package dev.praetor.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.json.JsonTree;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -51,6 +52,18 @@ record ApiClient(int port, String token) {
 
     HttpResponse<String> delete(String path) {
         return succeeded(send("DELETE", path, ""));
+    }
+
+    byte[] saveSnapshot() throws IOException, InterruptedException {
+        return HTTP.send(request("snapshot").build(), HttpResponse.BodyHandlers.ofByteArray())
+                .body();
+    }
+
+    void restoreSnapshot(byte[] snapshot) throws IOException, InterruptedException {
+        HttpRequest restore = request("snapshot")
+                .PUT(HttpRequest.BodyPublishers.ofByteArray(snapshot))
+                .build();
+        succeeded(HTTP.send(restore, HttpResponse.BodyHandlers.ofString()));
     }
 
     private static HttpResponse<String> succeeded(HttpResponse<String> response) {

@@ -223,9 +223,9 @@ class EventStreamsTest {
     @Test
     void historyStreamDeliversARestoreOrEnds() throws Exception {
         String since = header(root.put("kv/a", "old"), "X-Praetor-Index");
-        cluster.mark();
+        byte[] snapshot = servers.get(leader()).saveSnapshot();
         String written = header(root.put("kv/a", "new"), "X-Praetor-Index");
-        cluster.resetData();
+        servers.get(leader()).restoreSnapshot(snapshot);
         String later = header(root.put("kv/a", "later"), "X-Praetor-Index");
         try (EventReader keys = new EventReader(root, "praetor/history?kind=key", since);
                 EventReader all = new EventReader(root, "praetor/history?kind=key,restore", since)) {
