@@ -34,7 +34,7 @@ public final class Start {
         }
         return List.of(
                 new Measurement("start: HTTP port open", "ms", median(port)),
-                new Measurement("start: leader", "ms", median(leader), 2),
+                new Measurement("start: leader", "ms", median(leader)),
                 new Measurement("start: resident memory, idle", "MB", median(memory)));
     }
 
