@@ -1,14 +1,18 @@
 package dev.praetor.server.leader;
 
+import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Member;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.Pool;
+import dev.praetor.model.catalog.Node;
 import dev.praetor.server.feature.MissingFeaturesException;
 import dev.praetor.server.members.RaftClusters;
 import dev.praetor.server.members.ServerMember;
 import dev.praetor.server.members.ServerRule;
+import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.table.Names;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,9 +65,15 @@ final class RaftPeers {
             done.accept(true);
             return;
         }
-        String replaced = memberAt(server.raftAddress());
+        String replaced = predecessorOf(server);
         if (!replaced.isEmpty()) {
-            removal.remove(replaced, removed -> add(server, done));
+            removal.remove(replaced, removed -> {
+                if (removed) {
+                    add(server, done);
+                } else {
+                    done.accept(false);
+                }
+            });
             return;
         }
         add(server, done);
@@ -77,14 +87,25 @@ final class RaftPeers {
                 .log("not adding Raft peer");
     }
 
-    /** Returns the ID of a stale peer at the given address, or an empty string if there is none. */
-    private String memberAt(String address) {
+    /** Returns the ID of a stale peer at the server's address, or an empty string if there is none. */
+    private String predecessorOf(ServerMember server) {
         return consensus.members().stream()
-                .filter(member ->
-                        member.address().equals(address) && !member.id().equals(self))
+                .filter(member -> hasAddressOf(member, server) && !member.id().equals(self))
                 .map(Member::id)
                 .findFirst()
                 .orElse("");
+    }
+
+    /** Gossip forgets a peer's address when a new server takes its name, but the catalog still has it. */
+    private boolean hasAddressOf(Member peer, ServerMember server) {
+        if (!peer.address().isEmpty()) {
+            return peer.address().equals(server.raftAddress());
+        }
+        Node node = CatalogReads.nodeById(consensus.snapshot(), peer.id());
+        return node != null
+                && Names.same(node.node(), server.name())
+                && node.address()
+                        .equals(GoAddress.text(server.member().address().getAddress()));
     }
 
     private boolean isBootstrapConflict(ServerMember joined) {
