@@ -60,6 +60,7 @@
                     <include>README.md</include>
                     <include>CONTRIBUTING.md</include>
                     <include>docs/**</include>
+                    <include>spec/**</include>
                   </includes>
                 </resource>
                 <resource>

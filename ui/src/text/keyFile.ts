@@ -5,7 +5,7 @@ import { findJsonError } from './json';
 import type { DesiredKey } from './keyTransactions';
 
 /**
- * Reads and writes the file format of `kv export` and `kv import` (docs/reference/cli.md). This parser and the CLI's are
+ * Reads and writes the file format of `kv export` and `kv import` (spec/cli.md). This parser and the CLI's are
  * both tested against `keyFile.cases.txt`. Pure.
  */
 

@@ -3,7 +3,7 @@ import { bytesOf } from './bytes';
 
 /**
  * Turns a copy, move, import or delete into transactions. Each transaction changes only keys that are unchanged since
- * they were read, and stays within the server limits (docs/reference/http-api.md, section 1.6). Pure.
+ * they were read, and stays within the server limits (spec/http-api.md, section 1.6). Pure.
  */
 
 const MAX_OPERATIONS = 128;

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handles SIGINT, SIGTERM, SIGHUP and SIGUSR1 on JVM threads (docs/reference/cli.md section 1.7). */
+/** Handles SIGINT, SIGTERM, SIGHUP and SIGUSR1 on JVM threads (spec/cli.md section 1.7). */
 public final class Signals {
 
     private static final Logger log = LoggerFactory.getLogger("agent");

@@ -70,6 +70,7 @@ final class CitedPagesTest {
         return pages.computeIfAbsent(
                 name,
                 key -> Stream.of(
+                                "spec",
                                 "docs/reference",
                                 "docs",
                                 "",

@@ -24,9 +24,11 @@ final class DocumentLinksTest {
     @Test
     void everyLinkResolves() throws IOException {
         Path root = Executable.root();
-        List<Path> pages = new ArrayList<>(List.of(root.resolve("README.md"), root.resolve("CONTRIBUTING.md")));
-        try (Stream<Path> files = Files.walk(root.resolve("docs"))) {
-            files.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
+        List<Path> pages = new ArrayList<>();
+        for (String directory : List.of("", "docs", "docs/reference", "spec", "bench")) {
+            try (Stream<Path> files = Files.list(root.resolve(directory))) {
+                files.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
+            }
         }
         List<String> links = new ArrayList<>();
         List<String> broken = new ArrayList<>();

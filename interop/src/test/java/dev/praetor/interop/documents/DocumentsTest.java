@@ -25,8 +25,8 @@ final class DocumentsTest {
             "docs/moving.md",
             "docs/security.md",
             MESH,
-            "docs/reference/manual-setup.md",
-            "docs/reference/README.md");
+            "docs/manual-setup.md",
+            "docs/reference/endpoints.md");
 
     /** Returns all pages, or only the page selected with {@code -Dpraetor.document=NAME}. */
     static List<String> pages() {

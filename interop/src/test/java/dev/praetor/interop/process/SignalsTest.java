@@ -14,7 +14,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests signal handling in an agent started under {@code nohup} (docs/reference/cli.md section 1.7). */
+/** Tests signal handling in an agent started under {@code nohup} (spec/cli.md section 1.7). */
 final class SignalsTest {
 
     @TempDir

@@ -110,7 +110,7 @@ record NaiveFilter(String text, Predicate<NodeService> predicate) {
         };
     }
 
-    /** Covers missing keys (reference/semantics.md 15.6). */
+    /** Covers missing keys (spec/semantics.md 15.6). */
     private static NaiveFilter key(Random random) {
         String key = word(random);
         String expected = word(random);
