@@ -50,6 +50,18 @@ test('the search dialog opens with a shortcut and restores focus', async ({ page
     await expect(page.getByRole('heading', { name: 'Nodes' })).toBeVisible();
 });
 
+test('the search dialog takes the focus before the next key can arrive', async ({ page, agent }) => {
+    await page.goto(`${agent.url}/ui/dc1/services`);
+    await page.getByRole('link', { name: 'orders' }).focus();
+    const role = await page.evaluate(async () => {
+        window.dispatchEvent(new KeyboardEvent('keydown', { key: 'k', ctrlKey: true }));
+        // Rendering is a microtask, and the next key would be a new task.
+        await Promise.resolve();
+        return document.activeElement?.getAttribute('role');
+    });
+    expect(role).toBe('combobox');
+});
+
 test('a confirmation dialog traps and restores focus', async ({ page, agent }) => {
     await page.goto(`${agent.url}/ui/dc1/services/mail/instances/fra-1/mail-1/health-checks`);
     const remove = page.getByRole('button', { name: 'Remove' });

@@ -1,5 +1,5 @@
 import type { JSX, TargetedKeyboardEvent } from 'preact';
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { copy } from '../part/Copy';
 import { Dialog } from '../part/dialogs';
 import { Icon, type IconName } from '../part/Icon';
@@ -54,7 +54,7 @@ function entryOf(match: Match): Entry {
 /** The global search dialog. Render it once. */
 export function Finder(): JSX.Element | null {
     const [isOpen, setOpen] = useState(false);
-    useEffect(() => {
+    useLayoutEffect(() => {
         show = setOpen;
         return () => {
             show = undefined;

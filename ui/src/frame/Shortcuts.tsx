@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { Dialog } from '../part/dialogs';
 import { useNavigate } from '../route/router';
 import { areShortcutsOn } from '../session/shortcuts';
@@ -29,7 +29,7 @@ function isTyping(target: EventTarget | null): boolean {
 export function Shortcuts(): JSX.Element | null {
     const [isOpen, setOpen] = useState(false);
     const go = useNavigate();
-    useEffect(() => {
+    useLayoutEffect(() => {
         let pressedG = Number.NEGATIVE_INFINITY;
         const press = (event: KeyboardEvent) => {
             const isCommand = event.ctrlKey || event.metaKey;

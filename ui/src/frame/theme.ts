@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 
 export type Theme = 'system' | 'light' | 'dark';
 
@@ -39,7 +39,7 @@ function choose(next: Theme): void {
 export function useTheme(): [Theme, (theme: Theme) => void] {
     // A system change alters the effective theme but not the preference, so track both.
     const [, setState] = useState(state);
-    useEffect(() => {
+    useLayoutEffect(() => {
         const read = () => setState(state());
         window.addEventListener(CHANGED, read);
         return () => window.removeEventListener(CHANGED, read);

@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useParameter } from '../route/router';
 import { Icon } from './Icon';
 import './Search.css';
@@ -22,8 +22,8 @@ export function Search({ hint, shown, total, children }: SearchProps): JSX.Eleme
     const [filter, setFilter] = useParameter('filter');
     const [text, setText] = useState(filter);
     const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
-    useEffect(() => setText(filter), [filter]);
-    useEffect(() => () => clearTimeout(timer.current), []);
+    useLayoutEffect(() => setText(filter), [filter]);
+    useLayoutEffect(() => () => clearTimeout(timer.current), []);
     const change = (value: string) => {
         setText(value);
         clearTimeout(timer.current);

@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Icon } from './Icon';
 import './dialogs.css';
 
@@ -19,7 +19,8 @@ const FIELD = 'textarea, input:not([type="radio"], [type="checkbox"], [hidden])'
  */
 export function Dialog({ title, onClose, children, wide = false }: DialogProps): JSX.Element {
     const element = useRef<HTMLDialogElement>(null);
-    useEffect(() => {
+    // A plain effect would run after the next paint, and keys typed until then would go to the page behind.
+    useLayoutEffect(() => {
         const dialog = element.current;
         const before = document.activeElement;
         dialog?.showModal();
@@ -86,7 +87,7 @@ export function confirm(confirmation: Confirmation): Promise<boolean> {
 /** Hosts confirmation dialogs. Render it once. */
 export function Confirmations(): JSX.Element | null {
     const [pending, setPending] = useState<PendingConfirmation | undefined>(undefined);
-    useEffect(() => {
+    useLayoutEffect(() => {
         show = setPending;
         return () => {
             show = undefined;

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { ApiError } from '../api/client';
 import { CheckAccessLink } from '../session/CheckAccessLink';
 import { missingRule } from '../text/missingRule';
@@ -53,7 +53,7 @@ export async function attempt(work: () => Promise<unknown>, done?: string): Prom
 /** Hosts notices. Render it once. */
 export function Notices(): JSX.Element {
     const [notices, setNotices] = useState<readonly Notice[]>([]);
-    useEffect(() => {
+    useLayoutEffect(() => {
         const close = (id: number) => setNotices((old) => old.filter((each) => each.id !== id));
         add = (notice) => {
             setNotices((old) => [...old.slice(-3), notice]);

@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useRef } from 'preact/hooks';
+import { useCallback, useLayoutEffect, useRef } from 'preact/hooks';
 import { guardPage } from '../route/router';
 import { confirm } from './dialogs';
 
@@ -12,7 +12,7 @@ export function useUnsaved(isUnsaved: boolean): () => void {
         end.current?.();
         end.current = undefined;
     }, []);
-    useEffect(() => {
+    useLayoutEffect(() => {
         if (!isUnsaved) {
             return undefined;
         }

@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX, TargetedMouseEvent } from 'preact';
 import { createContext } from 'preact';
-import { useCallback, useContext, useEffect, useMemo, useState } from 'preact/hooks';
+import { useCallback, useContext, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { basePath, settings } from '../settings';
 import { type Place, parsePlace } from './address';
 
@@ -48,7 +48,7 @@ async function leaveFor(go: () => void): Promise<void> {
 /** Provides the current URL to its descendants. */
 export function Router({ children }: { children: ComponentChildren }): JSX.Element {
     const [address, setAddress] = useState(current);
-    useEffect(() => {
+    useLayoutEffect(() => {
         const read = () => setAddress(current());
         const step = () => {
             const steps = positionNow() - position;

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { Dialog } from '../part/dialogs';
 import { notify } from '../part/notices';
 import { Segments } from '../part/Segments';
@@ -29,7 +29,7 @@ export function openBootstrap(): void {
 /** Hosts the login dialog and the dialog for new secrets. Render it once. */
 export function Login(): JSX.Element {
     const [mode, setMode] = useState<LoginMode | undefined>(undefined);
-    useEffect(() => {
+    useLayoutEffect(() => {
         show = setMode;
         return () => {
             show = undefined;

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Token } from '../api/acl';
 import { copy } from '../part/Copy';
 import { Dialog } from '../part/dialogs';
@@ -18,7 +18,7 @@ export function NewSecret(): JSX.Element | null {
     const [token, setToken] = useState<Token | undefined>(undefined);
     const [isCopied, setCopied] = useState(false);
     const { run, error } = useSubmit();
-    useEffect(() => {
+    useLayoutEffect(() => {
         show = (next) => {
             setCopied(false);
             setToken(next);

@@ -1,5 +1,5 @@
 import type { JSX, TargetedKeyboardEvent } from 'preact';
-import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useLive } from '../../api/live';
 import { useDatacenter } from '../../route/router';
 import { type Grant, type GrantKind, KINDS } from './grants';
@@ -53,7 +53,7 @@ export function AddGrant({ kinds, onType, onAdd }: AddGrantProps): JSX.Element {
         setName('');
         setAbout('');
     };
-    useEffect(() => {
+    useLayoutEffect(() => {
         const form = field.current?.form;
         form?.addEventListener('submit', commit);
         return () => form?.removeEventListener('submit', commit);

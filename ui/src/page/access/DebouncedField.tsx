@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 interface DebouncedFieldProps {
     readonly name: string;
@@ -26,8 +26,8 @@ export function DebouncedField({
     const [text, setText] = useState(value);
     const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
     const id = useId();
-    useEffect(() => setText(value), [value]);
-    useEffect(() => () => clearTimeout(timer.current), []);
+    useLayoutEffect(() => setText(value), [value]);
+    useLayoutEffect(() => () => clearTimeout(timer.current), []);
     const change = (next: string) => {
         setText(next);
         clearTimeout(timer.current);

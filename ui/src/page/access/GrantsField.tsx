@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { Icon } from '../../part/Icon';
 import { pathOf } from '../../route/address';
 import { Link } from '../../route/router';
@@ -31,7 +31,7 @@ export function GrantsField({ grants, onChange, kinds }: GrantsFieldProps): JSX.
     // Discarding the form's changes removes the typed permission, so the input row starts over.
     const [discards, setDiscards] = useState(0);
     const isDiscarded = typed !== undefined && listed.length === grants.length;
-    useEffect(() => {
+    useLayoutEffect(() => {
         if (isDiscarded) {
             setTyped(undefined);
             setDiscards((number) => number + 1);

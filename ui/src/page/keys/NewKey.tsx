@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { ApiError } from '../../api/client';
 import { changeKey } from '../../api/keyChanges';
 import { confirm } from '../../part/dialogs';
@@ -27,7 +27,7 @@ export function NewKey({ folder }: { folder: string }): JSX.Element {
     const release = useUnsaved(draft.isChanged || name !== folder);
     const isFolder = name.endsWith('/');
     const field = useRef<HTMLInputElement>(null);
-    useEffect(() => field.current?.focus(), []);
+    useLayoutEffect(() => field.current?.focus(), []);
 
     const save = async () => {
         if (name === '' || name === folder) {

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Dialog } from '../../part/dialogs';
 import { notify } from '../../part/notices';
 import { type DesiredKey, stepsFor } from '../../text/keyTransactions';
@@ -24,7 +24,7 @@ export function TransferDialog({ title, verbs, read, onClose, onDone }: Transfer
     const [verb, past] = verbs;
     const isDone = transfer.state === 'done';
     const main = useRef<HTMLButtonElement>(null);
-    useEffect(() => {
+    useLayoutEffect(() => {
         // The previously focused button no longer exists.
         if (transfer.state !== 'writing') {
             main.current?.focus();
