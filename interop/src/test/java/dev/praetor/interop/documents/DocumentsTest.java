@@ -15,12 +15,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class DocumentsTest {
 
     private static final String MESH = "docs/mesh.md";
+    private static final String OPERATE = "docs/operate.md";
+    private static final String RECOVERY = "docs/recovery.md";
 
     private static final List<String> PAGES = List.of(
             "README.md",
             "docs/guide.md",
             "docs/history.md",
-            "docs/operate.md",
+            OPERATE,
             "docs/monitoring.md",
             "docs/moving.md",
             "docs/security.md",
@@ -41,10 +43,12 @@ final class DocumentsTest {
         if (page.equals(MESH)) {
             PageRun.installEnvoy(directory);
         }
-        PageRun.check(
-                page,
-                Files.readString(Executable.root().resolve(page)),
-                directory,
-                ExpectedOutput::matchesIgnoringNumbers);
+        // The recovery guide continues on the cluster that the production guide sets up.
+        List<String> parts = page.equals(OPERATE) ? List.of(OPERATE, RECOVERY) : List.of(page);
+        StringBuilder text = new StringBuilder();
+        for (String part : parts) {
+            text.append(Files.readString(Executable.root().resolve(part)));
+        }
+        PageRun.check(String.join(" + ", parts), text.toString(), directory, ExpectedOutput::matchesIgnoringNumbers);
     }
 }

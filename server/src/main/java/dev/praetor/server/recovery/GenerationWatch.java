@@ -242,7 +242,7 @@ final class GenerationWatch implements PoolListener {
                                     .collect(Collectors.joining(",")))
                     .log("gossip reports that the cluster was recovered from lost quorum, but no recovered server"
                             + " responds; this server will not vote or accept writes (see \"When a lost server"
-                            + " returns\" in troubleshooting.md)");
+                            + " returns\" in recovery.md)");
         } else if (wasIsolated && !isolated) {
             LOG.info("this server takes part in Raft again");
         }
