@@ -3,6 +3,7 @@ package dev.praetor.agent.cache;
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.limit.PacedRouter;
 import dev.praetor.agent.limit.RateLimit;
+import dev.praetor.base.memory.BoundedCache;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
@@ -13,10 +14,7 @@ import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.protocol.Router;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -73,15 +71,12 @@ public final class AgentCache implements AutoCloseable {
     private final Timers timers;
     private final RandomGenerator random;
     private final LocalPermissions resolver;
-    private final int maximumEntries;
     private final long maximumBytes;
     private final Supplier<RateLimit> fetchLimit;
     private final CacheObserver observer;
-    /** Ordered from least to most recently used. */
-    private final LinkedHashMap<Key, Slot<?>> entries = new LinkedHashMap<>(16, 0.75f, true);
+    private final BoundedCache<Key, Slot<?>> entries;
 
     private Timers.@Nullable Timeout sweep;
-    private long bytes;
     private boolean closed;
 
     private record Key(String method, @Nullable Object request, String token, Object variant) {
@@ -91,7 +86,7 @@ public final class AgentCache implements AutoCloseable {
         }
     }
 
-    /** An entry with its size and last access time. Guarded by the cache's lock. */
+    /** An entry with its last access time. Guarded by the cache's lock. */
     private final class Slot<R> implements Entry.Owner {
 
         private final Key key;
@@ -101,7 +96,6 @@ public final class AgentCache implements AutoCloseable {
         private final @Nullable PermissionCheck permissions;
 
         private final long emptySize;
-        private long size;
         private long usedNanos;
         private boolean present;
 
@@ -115,7 +109,6 @@ public final class AgentCache implements AutoCloseable {
                     ? null
                     : new PermissionCheck(resolver, source.token(), clock, timers, entry::invalidate);
             this.emptySize = ENTRY_BYTES + COPIES * requestBytes + FilterSize.of(source.filter());
-            this.size = emptySize;
         }
 
         @Override
@@ -125,11 +118,8 @@ public final class AgentCache implements AutoCloseable {
                 if (!present) {
                     return;
                 }
-                long growth = emptySize + COPIES * responseBytes - size;
-                if (size + growth <= maximumBytes && makeRoom(0, growth, this, evicted)) {
-                    size += growth;
-                    bytes += growth;
-                } else {
+                long size = emptySize + COPIES * responseBytes;
+                if (size > maximumBytes || !store(this, size, evicted)) {
                     remove(this);
                     evicted.add(entry);
                 }
@@ -176,7 +166,7 @@ public final class AgentCache implements AutoCloseable {
         this.clock = clock;
         this.timers = timers;
         this.random = random;
-        this.maximumEntries = limits.entries();
+        this.entries = new BoundedCache<>(limits.entries(), limits.bytes());
         this.maximumBytes = limits.bytes();
         this.fetchLimit = limits.fetches();
         this.observer = observer;
@@ -227,12 +217,9 @@ public final class AgentCache implements AutoCloseable {
         if (slot == null) {
             long requestBytes = source.requestSize();
             slot = new Slot<>(key, source, requestBytes);
-            if (requestBytes > MAX_REQUEST_BYTES || !makeRoom(1, slot.size, slot, evicted)) {
+            if (requestBytes > MAX_REQUEST_BYTES || !store(slot, slot.emptySize, evicted)) {
                 return null;
             }
-            entries.put(key, slot);
-            slot.present = true;
-            bytes += slot.size;
         }
         slot.usedNanos = clock.nanoTime();
         if (sweep == null) {
@@ -244,33 +231,25 @@ public final class AgentCache implements AutoCloseable {
     private void remove(Slot<?> slot) {
         if (slot.present) {
             entries.remove(slot.key);
-            removed(slot);
+            slot.present = false;
         }
     }
 
-    private void removed(Slot<?> slot) {
-        slot.present = false;
-        bytes -= slot.size;
-    }
-
-    /**
-     * Evicts idle entries, least recently used first, until there is room for a slot to be added or to grow. Returns
-     * whether there is.
-     */
-    private boolean makeRoom(int moreEntries, long moreBytes, Slot<?> exempt, List<Entry<?>> evicted) {
-        Iterator<Slot<?>> oldestFirst = entries.values().iterator();
-        while (entries.size() + moreEntries > maximumEntries || bytes + moreBytes > maximumBytes) {
-            if (!oldestFirst.hasNext()) {
-                return false;
+    /** Adds or resizes a slot, evicting idle entries to make room. Returns whether it fits. */
+    private boolean store(Slot<?> slot, long size, List<Entry<?>> evicted) {
+        boolean fits = entries.makeRoom(slot.key, size, oldest -> {
+            boolean idle = oldest.entry.isIdle();
+            if (idle) {
+                oldest.present = false;
+                evicted.add(oldest.entry);
             }
-            Slot<?> candidate = oldestFirst.next();
-            if (!candidate.equals(exempt) && candidate.entry.isIdle()) {
-                oldestFirst.remove();
-                removed(candidate);
-                evicted.add(candidate.entry);
-            }
+            return idle;
+        });
+        if (fits) {
+            entries.put(slot.key, slot, size);
+            slot.present = true;
         }
-        return true;
+        return fits;
     }
 
     private void sweep() {
@@ -281,17 +260,14 @@ public final class AgentCache implements AutoCloseable {
                 return;
             }
             long now = clock.nanoTime();
-            Iterator<Map.Entry<Key, Slot<?>>> oldestFirst = entries.entrySet().iterator();
-            while (oldestFirst.hasNext()) {
-                Slot<?> slot = oldestFirst.next().getValue();
+            for (Slot<?> slot : entries.values()) {
                 Duration remaining = Freshness.IDLE_EXPIRY.minusNanos(now - slot.usedNanos);
                 if (remaining.isPositive()) {
                     sweep = timers.schedule(
                             remaining.compareTo(MIN_SWEEP_INTERVAL) < 0 ? MIN_SWEEP_INTERVAL : remaining, this::sweep);
                     break;
                 }
-                oldestFirst.remove();
-                removed(slot);
+                remove(slot);
                 expired.add(slot.entry);
             }
         }
@@ -310,10 +286,9 @@ public final class AgentCache implements AutoCloseable {
         synchronized (this) {
             closed = true;
             for (Slot<?> slot : entries.values()) {
-                removed(slot);
+                remove(slot);
                 all.add(slot.entry);
             }
-            entries.clear();
             if (sweep != null) {
                 sweep.cancel();
                 sweep = null;

@@ -1,8 +1,10 @@
 package dev.praetor.mesh.leaf;
 
+import dev.praetor.base.memory.BoundedCache;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.SerialExecutor;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.acl.rule.Access;
@@ -13,10 +15,10 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.server.auth.Permissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -37,11 +39,10 @@ public final class LeafManager implements AutoCloseable {
 
     private final RootsWatch roots;
     private final Function<String, Reply<Permissions>> permissions;
-    private final Mailbox mailbox = new Mailbox("leaf_certificates");
+    private final Executor mailbox = SerialExecutor.draining("leaf_certificates", Runnable::run);
     private final Leaf.Context context;
 
-    /** Ordered from least to most recently used. */
-    private final Map<LeafKey, Leaf> leaves = new LinkedHashMap<>(16, 0.75f, true);
+    private final BoundedCache<LeafKey, Leaf> leaves = new BoundedCache<>(MAX_LEAVES, Long.MAX_VALUE);
 
     private @Nullable Roots followed;
     private boolean closed;
@@ -120,7 +121,7 @@ public final class LeafManager implements AutoCloseable {
     public void close() {
         mailbox.execute(() -> {
             closed = true;
-            List.copyOf(leaves.values()).forEach(Leaf::drop);
+            leaves.values().forEach(Leaf::drop);
         });
     }
 
@@ -132,25 +133,23 @@ public final class LeafManager implements AutoCloseable {
         if (closed) {
             throw new RpcException("the agent is shutting down");
         }
-        if (leaves.size() >= MAX_LEAVES) {
-            leaves.values().stream()
-                    .filter(Leaf::isUnused)
-                    .findFirst()
-                    .orElseThrow(() -> new RpcException("cannot issue a leaf certificate for \"" + key.name()
-                            + "\": this agent has reached its limit of " + MAX_LEAVES + " certificates in use"))
-                    .drop();
+        List<Leaf> evicted = new ArrayList<>(0);
+        if (!leaves.makeRoom(key, 0, oldest -> oldest.isUnused() && evicted.add(oldest))) {
+            throw new RpcException("cannot issue a leaf certificate for \"" + key.name()
+                    + "\": this agent has reached its limit of " + MAX_LEAVES + " certificates in use");
         }
+        evicted.forEach(Leaf::drop);
         if (followed == null) {
             followed = new Roots();
         }
         leaf = new Leaf(key, context, followed.current);
-        leaves.put(key, leaf);
+        leaves.put(key, leaf, 0);
         return leaf;
     }
 
     private void remove(LeafKey key) {
         leaves.remove(key);
-        if (leaves.isEmpty() && followed != null) {
+        if (leaves.size() == 0 && followed != null) {
             followed.watch.close();
             followed = null;
         }
@@ -169,7 +168,7 @@ public final class LeafManager implements AutoCloseable {
                 if (equals(followed)) {
                     current = value;
                     failure = null;
-                    List.copyOf(leaves.values()).forEach(leaf -> leaf.rootsChanged(value));
+                    leaves.values().forEach(leaf -> leaf.rootsChanged(value));
                 }
             });
         }
@@ -179,7 +178,7 @@ public final class LeafManager implements AutoCloseable {
             mailbox.execute(() -> {
                 if (equals(followed)) {
                     failure = cause;
-                    List.copyOf(leaves.values()).forEach(leaf -> leaf.report(cause));
+                    leaves.values().forEach(leaf -> leaf.report(cause));
                 }
             });
         }

@@ -1,9 +1,11 @@
 package dev.praetor.mesh.leaf;
 
+import dev.praetor.base.task.SerialExecutor;
 import dev.praetor.model.connect.IndexedCARoots;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class RootsWatch {
 
     private final Function<Watch.Listener<IndexedCARoots>, Watch> source;
-    private final Mailbox mailbox = new Mailbox("ca_roots");
+    private final Executor mailbox = SerialExecutor.draining("ca_roots", Runnable::run);
     private final Map<Object, Watch.Listener<IndexedCARoots>> listeners = new LinkedHashMap<>();
     private @Nullable Upstream upstream;
 

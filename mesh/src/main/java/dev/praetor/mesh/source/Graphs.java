@@ -1,10 +1,10 @@
 package dev.praetor.mesh.source;
 
+import dev.praetor.base.task.SerialExecutor;
 import dev.praetor.envoy.resource.Key;
 import dev.praetor.mesh.graph.Graph;
 import dev.praetor.mesh.graph.GraphMemory;
 import dev.praetor.mesh.graph.Result;
-import dev.praetor.mesh.graph.SerialExecutor;
 import dev.praetor.mesh.graph.Watch;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,7 +25,7 @@ public final class Graphs {
 
     private final class Shared {
 
-        private final Executor executor = new SerialExecutor(pool);
+        private final Executor executor = SerialExecutor.fair("xds_graph", pool);
         private final SharedTokens tokens;
         private final SharedTokens leafTokens;
         private final Graph graph;

@@ -7,6 +7,7 @@ import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.base.time.StepDetector;
 import dev.praetor.base.time.Timers;
 import dev.praetor.server.leader.LeaderTask;
+import dev.praetor.server.leader.TaskSchedule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,14 +33,9 @@ final class ClockSurvey implements LeaderTask {
     private final Supplier<List<Reply<Long>>> peerTimes;
     private final Clock clock;
     private final ExpiryClock expiry;
-    private final Timers timers;
-    private final Executor executor;
+    private final TaskSchedule schedule;
 
-    private Runnable cancelTimer = () -> {};
     private long lead;
-
-    /** Numbers the rounds, to recognize late callbacks. */
-    private int round;
 
     /** @param peerTimes requests the wall time of every other server; each reply has a timeout */
     ClockSurvey(
@@ -47,8 +43,7 @@ final class ClockSurvey implements LeaderTask {
         this.peerTimes = peerTimes;
         this.clock = clock;
         this.expiry = expiry;
-        this.timers = timers;
-        this.executor = executor;
+        this.schedule = new TaskSchedule(timers, executor);
     }
 
     @Override
@@ -59,21 +54,20 @@ final class ClockSurvey implements LeaderTask {
 
     @Override
     public void stop() {
-        round++;
-        cancelTimer.run();
+        schedule.cancel();
         lead = 0;
         expiry.setLead(0);
     }
 
     private void survey() {
-        int number = round;
+        Executor round = schedule.callbacks();
         long sent = clock.wallMillis();
         List<Reply<Long>> replies = peerTimes.get();
         if (replies.isEmpty()) {
             finish(0);
         }
         List<Outcome<Long>> outcomes = new ArrayList<>();
-        replies.forEach(reply -> reply.whenDone(outcome -> inRound(number, () -> {
+        replies.forEach(reply -> reply.whenDone(outcome -> round.execute(() -> {
             outcomes.add(outcome);
             evaluate(sent, outcomes, replies.size());
         })));
@@ -104,16 +98,8 @@ final class ClockSurvey implements LeaderTask {
         }
         lead = newLead;
         expiry.setLead(newLead);
-        int number = ++round;
-        cancelTimer = timers.schedule(
-                newLead > 0 ? INTERVAL_WHILE_AHEAD : INTERVAL, () -> inRound(number, this::survey))::cancel;
-    }
-
-    private void inRound(int number, Runnable step) {
-        executor.execute(() -> {
-            if (round == number) {
-                step.run();
-            }
-        });
+        // Ignore this round's remaining responses.
+        schedule.cancel();
+        schedule.after(newLead > 0 ? INTERVAL_WHILE_AHEAD : INTERVAL, this::survey);
     }
 }

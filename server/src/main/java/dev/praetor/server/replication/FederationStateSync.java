@@ -1,7 +1,6 @@
 package dev.praetor.server.replication;
 
 import dev.praetor.base.reply.Outcome;
-import dev.praetor.base.time.Timers;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.federation.FederationState;
 import dev.praetor.model.federation.FederationStateRequest;
@@ -12,6 +11,7 @@ import dev.praetor.protocol.FederationMethods;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.leader.LeaderWrites;
+import dev.praetor.server.leader.TaskSchedule;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.catalog.MeshGateways;
@@ -21,6 +21,7 @@ import dev.praetor.state.table.Table;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,8 +43,7 @@ final class FederationStateSync implements LeaderTask {
     private final Supplier<List<String>> others;
     private final LeaderWrites writes;
 
-    /** Incremented on every start and stop, so that stale callbacks can be ignored. */
-    private long generation;
+    private final TaskSchedule schedule;
 
     private long term;
     private long lastPruneNanos;
@@ -53,13 +53,13 @@ final class FederationStateSync implements LeaderTask {
     private @Unsigned long lastSeenIndex;
 
     private @Nullable List<CheckServiceNode> reported;
-    private Timers.@Nullable Timeout next;
 
     /**
      * @param others supplies the names of all other known datacenters
      */
     FederationStateSync(ReplicationTools tools, Supplier<List<String>> others) {
         this.tools = tools;
+        this.schedule = new TaskSchedule(tools.timers(), tools.executor());
         this.others = others;
         this.writes = new LeaderWrites(tools.consensus());
         this.pacing = Pacing.standard(tools.clock().nanoTime());
@@ -67,7 +67,6 @@ final class FederationStateSync implements LeaderTask {
 
     @Override
     public void start(long newTerm) {
-        generation++;
         term = newTerm;
         lastPruneNanos = tools.clock().nanoTime();
         pacing = Pacing.standard(lastPruneNanos);
@@ -122,12 +121,12 @@ final class FederationStateSync implements LeaderTask {
                 Instant.ofEpochMilli(tools.clock().wallMillis()),
                 0,
                 NO_INDEX);
-        long startGeneration = generation;
+        Executor callbacks = schedule.callbacks();
         if (tools.settings().isPrimary()) {
             write(
                     FederationStateRequest.UPSERT,
                     localState,
-                    applied -> onReported(startGeneration, applied, gateways, newest));
+                    applied -> onReported(callbacks, applied, gateways, newest));
             return;
         }
         tools.primary()
@@ -144,7 +143,7 @@ final class FederationStateSync implements LeaderTask {
                                 .addKeyValue("error", String.valueOf(cause.getMessage()))
                                 .log("error performing anti-entropy sync of federation state");
                     }
-                    onReported(startGeneration, outcome instanceof Outcome.Success<Boolean>, gateways, newest);
+                    onReported(callbacks, outcome instanceof Outcome.Success<Boolean>, gateways, newest);
                 });
     }
 
@@ -159,11 +158,8 @@ final class FederationStateSync implements LeaderTask {
     }
 
     private void onReported(
-            long startGeneration, boolean successful, List<CheckServiceNode> gateways, @Unsigned long newest) {
-        tools.executor().execute(() -> {
-            if (generation != startGeneration) {
-                return;
-            }
+            Executor callbacks, boolean successful, List<CheckServiceNode> gateways, @Unsigned long newest) {
+        callbacks.execute(() -> {
             pacing = successful ? pacing.succeeded() : pacing.failed();
             if (successful) {
                 reported = gateways;
@@ -184,23 +180,12 @@ final class FederationStateSync implements LeaderTask {
     }
 
     private void scheduleSync() {
-        long startGeneration = generation;
         Duration delay = pacing.untilNext(tools.clock().nanoTime());
-        next = tools.timers()
-                .schedule(
-                        delay.compareTo(SYNC_INTERVAL) > 0 ? delay : SYNC_INTERVAL,
-                        () -> tools.executor().execute(() -> {
-                            if (generation == startGeneration) {
-                                sync();
-                            }
-                        }));
+        schedule.after(delay.compareTo(SYNC_INTERVAL) > 0 ? delay : SYNC_INTERVAL, this::sync);
     }
 
     @Override
     public void stop() {
-        generation++;
-        if (next != null) {
-            next.cancel();
-        }
+        schedule.cancel();
     }
 }

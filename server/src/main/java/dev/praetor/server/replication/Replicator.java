@@ -2,10 +2,11 @@ package dev.praetor.server.replication;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.base.time.Timers;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.server.leader.LeaderTask;
+import dev.praetor.server.leader.TaskSchedule;
 import java.time.Duration;
+import java.util.concurrent.Executor;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,13 +36,12 @@ public final class Replicator<S, R> implements LeaderTask {
     private final RoundObserver observer;
     private final CommandQueue commands;
 
-    /** Incremented on every start and stop, so that stale callbacks can be ignored. */
-    private long generation;
+    private final TaskSchedule schedule;
 
     private long term;
     private Pacing pacing;
     private @Unsigned long lastIndex;
-    private Timers.@Nullable Timeout next;
+
     private @Nullable Reply<Long> round;
 
     /**
@@ -56,6 +56,7 @@ public final class Replicator<S, R> implements LeaderTask {
             RoundObserver observer) {
         this.kind = kind;
         this.tools = tools;
+        this.schedule = new TaskSchedule(tools.timers(), tools.executor());
         this.needsToken = needsToken;
         this.initialPacing = initialPacing;
         this.observer = observer;
@@ -69,7 +70,6 @@ public final class Replicator<S, R> implements LeaderTask {
 
     @Override
     public void start(long newTerm) {
-        generation++;
         term = newTerm;
         lastIndex = 0;
         pacing = initialPacing.apply(now());
@@ -87,14 +87,10 @@ public final class Replicator<S, R> implements LeaderTask {
             return;
         }
         pacing = pacing.started(now());
-        long startGeneration = generation;
+        Executor callbacks = schedule.callbacks();
         Reply<Long> requested = new Round<>(kind, tools, commands, term, secret, lastIndex).run();
         round = requested;
-        requested.whenDone(outcome -> tools.executor().execute(() -> {
-            if (generation == startGeneration) {
-                onRoundFinished(outcome);
-            }
-        }));
+        requested.whenDone(outcome -> callbacks.execute(() -> onRoundFinished(outcome)));
     }
 
     private void onRoundFinished(Outcome<Long> outcome) {
@@ -129,33 +125,17 @@ public final class Replicator<S, R> implements LeaderTask {
         if (tools.primary().isKnown() || now() - deadlineNanos >= 0) {
             begin();
         } else {
-            after(DISCOVERY_POLL_INTERVAL, () -> beginWhenDiscovered(deadlineNanos));
+            schedule.after(DISCOVERY_POLL_INTERVAL, () -> beginWhenDiscovered(deadlineNanos));
         }
     }
 
     private void beginAfter(Duration delay) {
-        after(delay, this::begin);
-    }
-
-    /** Runs a step after a delay, unless the task is started or stopped in the meantime. */
-    private void after(Duration delay, Runnable step) {
-        long startGeneration = generation;
-        next = tools.timers()
-                .schedule(
-                        delay,
-                        () -> tools.executor().execute(() -> {
-                            if (generation == startGeneration) {
-                                step.run();
-                            }
-                        }));
+        schedule.after(delay, this::begin);
     }
 
     @Override
     public void stop() {
-        generation++;
-        if (next != null) {
-            next.cancel();
-        }
+        schedule.cancel();
         if (round != null) {
             round.cancel();
         }

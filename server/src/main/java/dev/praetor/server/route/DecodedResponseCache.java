@@ -1,26 +1,23 @@
 package dev.praetor.server.route;
 
+import dev.praetor.base.memory.BoundedCache;
 import dev.praetor.model.request.CatalogResponse;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcResponse;
 import java.util.Arrays;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Caches catalog responses from other servers. The same response arrives repeatedly while nothing changes, so it is
- * decoded once and stored with its client encodings. Guarded by this object's lock, which is not held while decoding.
+ * decoded once and stored with its client encodings. Thread-safe.
  */
 final class DecodedResponseCache {
 
     /** Counts wire bytes; the cached objects take several times as much. */
     private static final int MAX_BYTES = 4 * 1024 * 1024;
 
-    private final Map<Received, RpcResponse<?>> replies = new LinkedHashMap<>(16, 0.75f, true);
-    private long bytes;
+    private final BoundedCache<Received, RpcResponse<?>> replies = new BoundedCache<>(Integer.MAX_VALUE, MAX_BYTES);
 
     /** The raw response to a method. */
     private record Received(String method, byte[] body, int hash) {
@@ -59,24 +56,13 @@ final class DecodedResponseCache {
             return cached;
         }
         RpcResponse<R> created = new RpcResponse<>(CallBodies.decode(body, method.replyCodec()), new CachedEncodings());
-        store(received, created);
+        replies.put(received, created, body.length);
         return created;
     }
 
     /** The cast is safe because the method in the key determines the response type. */
     @SuppressWarnings("unchecked")
-    private synchronized <R> @Nullable RpcResponse<R> find(Received received) {
+    private <R> @Nullable RpcResponse<R> find(Received received) {
         return (RpcResponse<R>) replies.get(received);
-    }
-
-    private synchronized void store(Received received, RpcResponse<?> response) {
-        if (replies.put(received, response) == null) {
-            bytes += received.body.length;
-        }
-        Iterator<Received> oldest = replies.keySet().iterator();
-        while (bytes > MAX_BYTES) {
-            bytes -= oldest.next().body.length;
-            oldest.remove();
-        }
     }
 }

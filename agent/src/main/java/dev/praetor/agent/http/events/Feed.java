@@ -5,6 +5,7 @@ import dev.praetor.agent.http.Streaming;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.SerialExecutor;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.follow.FollowRequest;
 import dev.praetor.model.follow.FollowResponse;
@@ -83,7 +84,7 @@ final class Feed<R> {
         this.subject = subject;
         this.type = type;
         this.tools = tools;
-        this.serial = new SerialExecutor(tools.executor());
+        this.serial = SerialExecutor.draining("event_stream", tools.executor());
         this.onClose = onClose;
     }
 

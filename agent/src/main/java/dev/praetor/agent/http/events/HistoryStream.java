@@ -3,6 +3,7 @@ package dev.praetor.agent.http.events;
 import dev.praetor.agent.http.Streaming;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.SerialExecutor;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.history.HistoryRecordCodec;
@@ -61,7 +62,7 @@ final class HistoryStream implements Streaming {
 
     HistoryStream(StreamTools tools, HistoryRequest request, Caller caller, IndexedHistory firstPage) {
         this.tools = tools;
-        this.serial = new SerialExecutor(tools.executor());
+        this.serial = SerialExecutor.draining("event_stream", tools.executor());
         this.request = request;
         this.caller = caller;
         this.firstPage = firstPage;

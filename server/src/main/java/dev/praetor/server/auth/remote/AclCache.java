@@ -1,8 +1,7 @@
 package dev.praetor.server.auth.remote;
 
+import dev.praetor.base.memory.BoundedCache;
 import dev.praetor.base.memory.HeapShare;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -17,19 +16,16 @@ final class AclCache<T> {
     /** The size of an entry without its key and value, in bytes. */
     private static final int ENTRY_OVERHEAD_BYTES = 192;
 
-    private final Map<String, Entry<T>> entries = new LinkedHashMap<>(16, 0.75f, true);
+    private final BoundedCache<String, Entry<T>> entries;
     private final ToLongFunction<T> sizeOf;
-    private final long maxBytes;
-    private long bytes;
 
     /**
      * A cached response.
      *
      * @param value {@code null} if the server had nothing under the ID
      * @param receivedNanos when it arrived, in the agent's monotonic time
-     * @param size of the whole entry, in bytes
      */
-    record Entry<T>(@Nullable T value, long receivedNanos, long size) {}
+    record Entry<T>(@Nullable T value, long receivedNanos) {}
 
     /** A cache that uses at most a sixteenth of the heap. */
     AclCache(ToLongFunction<T> sizeOf) {
@@ -38,27 +34,20 @@ final class AclCache<T> {
 
     AclCache(ToLongFunction<T> sizeOf, long maxBytes) {
         this.sizeOf = sizeOf;
-        this.maxBytes = maxBytes;
+        this.entries = new BoundedCache<>(MAX_ENTRIES, maxBytes);
     }
 
-    synchronized @Nullable Entry<T> get(String key) {
+    @Nullable
+    Entry<T> get(String key) {
         return entries.get(key);
     }
 
-    synchronized void put(String key, @Nullable T value, long nowNanos) {
+    void put(String key, @Nullable T value, long nowNanos) {
         long size = ENTRY_OVERHEAD_BYTES + 2L * key.length() + (value == null ? 0 : sizeOf.applyAsLong(value));
-        Entry<T> replaced = entries.put(key, new Entry<>(value, nowNanos, size));
-        bytes += size - (replaced == null ? 0 : replaced.size());
-        // The new entry always stays: callers read it back.
-        while (entries.size() > MAX_ENTRIES || (bytes > maxBytes && entries.size() > 1)) {
-            remove(entries.keySet().iterator().next());
-        }
+        entries.put(key, new Entry<>(value, nowNanos), size);
     }
 
-    synchronized void remove(String key) {
-        Entry<T> removed = entries.remove(key);
-        if (removed != null) {
-            bytes -= removed.size();
-        }
+    void remove(String key) {
+        entries.remove(key);
     }
 }

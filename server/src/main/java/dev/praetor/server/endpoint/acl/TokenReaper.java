@@ -9,6 +9,7 @@ import dev.praetor.server.auth.AclSettings;
 import dev.praetor.server.auth.PermissionsFactory;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.leader.LeaderWrites;
+import dev.praetor.server.leader.TaskSchedule;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.tree.Cursor;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,11 +38,9 @@ public final class TokenReaper implements LeaderTask {
     private final LeaderWrites writes;
     private final AclSettings settings;
     private final ExpiryClock clock;
-    private final Timers timers;
-    private final Executor executor;
-    private Timers.@Nullable Timeout next;
+    private final TaskSchedule schedule;
+
     private long term;
-    private boolean leading;
 
     /**
      * @param executor the leader's executor, which runs one task at a time
@@ -52,40 +50,35 @@ public final class TokenReaper implements LeaderTask {
         this.writes = new LeaderWrites(consensus);
         this.settings = settings;
         this.clock = clock;
-        this.timers = timers;
-        this.executor = executor;
+        this.schedule = new TaskSchedule(timers, executor);
     }
 
     @Override
     public void start(long newTerm) {
         term = newTerm;
-        leading = settings.enabled();
-        scheduleNext();
+        if (settings.enabled()) {
+            scheduleNext();
+        }
     }
 
     private void scheduleNext() {
-        if (leading) {
-            cancelTimer();
-            next = timers.schedule(INTERVAL, () -> executor.execute(this::reap));
-        }
+        schedule.after(INTERVAL, this::reap);
     }
 
     private void reap() {
-        if (!leading) {
-            return;
-        }
         List<String> expired = expired(clock.now());
         if (expired.isEmpty()) {
             scheduleNext();
             return;
         }
+        Executor callbacks = schedule.callbacks();
         writes.write(
                 term,
                 MessageType.ACL_TOKEN_DELETE,
                 new ACLTokenBatchDeleteRequest(expired),
                 LOG,
                 "error reaping expired ACL tokens",
-                _ -> executor.execute(this::scheduleNext));
+                _ -> callbacks.execute(this::scheduleNext));
     }
 
     private List<String> expired(Instant now) {
@@ -107,14 +100,6 @@ public final class TokenReaper implements LeaderTask {
 
     @Override
     public void stop() {
-        leading = false;
-        cancelTimer();
-    }
-
-    /** Ensures that there is at most one timer, even if the task restarts while a command is in flight. */
-    private void cancelTimer() {
-        if (next != null) {
-            next.cancel();
-        }
+        schedule.cancel();
     }
 }

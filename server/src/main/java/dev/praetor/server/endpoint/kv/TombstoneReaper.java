@@ -9,13 +9,13 @@ import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.leader.LeaderWrites;
+import dev.praetor.server.leader.TaskSchedule;
 import dev.praetor.state.kv.Tombstones;
 import dev.praetor.state.modules.MessageType;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,8 +36,7 @@ public final class TombstoneReaper implements LeaderTask {
     private final LeaderWrites writes;
     private final LeaderObserver observer;
     private final Clock clock;
-    private final Timers timers;
-    private final Executor executor;
+    private final TaskSchedule schedule;
     private final Supplier<Duration> ttl;
     private final Duration granularity;
     private final ArrayDeque<Step> steps = new ArrayDeque<>();
@@ -45,8 +44,6 @@ public final class TombstoneReaper implements LeaderTask {
     /** The upper bound on the index of deletions from before this term. */
     private @Unsigned long inheritedIndex;
 
-    private Timers.@Nullable Timeout next;
-    private boolean leading;
     private long term;
 
     /** All deletions up to an index, and when they were recorded. */
@@ -73,34 +70,26 @@ public final class TombstoneReaper implements LeaderTask {
         this.writes = new LeaderWrites(consensus);
         this.observer = observer;
         this.clock = clock;
-        this.timers = timers;
-        this.executor = executor;
+        this.schedule = new TaskSchedule(timers, executor);
         this.ttl = ttl;
         this.granularity = granularity;
     }
 
     @Override
     public void start(long newTerm) {
-        leading = true;
         term = newTerm;
         recordedIndex = 0;
         inheritedIndex = consensus.snapshot().index();
-        next = timers.schedule(granularity, () -> executor.execute(this::tick));
+        schedule.after(granularity, this::tick);
     }
 
     @Override
     public void stop() {
-        leading = false;
+        schedule.cancel();
         steps.clear();
-        if (next != null) {
-            next.cancel();
-        }
     }
 
     private void tick() {
-        if (!leading) {
-            return;
-        }
         long now = clock.nanoTime();
         reap(now);
         @Unsigned long index = Math.max(deletions.newest(), inheritedIndex);
@@ -108,7 +97,7 @@ public final class TombstoneReaper implements LeaderTask {
             recordedIndex = index;
             steps.add(new Step(now, index));
         }
-        next = timers.schedule(granularity, () -> executor.execute(this::tick));
+        schedule.after(granularity, this::tick);
     }
 
     private void reap(long now) {
@@ -123,18 +112,13 @@ public final class TombstoneReaper implements LeaderTask {
         }
         Step reaped = last;
         TombstoneRequest request = new TombstoneRequest(datacenter, "reap", reaped.index(), Responses.NO_TOKEN);
+        Executor callbacks = schedule.callbacks();
         writes.write(term, MessageType.TOMBSTONE, request, LOG, "failed to reap tombstones up to index", applied -> {
             observer.recordDuration(LeaderObserver.Work.REAP_TOMBSTONES, clock.nanoTime() - now);
             if (!applied) {
-                executor.execute(() -> retry(reaped));
+                // Retry on the next tick.
+                callbacks.execute(() -> steps.addFirst(reaped));
             }
         });
-    }
-
-    /** Retries a failed write on the next tick. */
-    private void retry(Step step) {
-        if (leading) {
-            steps.addFirst(step);
-        }
     }
 }

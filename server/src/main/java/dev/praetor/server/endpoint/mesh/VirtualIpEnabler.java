@@ -4,11 +4,11 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
 import dev.praetor.server.leader.LeaderTask;
+import dev.praetor.server.leader.TaskSchedule;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.mesh.VirtualIps;
 import java.time.Duration;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,22 +22,18 @@ final class VirtualIpEnabler implements LeaderTask {
     private static final Duration RETRY = Duration.ofSeconds(5);
 
     private final Consensus consensus;
-    private final Timers timers;
+    private final TaskSchedule schedule;
     private final Executor executor;
 
     /** Whether a commit must start an attempt. Also read on the apply thread. */
     private volatile boolean idle;
 
-    /** Counts the stops, so that the callbacks of an earlier run do nothing. */
-    private int run;
-
     private long term;
     private String lastError = "";
-    private Timers.@Nullable Timeout retry;
 
     VirtualIpEnabler(Consensus consensus, Timers timers, Executor executor) {
         this.consensus = consensus;
-        this.timers = timers;
+        this.schedule = new TaskSchedule(timers, executor);
         this.executor = executor;
     }
 
@@ -46,7 +42,7 @@ final class VirtualIpEnabler implements LeaderTask {
         if (idle && VirtualIps.needsEnabling(state)) {
             executor.execute(() -> {
                 if (idle) {
-                    attempt(run);
+                    attempt();
                 }
             });
         }
@@ -55,41 +51,36 @@ final class VirtualIpEnabler implements LeaderTask {
     @Override
     public void start(long newTerm) {
         term = newTerm;
-        attempt(run);
+        attempt();
     }
 
     @Override
     public void stop() {
         idle = false;
-        run++;
-        if (retry != null) {
-            retry.cancel();
-        }
+        schedule.cancel();
     }
 
-    private void attempt(int started) {
-        if (started != run) {
-            return;
-        }
+    private void attempt() {
         // Set before the state is read, so that no commit is missed.
         idle = true;
         if (VirtualIps.needsEnabling(consensus.snapshot())) {
             idle = false;
+            Executor callbacks = schedule.callbacks();
             consensus
                     .apply(VirtualIpActivation.ENABLE, term)
-                    .whenDone(outcome -> executor.execute(() -> finished(started, Submission.error(outcome))));
+                    .whenDone(outcome -> callbacks.execute(() -> finished(Submission.error(outcome))));
         }
     }
 
-    private void finished(int started, String error) {
+    private void finished(String error) {
         if (error.isEmpty()) {
-            attempt(started);
-        } else if (started == run) {
+            attempt();
+        } else {
             if (!error.equals(lastError)) {
                 lastError = error;
                 LOG.atWarn().addKeyValue("error", error).log("cannot assign virtual IPs yet, will retry");
             }
-            retry = timers.schedule(RETRY, () -> executor.execute(() -> attempt(started)));
+            schedule.after(RETRY, this::attempt);
         }
     }
 }

@@ -1,23 +1,18 @@
 package dev.praetor.server.endpoint.query;
 
+import dev.praetor.base.memory.BoundedCache;
 import dev.praetor.model.query.PreparedQuery;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /** Caches a value derived from each prepared query until the query changes. Thread-safe. */
 final class PreparedQueryCache<T> {
 
-    /** The cache is cleared when it reaches this many entries. */
     private static final int MAX_ENTRIES = 1_000;
-
-    /** The cache is also cleared when the estimated size of its values exceeds this. */
     private static final long MAX_BYTES = 16 << 20;
 
-    private final AtomicLong bytes = new AtomicLong();
     private final ToLongFunction<T> size;
-    private final ConcurrentHashMap<String, CacheEntry<T>> byId = new ConcurrentHashMap<>();
+    private final BoundedCache<String, CacheEntry<T>> byId = new BoundedCache<>(MAX_ENTRIES, MAX_BYTES);
     private final Function<PreparedQuery, T> factory;
 
     private record CacheEntry<T>(PreparedQuery row, T value) {}
@@ -40,12 +35,7 @@ final class PreparedQueryCache<T> {
             return cached.value();
         }
         CacheEntry<T> created = new CacheEntry<>(row, factory.apply(row));
-        long added = size.applyAsLong(created.value());
-        if (bytes.addAndGet(added) > MAX_BYTES || byId.size() >= MAX_ENTRIES) {
-            bytes.set(added);
-            byId.clear();
-        }
-        byId.put(row.id(), created);
+        byId.put(row.id(), created, size.applyAsLong(created.value()));
         return created.value();
     }
 }

@@ -6,11 +6,11 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.operator.SystemMetadataRequest;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.leader.LeaderWrites;
+import dev.praetor.server.leader.TaskSchedule;
 import dev.praetor.state.modules.MessageType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,11 +29,9 @@ public final class RemovalReaper implements LeaderTask {
     private final Consensus consensus;
     private final LeaderWrites writes;
     private final ExpiryClock clock;
-    private final Timers timers;
-    private final Executor executor;
-    private Timers.@Nullable Timeout next;
+    private final TaskSchedule schedule;
+
     private long term;
-    private boolean leading;
 
     /**
      * @param executor the leader's executor, which runs one task at a time
@@ -43,26 +41,16 @@ public final class RemovalReaper implements LeaderTask {
         this.consensus = consensus;
         this.writes = new LeaderWrites(consensus);
         this.clock = clock;
-        this.timers = timers;
-        this.executor = executor;
+        this.schedule = new TaskSchedule(timers, executor);
     }
 
     @Override
     public void start(long newTerm) {
         term = newTerm;
-        leading = true;
-        scheduleNext();
-    }
-
-    private void scheduleNext() {
-        cancelTimer();
-        next = timers.schedule(INTERVAL, () -> executor.execute(this::reap));
+        schedule.after(INTERVAL, this::reap);
     }
 
     private void reap() {
-        if (!leading) {
-            return;
-        }
         Instant now = clock.confirmedNow(ExpiryClock.PROBATION);
         for (SystemMetadataRequest removal :
                 RemovalMarks.deleteExpired(consensus.snapshot(), datacenter, now, BATCH_SIZE)) {
@@ -74,19 +62,11 @@ public final class RemovalReaper implements LeaderTask {
                     "failed to delete an expired removal marker",
                     applied -> {});
         }
-        scheduleNext();
+        schedule.after(INTERVAL, this::reap);
     }
 
     @Override
     public void stop() {
-        leading = false;
-        cancelTimer();
-    }
-
-    /** Ensures that there is at most one timer, even if the task restarts during a pass. */
-    private void cancelTimer() {
-        if (next != null) {
-            next.cancel();
-        }
+        schedule.cancel();
     }
 }
