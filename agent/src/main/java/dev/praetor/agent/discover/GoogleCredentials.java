@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.praetor.agent.discover.CloudEnvironment.Call;
 import dev.praetor.base.go.GoQuote;
-import dev.praetor.base.tls.PemBlock;
+import dev.praetor.base.pki.PemBlock;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.base.Digests;
 import dev.praetor.base.file.DurableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -17,12 +17,8 @@ public final class PrivateFiles {
 
     /** Returns a safe file name for a user-supplied ID. */
     static String nameOf(String id) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            return HexFormat.of().formatHex(digest.digest(id.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException cause) {
-            throw new IllegalStateException("every JDK has SHA-256", cause);
-        }
+        MessageDigest digest = Digests.sha256();
+        return HexFormat.of().formatHex(digest.digest(id.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Whether a file was left behind by a crash in the middle of a write. */

@@ -1,11 +1,10 @@
 package dev.praetor.agent.start;
 
+import dev.praetor.base.Digests;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.UUID;
@@ -49,12 +48,8 @@ public final class HostId {
 
     /** Hashes the host ID, because machines of the same model have similar IDs. */
     private static String hashed(String name) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-512").digest(name.getBytes(StandardCharsets.UTF_8));
-            return dashed(HexFormat.of().formatHex(hash, 0, 16));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        byte[] hash = Digests.of("SHA-512").digest(name.getBytes(StandardCharsets.UTF_8));
+        return dashed(HexFormat.of().formatHex(hash, 0, 16));
     }
 
     private static String dashed(String hex) {

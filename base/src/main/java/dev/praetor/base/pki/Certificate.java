@@ -1,6 +1,6 @@
 package dev.praetor.base.pki;
 
-import dev.praetor.base.tls.PemBlock;
+import dev.praetor.base.Digests;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -35,12 +35,12 @@ public final class Certificate {
 
     /** Parses the first PEM block. */
     public static Certificate parse(String pem) {
-        return parse(Pem.blocks(pem).getFirst());
+        return parse(PemBlock.bounded(pem).getFirst());
     }
 
     /** Parses every PEM block; there must be at least one. */
     public static List<Certificate> parseAll(String pem) {
-        return Pem.blocks(pem).stream().map(Certificate::parse).toList();
+        return PemBlock.bounded(pem).stream().map(Certificate::parse).toList();
     }
 
     private static Certificate parse(PemBlock block) {
@@ -51,17 +51,17 @@ public final class Certificate {
     }
 
     public String pem() {
-        return Pem.encode(BLOCK, Der.encode(holder.toASN1Structure()));
+        return PemBlock.encode(BLOCK, Der.encode(holder.toASN1Structure()));
     }
 
     /** Returns the SHA-1 hash of the encoding, in hex with colons. */
     public String fingerprint() {
-        return Der.hex(Der.digest("SHA-1", Der.encode(holder.toASN1Structure())));
+        return Der.hex(Digests.of("SHA-1").digest(Der.encode(holder.toASN1Structure())));
     }
 
     /** Returns the SHA-256 hash of the encoding, in lowercase hex. */
     public String sha256() {
-        return HexFormat.of().formatHex(Der.digest("SHA-256", Der.encode(holder.toASN1Structure())));
+        return HexFormat.of().formatHex(Digests.sha256().digest(Der.encode(holder.toASN1Structure())));
     }
 
     public BigInteger serial() {

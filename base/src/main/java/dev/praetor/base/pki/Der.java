@@ -4,8 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
+import java.security.PublicKey;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -13,18 +12,32 @@ import java.time.format.DateTimeFormatter;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1Encoding;
+import org.bouncycastle.asn1.ASN1Integer;
 import org.bouncycastle.asn1.ASN1Object;
 import org.bouncycastle.asn1.ASN1Primitive;
 import org.bouncycastle.asn1.BERTags;
+import org.bouncycastle.asn1.DEROctetString;
+import org.bouncycastle.asn1.DERSequence;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.asn1.x509.Time;
 
 /** Helpers for DER-encoded values. Pure. */
-final class Der {
+public final class Der {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMddHHmmss'Z'", Locale.ROOT);
 
     private Der() {}
+
+    /** Converts a PKCS #1 or SEC 1 private key to PKCS #8, with the algorithm of its public key. */
+    public static byte[] pkcs8(PublicKey publicKey, byte[] key) {
+        return encode(new DERSequence(new ASN1Encodable[] {
+            new ASN1Integer(0),
+            SubjectPublicKeyInfo.getInstance(publicKey.getEncoded()).getAlgorithm(),
+            new DEROctetString(key)
+        }));
+    }
 
     static byte[] encode(ASN1Object value) {
         try {
@@ -48,14 +61,6 @@ final class Der {
             return Time.getInstance(ASN1Primitive.fromByteArray(der));
         } catch (IOException e) {
             throw new PkiException("cannot encode the time " + instant, e);
-        }
-    }
-
-    static byte[] digest(String algorithm, byte[] bytes) {
-        try {
-            return MessageDigest.getInstance(algorithm).digest(bytes);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has " + algorithm, e);
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.praetor.base.pki;
 
-import dev.praetor.base.tls.PemBlock;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigInteger;
@@ -75,7 +74,7 @@ public final class SigningKey {
 
     /** Parses the first key in a PEM text, in SEC 1, PKCS #1 or PKCS #8 format. */
     public static SigningKey parse(String pem) {
-        PemBlock block = Pem.blocks(pem).stream()
+        PemBlock block = PemBlock.bounded(pem).stream()
                 .filter(each -> each.type().endsWith("PRIVATE KEY"))
                 .findFirst()
                 .orElseThrow(() -> new PkiException("no PEM block contains a private key"));
@@ -127,7 +126,7 @@ public final class SigningKey {
         AlgorithmIdentifier digest = DefaultDigestAlgorithmIdentifierFinder.INSTANCE.find(signature);
         return new SigningKey(
                 new SubjectKey(info),
-                Pem.encode(EC_BLOCK, Der.encode(new ECPrivateKey(bits, secret, info.getPublicKeyData(), curve))),
+                PemBlock.encode(EC_BLOCK, Der.encode(new ECPrivateKey(bits, secret, info.getPublicKeyData(), curve))),
                 () -> new BcECContentSignerBuilder(signature, digest)
                         .setSecureRandom(RANDOM)
                         .build(key));
@@ -142,7 +141,7 @@ public final class SigningKey {
                 .generatePrivate(new PKCS8EncodedKeySpec(Der.encode(new PrivateKeyInfo(algorithm, key))));
         return new SigningKey(
                 publicKey,
-                Pem.encode(RSA_BLOCK, Der.encode(key)),
+                PemBlock.encode(RSA_BLOCK, Der.encode(key)),
                 () -> new JcaContentSignerBuilder("SHA256withRSA").build(jdkKey));
     }
 

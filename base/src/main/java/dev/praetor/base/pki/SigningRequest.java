@@ -1,6 +1,5 @@
 package dev.praetor.base.pki;
 
-import dev.praetor.base.tls.PemBlock;
 import java.net.UnknownHostException;
 import java.util.List;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
@@ -32,7 +31,7 @@ public final class SigningRequest {
 
     /** Parses the first PEM block. This is cheap, because it does not {@linkplain #verify verify} the signature. */
     public static SigningRequest parse(String pem) {
-        PemBlock block = Pem.blocks(pem).getFirst();
+        PemBlock block = PemBlock.bounded(pem).getFirst();
         if (!block.type().equals(BLOCK)) {
             throw new PkiException("first PEM-block should be CERTIFICATE REQUEST type");
         }
@@ -69,7 +68,7 @@ public final class SigningRequest {
                         subject, key.publicKey().info())
                 .addAttribute(PKCSObjectIdentifiers.pkcs_9_at_extensionRequest, new Extensions(extensions))
                 .build(key.signer());
-        return Pem.encode(BLOCK, Der.encode(request.toASN1Structure()));
+        return PemBlock.encode(BLOCK, Der.encode(request.toASN1Structure()));
     }
 
     /** Checks that the sender holds the private key. */
@@ -93,7 +92,7 @@ public final class SigningRequest {
     }
 
     public String pem() {
-        return Pem.encode(BLOCK, Der.encode(request.toASN1Structure()));
+        return PemBlock.encode(BLOCK, Der.encode(request.toASN1Structure()));
     }
 
     X500Name subject() {

@@ -83,9 +83,8 @@ public final class SubjectKey {
         return info;
     }
 
-    /** Returns the key ID as Consul computes it: the SHA-256 hash of the X.509 encoding. */
     byte[] id() {
-        return Der.digest("SHA-256", Der.encode(info));
+        return Issuer.keyId(info);
     }
 
     ContentVerifierProvider verifier() throws IOException, OperatorCreationException, GeneralSecurityException {

@@ -1,5 +1,7 @@
 package dev.praetor.base.tls;
 
+import dev.praetor.base.go.FileErrors;
+import dev.praetor.base.pki.PemBlock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +64,7 @@ public final class CaCertificates {
         try (Stream<Path> walk = Files.walk(root)) {
             files = walk.filter(each -> !Files.isDirectory(each)).sorted().toList();
         } catch (IOException e) {
-            throw new TlsException("open " + directory + ": " + PemFiles.reason(e), e);
+            throw new TlsException("open " + directory + ": " + FileErrors.reason(e), e);
         }
         if (files.isEmpty()) {
             throw new TlsException("Error loading from CAPath: no CAs found");
@@ -79,7 +81,7 @@ public final class CaCertificates {
         for (PemBlock block : PemBlock.all(content)) {
             if (block.isCertificate()) {
                 try {
-                    found.add(PemFiles.certificate(block.bytes()));
+                    found.add(block.certificate());
                 } catch (CertificateException e) {
                     // Skip it as Go does; the file's other certificates may be valid.
                 }

@@ -1,5 +1,6 @@
 package dev.praetor.base.tls;
 
+import dev.praetor.base.pki.PemBlock;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -39,7 +40,7 @@ public record CaFiles(X509Certificate certificate, CertificateAuthority authorit
         }
         X509Certificate certificate;
         try {
-            certificate = PemFiles.certificate(block.bytes());
+            certificate = block.certificate();
         } catch (CertificateException e) {
             throw new TlsException("failed to parse CA: x509: malformed certificate", e);
         }

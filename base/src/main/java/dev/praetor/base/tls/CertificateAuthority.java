@@ -1,11 +1,12 @@
 package dev.praetor.base.tls;
 
-import java.io.IOException;
+import dev.praetor.base.pki.Issuer;
+import dev.praetor.base.pki.PkiException;
+import dev.praetor.base.pki.SubjectNames;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
@@ -13,31 +14,24 @@ import java.security.cert.X509Certificate;
 import java.security.interfaces.ECKey;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Date;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.ASN1OctetString;
-import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
+import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
-import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.GeneralNames;
-import org.bouncycastle.asn1.x509.GeneralSubtree;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
-import org.bouncycastle.asn1.x509.NameConstraints;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
-import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.ContentSigner;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/**
- * A CA that signs certificates with BouncyCastle, because the JDK cannot. Extensions and their order match Consul's
- * CAs. Immutable. BouncyCastle is not loaded until something is signed.
- */
+/** Adapts {@link Issuer} to the JDK's keys and certificates, which TLS uses, and to Go's error messages. Immutable. */
 public final class CertificateAuthority {
 
     private static final int SERIAL_BITS = 128;
@@ -63,7 +57,7 @@ public final class CertificateAuthority {
     public static CertificateAuthority of(X509Certificate certificate, PrivateKey key) {
         byte[] extension = certificate.getExtensionValue(Extension.subjectKeyIdentifier.getId());
         byte[] identifier = extension == null
-                ? identifier(certificate.getPublicKey())
+                ? Issuer.keyId(info(certificate.getPublicKey()))
                 : SubjectKeyIdentifier.getInstance(
                                 ASN1OctetString.getInstance(extension).getOctets())
                         .getKeyIdentifier();
@@ -72,7 +66,7 @@ public final class CertificateAuthority {
 
     /** Creates a CA that has yet to sign its own certificate. */
     public static CertificateAuthority of(X500Principal name, KeyPair keys) {
-        return new CertificateAuthority(name, keys.getPrivate(), identifier(keys.getPublic()));
+        return new CertificateAuthority(name, keys.getPrivate(), Issuer.keyId(info(keys.getPublic())));
     }
 
     /** Returns the signing key. */
@@ -106,83 +100,46 @@ public final class CertificateAuthority {
         if (content.notAfter().isAfter(MAX_TIME)) {
             throw new TlsException("asn1: structure error: cannot represent time as GeneralizedTime");
         }
-        JcaX509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
-                name,
-                serial,
-                Date.from(content.notBefore()),
-                Date.from(content.notAfter()),
-                content.subject(),
-                subject);
+        for (List<String> names : List.of(content.dnsNames(), content.uris(), content.permittedDomains())) {
+            requireAscii(names);
+        }
+        Issuer.Terms terms = new Issuer.Terms(serial, content.notBefore(), content.notAfter());
         try {
-            addExtensions(builder, content, subject);
-            return new JcaX509CertificateConverter()
-                    .getCertificate(builder.build(new JcaContentSignerBuilder(signatureAlgorithm()).build(key)));
-        } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
+            ContentSigner signer = new JcaContentSignerBuilder(signatureAlgorithm()).build(key);
+            X509CertificateHolder signed = new Issuer(
+                            X500Name.getInstance(name.getEncoded()), keyIdentifier, () -> signer)
+                    .issue(
+                            X500Name.getInstance(content.subject().getEncoded()),
+                            info(subject),
+                            terms,
+                            profile(content));
+            return new JcaX509CertificateConverter().getCertificate(signed);
+        } catch (GeneralSecurityException | OperatorCreationException | PkiException e) {
             throw new TlsException("x509: " + e.getMessage(), e);
         }
     }
 
-    private void addExtensions(JcaX509v3CertificateBuilder builder, CertificateContent content, PublicKey subject)
-            throws GeneralSecurityException, IOException, TlsException {
-        int keyUsage = KeyUsage.digitalSignature
-                | (content.authority() ? KeyUsage.keyCertSign | KeyUsage.cRLSign : KeyUsage.keyEncipherment);
-        builder.addExtension(Extension.keyUsage, true, new KeyUsage(keyUsage));
-        if (!content.usages().isEmpty()) {
-            builder.addExtension(Extension.extendedKeyUsage, false, usages(content));
-        }
-        builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(content.authority()));
-        builder.addExtension(Extension.subjectKeyIdentifier, false, new SubjectKeyIdentifier(identifier(subject)));
-        builder.addExtension(Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(keyIdentifier));
-        GeneralName[] names = names(content);
-        if (names.length > 0) {
-            builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
-        }
-        if (!content.permittedDomains().isEmpty()) {
-            builder.addExtension(Extension.nameConstraints, true, new NameConstraints(permitted(content), null));
+    private static Issuer.Profile profile(CertificateContent content) {
+        return new Issuer.Profile(
+                content.authority() ? Issuer.AUTHORITY_USAGE : KeyUsage.digitalSignature | KeyUsage.keyEncipherment,
+                content.usages().stream()
+                        .map(usage -> KeyPurposeId.getInstance(new ASN1ObjectIdentifier(usage.identifier())))
+                        .toList(),
+                new BasicConstraints(content.authority()),
+                new SubjectNames(content.uris(), content.dnsNames(), content.addresses()),
+                content.permittedDomains());
+    }
+
+    private static void requireAscii(List<String> names) throws TlsException {
+        for (String text : names) {
+            if (text.chars().anyMatch(each -> each > 0x7f)) {
+                throw new TlsException("x509: \"" + text + "\" cannot be encoded as an IA5String");
+            }
         }
     }
 
-    private static ExtendedKeyUsage usages(CertificateContent content) {
-        return new ExtendedKeyUsage(content.usages().stream()
-                .map(each ->
-                        each == CertificateUsage.SERVER ? KeyPurposeId.id_kp_serverAuth : KeyPurposeId.id_kp_clientAuth)
-                .toArray(KeyPurposeId[]::new));
-    }
-
-    private static GeneralName[] names(CertificateContent content) throws TlsException {
-        List<GeneralName> names = new ArrayList<>();
-        for (String each : content.dnsNames()) {
-            names.add(new GeneralName(GeneralName.dNSName, ascii(each)));
-        }
-        content.addresses().forEach(each -> names.add(new GeneralName(GeneralName.iPAddress, each.getHostAddress())));
-        for (String each : content.uris()) {
-            names.add(new GeneralName(GeneralName.uniformResourceIdentifier, ascii(each)));
-        }
-        return names.toArray(GeneralName[]::new);
-    }
-
-    private static GeneralSubtree[] permitted(CertificateContent content) throws TlsException {
-        List<GeneralSubtree> trees = new ArrayList<>();
-        for (String each : content.permittedDomains()) {
-            trees.add(new GeneralSubtree(new GeneralName(GeneralName.dNSName, ascii(each))));
-        }
-        return trees.toArray(GeneralSubtree[]::new);
-    }
-
-    private static String ascii(String text) throws TlsException {
-        if (text.chars().anyMatch(each -> each > 0x7f)) {
-            throw new TlsException("x509: \"" + text + "\" cannot be encoded as an IA5String");
-        }
-        return text;
-    }
-
-    /** Computes a key ID as Consul does: the SHA-256 hash of the X.509 encoding. */
-    private static byte[] identifier(PublicKey key) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(key.getEncoded());
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+    private static SubjectPublicKeyInfo info(PublicKey key) {
+        return SubjectPublicKeyInfo.getInstance(key.getEncoded());
     }
 
     /** Selects the signature algorithm as Go does, matching the hash to the curve. */

@@ -1,5 +1,7 @@
 package dev.praetor.base.tls;
 
+import dev.praetor.base.pki.Der;
+import dev.praetor.base.pki.PemBlock;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -58,7 +60,7 @@ public record Identity(List<X509Certificate> chain, PrivateKey key) {
         for (PemBlock block : blocks) {
             if (block.isCertificate()) {
                 try {
-                    chain.add(PemFiles.certificate(block.bytes()));
+                    chain.add(block.certificate());
                 } catch (CertificateException e) {
                     throw new TlsException("x509: malformed certificate", e);
                 }
@@ -107,7 +109,7 @@ public record Identity(List<X509Certificate> chain, PrivateKey key) {
                 if (!block.type().startsWith(expected.getAlgorithm() + " ")) {
                     throw new TlsException("tls: private key type does not match public key type");
                 }
-                return decode(expected.getAlgorithm(), Der.pkcs8(Der.algorithm(expected.getEncoded()), block.bytes()));
+                return decode(expected.getAlgorithm(), Der.pkcs8(expected, block.bytes()));
             }
             default -> {
                 return pkcs8(block.bytes(), expected.getAlgorithm());

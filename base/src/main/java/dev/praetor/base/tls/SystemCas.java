@@ -1,5 +1,6 @@
 package dev.praetor.base.tls;
 
+import dev.praetor.base.pki.PemBlock;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -100,7 +101,7 @@ public record SystemCas(List<String> bundles, List<String> directories) {
         for (PemBlock block : PemBlock.all(content)) {
             if (block.isCertificate() && seen.add(ByteBuffer.wrap(block.bytes()))) {
                 try {
-                    certificates.add(PemFiles.certificate(block.bytes()));
+                    certificates.add(block.certificate());
                 } catch (CertificateException malformed) {
                     // One malformed certificate must not hide the others.
                 }

@@ -1,14 +1,11 @@
 package dev.praetor.envoy.gateway;
 
 import dev.praetor.base.go.GoQuote;
-import dev.praetor.base.tls.PemBlock;
+import dev.praetor.base.pki.PemBlock;
 import dev.praetor.base.tls.X500Names;
 import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.model.config.gateway.InlineCertificateConfigEntry;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Collection;
@@ -42,13 +39,11 @@ record InlineCertificate(
 
     static InlineCertificate parse(InlineCertificateConfigEntry entry) {
         try {
-            byte[] leaf = PemBlock.all(entry.certificate().getBytes(StandardCharsets.UTF_8)).stream()
-                    .filter(block -> block.type().equals("CERTIFICATE"))
+            X509Certificate certificate = PemBlock.all(entry.certificate()).stream()
+                    .filter(PemBlock::isCertificate)
                     .findFirst()
                     .orElseThrow(() -> new CertificateException("no PEM-encoded certificate found"))
-                    .bytes();
-            X509Certificate certificate = (X509Certificate)
-                    CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(leaf));
+                    .certificate();
             List<String> dnsNames = Stream.ofNullable(certificate.getSubjectAlternativeNames())
                     .flatMap(Collection::stream)
                     .filter(name -> DNS_NAME.equals(name.getFirst()))

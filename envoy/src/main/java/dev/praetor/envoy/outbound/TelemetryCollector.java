@@ -1,11 +1,10 @@
 package dev.praetor.envoy.outbound;
 
+import dev.praetor.base.Digests;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.model.chain.ChainOverrides;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
 /** The upstream through which Envoy sends its metrics to a telemetry collector in the mesh. */
@@ -17,15 +16,10 @@ public final class TelemetryCollector {
 
     /** Returns the Unix socket on which a proxy listens for its own metrics. */
     public static String socketPath(String directory, String proxyId) {
-        try {
-            byte[] hash =
-                    MessageDigest.getInstance("SHA-1").digest(("default_" + proxyId).getBytes(StandardCharsets.UTF_8));
-            return Path.of(directory, Base64.getUrlEncoder().withoutPadding().encodeToString(hash) + ".sock")
-                    .normalize()
-                    .toString();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        byte[] hash = Digests.of("SHA-1").digest(("default_" + proxyId).getBytes(StandardCharsets.UTF_8));
+        return Path.of(directory, Base64.getUrlEncoder().withoutPadding().encodeToString(hash) + ".sock")
+                .normalize()
+                .toString();
     }
 
     /** The protocol is gRPC, but does not override the chain's, which would change the cluster's name. */

@@ -1,9 +1,9 @@
 package dev.praetor.envoy.resource;
 
+import dev.praetor.base.Digests;
 import dev.praetor.envoy.type.Encoded;
 import dev.praetor.envoy.type.Message;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -136,13 +136,9 @@ public final class Resource {
 
     /** Returns the SHA-256 of the parts in hexadecimal. */
     public static String sha256(List<Encoded> parts) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            parts.forEach(part -> digest.update(part.buffer()));
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        MessageDigest digest = Digests.sha256();
+        parts.forEach(part -> digest.update(part.buffer()));
+        return HexFormat.of().formatHex(digest.digest());
     }
 
     @Override

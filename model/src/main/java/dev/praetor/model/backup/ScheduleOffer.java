@@ -1,9 +1,8 @@
 package dev.praetor.model.backup;
 
+import dev.praetor.base.Digests;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.MsgpackWriter;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -16,13 +15,8 @@ public record ScheduleOffer(SharedSchedule schedule, String secret) {
 
     /** Returns the value with which the server confirms this offer in its {@link BackupReadiness}. */
     public String digest() {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256")
-                            .digest(MsgpackWriter.encode(this, ScheduleOfferCodec.INSTANCE)));
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException(missing);
-        }
+        return HexFormat.of()
+                .formatHex(Digests.sha256().digest(MsgpackWriter.encode(this, ScheduleOfferCodec.INSTANCE)));
     }
 
     /** Omits the secret. */

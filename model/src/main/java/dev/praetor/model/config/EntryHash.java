@@ -1,13 +1,12 @@
 package dev.praetor.model.config;
 
+import dev.praetor.base.Digests;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ControlledEntry;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.model.wire.Unsigned;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * Hashes the user-supplied content of an entry, so that replication can detect changes. Secondary datacenters only
@@ -27,11 +26,6 @@ public final class EntryHash {
     private static @Unsigned long hash(ConfigEntry entry) {
         ConfigEntry content = entry instanceof ControlledEntry controlled ? controlled.withStatusOf(null) : entry;
         byte[] encoded = MsgpackWriter.encode(content.withHashAndIndex(0, NONE), AnyEntryCodec.INSTANCE);
-        try {
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(encoded))
-                    .getLong();
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JDK has SHA-256", impossible);
-        }
+        return ByteBuffer.wrap(Digests.sha256().digest(encoded)).getLong();
     }
 }

@@ -2,14 +2,13 @@ package dev.praetor.model.join;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.praetor.base.Digests;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -116,11 +115,7 @@ public record JoinToken(
 
     /** Returns the hash of a secret, which is what servers store. */
     public static String hash(String secret) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return HexFormat.of().formatHex(Digests.sha256().digest(secret.getBytes(UTF_8)));
     }
 
     /** Returns the public ID of the token with a secret. */

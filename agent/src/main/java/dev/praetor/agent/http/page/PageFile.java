@@ -1,8 +1,7 @@
 package dev.praetor.agent.http.page;
 
 import dev.praetor.agent.http.Gzip;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.praetor.base.Digests;
 import java.util.Arrays;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
@@ -33,11 +32,7 @@ record PageFile(String contentType, Variant plain, @Nullable Variant compressed)
     }
 
     private static String tag(byte[] bytes) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(bytes);
-            return Base64.getUrlEncoder().encodeToString(Arrays.copyOf(digest, TAG_BYTES));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        byte[] digest = Digests.sha256().digest(bytes);
+        return Base64.getUrlEncoder().encodeToString(Arrays.copyOf(digest, TAG_BYTES));
     }
 }

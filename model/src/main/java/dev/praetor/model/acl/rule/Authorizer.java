@@ -1,7 +1,7 @@
 package dev.praetor.model.acl.rule;
 
+import dev.praetor.base.Digests;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HexFormat;
@@ -143,12 +143,7 @@ public final class Authorizer {
     public String fingerprint() {
         String known = fingerprint;
         if (known == null) {
-            MessageDigest digest;
-            try {
-                digest = MessageDigest.getInstance("SHA-256");
-            } catch (NoSuchAlgorithmException impossible) {
-                throw new AssertionError(impossible);
-            }
+            MessageDigest digest = Digests.sha256();
             trees.values().forEach(tree -> tree.addTo(digest));
             known = HexFormat.of().formatHex(digest.digest(), 0, 16);
             fingerprint = known;

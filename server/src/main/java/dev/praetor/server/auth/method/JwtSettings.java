@@ -101,7 +101,7 @@ record JwtSettings(
         List<PublicKey> keys = new ArrayList<>();
         for (String pem : pems) {
             try {
-                keys.add(Pem.key(pem));
+                keys.add(ConfiguredKeys.key(pem));
             } catch (MethodException malformed) {
                 throw new MethodException(
                         "error parsing public key JWTValidationPubKeys[" + keys.size() + "]: " + malformed.text());
@@ -117,7 +117,7 @@ record JwtSettings(
         }
         List<X509Certificate> certificates = List.of();
         try {
-            certificates = Pem.certificates(pem);
+            certificates = ConfiguredKeys.certificates(pem);
         } catch (MethodException malformed) {
             // Reported below.
         }

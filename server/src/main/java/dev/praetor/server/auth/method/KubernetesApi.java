@@ -47,7 +47,7 @@ record KubernetesApi(RetryAfter client, Url base, String token) {
 
     private static List<X509Certificate> trusted(String pem) throws MethodException {
         try {
-            List<X509Certificate> trusted = Pem.certificates(pem);
+            List<X509Certificate> trusted = ConfiguredKeys.certificates(pem);
             if (!trusted.isEmpty()) {
                 return trusted;
             }

@@ -1,8 +1,7 @@
 package dev.praetor.server.auth.method;
 
+import dev.praetor.base.Digests;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.random.RandomGenerator;
 
@@ -31,12 +30,7 @@ public record OidcChallenge(String state, String nonce, String codeVerifier, Str
 
     /** Returns the SHA-256 hash of a string in unpadded base64url, which is PKCE's S256 transformation. */
     public static String hash(String text) {
-        try {
-            return BASE64.encodeToString(
-                    MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
-        }
+        return BASE64.encodeToString(Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Omits the secrets. */

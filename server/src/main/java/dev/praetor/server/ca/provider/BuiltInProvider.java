@@ -1,5 +1,6 @@
 package dev.praetor.server.ca.provider;
 
+import dev.praetor.base.Digests;
 import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.pki.Issuer;
 import dev.praetor.base.pki.KeySpec;
@@ -15,8 +16,6 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.state.connect.CaTables;
 import dev.praetor.state.table.StateReader;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -188,12 +187,7 @@ public final class BuiltInProvider implements CaProvider {
     }
 
     private static String hash(String text) {
-        try {
-            return HexFormat.ofDelimiter(":")
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return HexFormat.ofDelimiter(":").formatHex(Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     private final class KeySigner implements Signer {

@@ -1,9 +1,9 @@
 package dev.praetor.state.snapshot.archive;
 
+import dev.praetor.base.Digests;
 import dev.praetor.base.go.GoQuote;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -25,15 +25,7 @@ final class Checksums {
     /** @param names the required files */
     Checksums(List<String> names) {
         for (String name : names) {
-            files.put(name, sha256());
-        }
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
+            files.put(name, Digests.sha256());
         }
     }
 

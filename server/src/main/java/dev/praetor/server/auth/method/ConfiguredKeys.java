@@ -1,13 +1,10 @@
 package dev.praetor.server.auth.method;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.StringReader;
+import dev.praetor.base.pki.PemBlock;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PublicKey;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.X509EncodedKeySpec;
@@ -15,16 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bouncycastle.asn1.ASN1Sequence;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
-import org.bouncycastle.util.io.pem.PemObject;
-import org.bouncycastle.util.io.pem.PemReader;
 import org.jspecify.annotations.Nullable;
 
 /** Parses PEM public keys and certificates from a Config. Pure. */
-final class Pem {
+final class ConfiguredKeys {
 
     private static final List<String> KEY_TYPES = List.of("RSA", "EC", "Ed25519");
 
-    private Pem() {}
+    private ConfiguredKeys() {}
 
     /**
      * Returns the public key from the first PEM block, which may be a certificate.
@@ -32,8 +27,8 @@ final class Pem {
      * @throws MethodException with Consul's message
      */
     static PublicKey key(String text) throws MethodException {
-        List<PemObject> blocks = blocks(text);
-        PublicKey key = blocks.isEmpty() ? null : key(blocks.getFirst().getContent());
+        List<PemBlock> blocks = PemBlock.all(text);
+        PublicKey key = blocks.isEmpty() ? null : key(blocks.getFirst());
         if (key == null) {
             throw new MethodException("data does not contain any valid RSA, ECDSA, or ED25519 public keys");
         }
@@ -43,12 +38,12 @@ final class Pem {
     /**
      * @return {@code null} if the key type is unsupported
      */
-    private static @Nullable PublicKey key(byte[] content) throws MethodException {
-        byte[] encoded = content;
+    private static @Nullable PublicKey key(PemBlock block) throws MethodException {
+        byte[] encoded = block.bytes();
         try {
-            SubjectPublicKeyInfo.getInstance(content);
+            SubjectPublicKeyInfo.getInstance(encoded);
         } catch (IllegalArgumentException noKey) {
-            encoded = certificate(content).getPublicKey().getEncoded();
+            encoded = certificate(block).getPublicKey().getEncoded();
         }
         for (String type : KEY_TYPES) {
             try {
@@ -69,20 +64,19 @@ final class Pem {
      */
     static List<X509Certificate> certificates(String text) throws MethodException {
         List<X509Certificate> certificates = new ArrayList<>();
-        for (PemObject block : blocks(text)) {
-            if (block.getType().equals("CERTIFICATE")) {
-                certificates.add(certificate(block.getContent()));
+        for (PemBlock block : PemBlock.all(text)) {
+            if (block.isCertificate()) {
+                certificates.add(certificate(block));
             }
         }
         return certificates;
     }
 
-    private static X509Certificate certificate(byte[] content) throws MethodException {
+    private static X509Certificate certificate(PemBlock block) throws MethodException {
         try {
-            return (X509Certificate)
-                    CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(content));
+            return block.certificate();
         } catch (CertificateException malformed) {
-            throw new MethodException("x509: malformed " + (isSequence(content) ? "tbs " : "") + "certificate");
+            throw new MethodException("x509: malformed " + (isSequence(block.bytes()) ? "tbs " : "") + "certificate");
         }
     }
 
@@ -92,18 +86,5 @@ final class Pem {
         } catch (IllegalArgumentException other) {
             return false;
         }
-    }
-
-    /** Like Go, stops at the first malformed block. */
-    private static List<PemObject> blocks(String text) {
-        List<PemObject> blocks = new ArrayList<>();
-        try (PemReader reader = new PemReader(new StringReader(text))) {
-            for (PemObject block = reader.readPemObject(); block != null; block = reader.readPemObject()) {
-                blocks.add(block);
-            }
-        } catch (IOException | RuntimeException malformed) {
-            return blocks;
-        }
-        return blocks;
     }
 }

@@ -1,7 +1,11 @@
-package dev.praetor.base.tls;
+package dev.praetor.base.pki;
 
 import dev.praetor.base.text.TextDecoder;
+import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -18,6 +22,10 @@ public record PemBlock(String type, boolean encrypted, byte[] bytes) {
     private static final String BEGIN = "-----BEGIN ";
     private static final String END = "-----END ";
     private static final String DASHES = "-----";
+    private static final Base64.Encoder LINES = Base64.getMimeEncoder(64, new byte[] {'\n'});
+
+    /** Certificates nest about eight levels deep. BouncyCastle's parser is recursive, so input size is bounded. */
+    static final int MAX_BLOCK_BYTES = 32 * 1024;
 
     /** The result of concatenating two files when the first lacks a final newline. */
     private static final String JOINED = DASHES + BEGIN;
@@ -52,6 +60,29 @@ public record PemBlock(String type, boolean encrypted, byte[] bytes) {
         return blocks;
     }
 
+    public static List<PemBlock> all(String text) {
+        return all(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns the blocks of a text, which must have at least one, and none that is too large to parse. */
+    static List<PemBlock> bounded(String text) {
+        List<PemBlock> blocks = all(text);
+        if (blocks.isEmpty()) {
+            throw new PkiException("no PEM-encoded data found");
+        }
+        for (PemBlock block : blocks) {
+            if (block.bytes.length > MAX_BLOCK_BYTES) {
+                throw new PkiException(
+                        "PEM block has " + block.bytes.length + " bytes; the limit is " + MAX_BLOCK_BYTES);
+            }
+        }
+        return blocks;
+    }
+
+    public static String encode(String type, byte[] der) {
+        return BEGIN + type + DASHES + "\n" + LINES.encodeToString(der) + "\n" + END + type + DASHES + "\n";
+    }
+
     private static void add(List<PemBlock> blocks, String type, boolean encrypted, String content) {
         try {
             blocks.add(new PemBlock(type, encrypted, Base64.getDecoder().decode(content)));
@@ -60,11 +91,17 @@ public record PemBlock(String type, boolean encrypted, byte[] bytes) {
         }
     }
 
-    boolean isCertificate() {
+    /** Parses the content for use with the JDK's TLS. */
+    public X509Certificate certificate() throws CertificateException {
+        return (X509Certificate)
+                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(bytes));
+    }
+
+    public boolean isCertificate() {
         return type.equals("CERTIFICATE");
     }
 
-    boolean isKey() {
+    public boolean isKey() {
         return type.equals("PRIVATE KEY") || type.endsWith(" PRIVATE KEY");
     }
 }
