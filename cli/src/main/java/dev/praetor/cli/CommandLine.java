@@ -1,5 +1,6 @@
 package dev.praetor.cli;
 
+import dev.praetor.cli.client.CommandAbortedException;
 import dev.praetor.cli.command.Command;
 import dev.praetor.cli.terminal.Terminal;
 import java.nio.file.InvalidPathException;
@@ -60,8 +61,7 @@ public final class CommandLine {
                 Invalid flags before the subcommand. If these flags are for
                 the subcommand, please put them after the subcommand.
                 """);
-            terminal.error().println(Commands.create(name).help());
-            return 1;
+            return terminal.fail(Commands.create(name).help());
         }
         return runNamed(name, rest, terminal);
     }
@@ -71,13 +71,13 @@ public final class CommandLine {
         int code;
         try {
             code = command.run(arguments, terminal);
+        } catch (CommandAbortedException _) {
+            return command.abortedExitCode();
         } catch (InvalidPathException e) {
-            terminal.error().println("Error! Invalid file name: " + e.getInput());
-            return 1;
+            return terminal.fail("Error! Invalid file name: " + e.getInput());
         }
         if (code == Command.SHOW_HELP) {
-            terminal.error().println(command.help());
-            return 1;
+            return terminal.fail(command.help());
         }
         return code;
     }

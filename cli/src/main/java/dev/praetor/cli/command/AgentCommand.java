@@ -46,8 +46,7 @@ public final class AgentCommand implements Command {
     }
 
     private static int fail(Terminal terminal, String message) {
-        terminal.error().println("==> " + message);
-        return 1;
+        return terminal.fail("==> " + message);
     }
 
     @Override

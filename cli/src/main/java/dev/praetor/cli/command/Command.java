@@ -12,6 +12,11 @@ public interface Command {
     /** Runs the command and returns its exit code, or {@link #SHOW_HELP}. */
     int run(List<String> arguments, Terminal terminal);
 
+    /** The exit code after invalid flags or client settings. */
+    default int abortedExitCode() {
+        return 1;
+    }
+
     /** Returns the help text, without a trailing newline. */
     String help();
 }

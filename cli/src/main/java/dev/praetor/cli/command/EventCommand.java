@@ -24,26 +24,19 @@ public final class EventCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = CommandSetup.parse(arguments, commandFlags.and(client.flags()), terminal);
-        if (rest == null) {
-            return 1;
-        }
         if (name.get().isEmpty()) {
             terminal.error().println("Event name must be specified\n");
             return SHOW_HELP;
         }
         String usageError = filter.usageError();
         if (!usageError.isEmpty()) {
-            terminal.error().println(usageError);
-            return 1;
+            return terminal.fail(usageError);
         }
         if (rest.size() > 1) {
             terminal.error().println("Too many command line arguments.\n");
             return SHOW_HELP;
         }
         ConsulClient agent = CommandSetup.connect(client, terminal);
-        if (agent == null) {
-            return 1;
-        }
         return fire(agent, rest.isEmpty() ? "" : rest.getFirst(), terminal);
     }
 
@@ -52,8 +45,7 @@ public final class EventCommand implements Command {
             // Report an unreachable agent separately from a rejected event.
             agent.get(new Target("/v1/agent/self")).requireSuccess();
         } catch (ClientException e) {
-            terminal.error().println("Error querying Consul agent: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error querying Consul agent: " + e.getMessage());
         }
         Target target = filter.apply(new Target("/v1/event/fire/", name.get()));
         try {
@@ -62,8 +54,7 @@ public final class EventCommand implements Command {
             terminal.out().println("Event ID: " + Fields.text(Fields.object(event), "ID"));
             return 0;
         } catch (ClientException e) {
-            terminal.error().println("Error firing event: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error firing event: " + e.getMessage());
         }
     }
 

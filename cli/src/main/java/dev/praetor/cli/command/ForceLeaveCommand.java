@@ -26,17 +26,11 @@ public final class ForceLeaveCommand implements Command {
     public int run(List<String> arguments, Terminal terminal) {
         List<String> names =
                 CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.tenancyFlags()), terminal);
-        if (names == null) {
-            return 1;
-        }
         if (names.size() != 1) {
             terminal.error().println("A single node name must be specified to force leave.\n");
             return SHOW_HELP;
         }
         ConsulClient agent = CommandSetup.connect(client, terminal);
-        if (agent == null) {
-            return 1;
-        }
         Target target = scope.applyScope(new Target("/v1/agent/force-leave/", names.getFirst()), terminal);
         if (prune.get()) {
             target.with("prune", "1");
@@ -48,8 +42,7 @@ public final class ForceLeaveCommand implements Command {
             agent.put(target, new byte[0]).requireSuccess();
             return 0;
         } catch (ClientException e) {
-            terminal.error().println("Error force leaving: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error force leaving: " + e.getMessage());
         }
     }
 

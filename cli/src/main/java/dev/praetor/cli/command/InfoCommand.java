@@ -22,21 +22,15 @@ public final class InfoCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parse(arguments, client.flags(), terminal) == null) {
-            return 1;
-        }
+        CommandSetup.parse(arguments, client.flags(), terminal);
         ConsulClient agent = CommandSetup.connect(client, terminal);
-        if (agent == null) {
-            return 1;
-        }
         try {
             Object self = agent.get(new ScopeFlags(true).applyScopeAndStale(new Target("/v1/agent/self"), terminal))
                     .json();
             Map<String, @Nullable Object> stats =
                     Fields.object(Fields.object(self).get("Stats"));
             if (stats.isEmpty()) {
-                terminal.error().println("Agent provided no stats");
-                return 1;
+                return terminal.fail("Agent provided no stats");
             }
             for (Map.Entry<String, @Nullable Object> group : new TreeMap<>(stats).entrySet()) {
                 terminal.out().println(group.getKey() + ":");
@@ -45,8 +39,7 @@ public final class InfoCommand implements Command {
             }
             return 0;
         } catch (ClientException e) {
-            terminal.error().println("Error querying agent: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error querying agent: " + e.getMessage());
         }
     }
 

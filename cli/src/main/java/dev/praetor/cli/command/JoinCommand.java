@@ -25,17 +25,11 @@ public final class JoinCommand implements Command {
     public int run(List<String> arguments, Terminal terminal) {
         List<String> addresses =
                 CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.tenancyFlags()), terminal);
-        if (addresses == null) {
-            return 1;
-        }
         if (addresses.isEmpty()) {
             terminal.error().println("At least one address to join must be specified.\n");
             return SHOW_HELP;
         }
         ConsulClient agent = CommandSetup.connect(client, terminal);
-        if (agent == null) {
-            return 1;
-        }
         int joined = 0;
         for (String address : addresses) {
             Target target = scope.applyScope(new Target("/v1/agent/join/", address), terminal);
@@ -50,8 +44,7 @@ public final class JoinCommand implements Command {
             }
         }
         if (joined == 0) {
-            terminal.error().println("Failed to join any nodes.");
-            return 1;
+            return terminal.fail("Failed to join any nodes.");
         }
         terminal.out().println("Successfully joined cluster by contacting " + joined + " nodes.");
         return 0;

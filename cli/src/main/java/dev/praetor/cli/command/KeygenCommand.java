@@ -15,9 +15,7 @@ public final class KeygenCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parse(arguments, new FlagSet(), terminal) == null) {
-            return 1;
-        }
+        CommandSetup.parse(arguments, new FlagSet(), terminal);
         byte[] key = new byte[KEY_BYTES];
         new SecureRandom().nextBytes(key);
         terminal.out().println(Base64.getEncoder().encodeToString(key));

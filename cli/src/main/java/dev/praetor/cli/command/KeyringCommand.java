@@ -41,22 +41,16 @@ public final class KeyringCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parse(arguments, commandFlags.and(client.flags()), terminal) == null) {
-            return 1;
-        }
+        CommandSetup.parse(arguments, commandFlags.and(client.flags()), terminal);
         Map<KeyringAction, String> requested = requested();
         if (requested.isEmpty()) {
             return SHOW_HELP;
         }
         String usageError = validate(requested);
         if (usageError != null) {
-            terminal.error().println(usageError);
-            return 1;
+            return terminal.fail(usageError);
         }
         ConsulClient agent = CommandSetup.connect(client, terminal);
-        if (agent == null) {
-            return 1;
-        }
         KeyringAction action = requested.keySet().iterator().next();
         terminal.out().println(action.progressMessage());
         try {
@@ -67,8 +61,7 @@ public final class KeyringCommand implements Command {
             }
             return 0;
         } catch (ClientException e) {
-            terminal.error().println("error: " + e.getMessage());
-            return 1;
+            return terminal.fail("error: " + e.getMessage());
         }
     }
 

@@ -19,24 +19,17 @@ public final class LeaveCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = CommandSetup.parse(arguments, client.flags(), terminal);
-        if (rest == null) {
-            return 1;
-        }
         if (!rest.isEmpty()) {
             terminal.error().println("Error found unexpected args: [" + String.join(" ", rest) + "]");
             terminal.out().println(help());
             return 1;
         }
         ConsulClient agent = CommandSetup.connect(client, terminal);
-        if (agent == null) {
-            return 1;
-        }
         try {
             agent.put(new ScopeFlags(true).applyScopeAndStale(new Target("/v1/agent/leave"), terminal), new byte[0])
                     .requireSuccess();
         } catch (ClientException e) {
-            terminal.error().println("Error leaving: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error leaving: " + e.getMessage());
         }
         terminal.out().println("Graceful leave complete");
         return 0;

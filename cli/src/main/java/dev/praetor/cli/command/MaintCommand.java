@@ -33,18 +33,12 @@ public final class MaintCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parse(arguments, commandFlags.and(client.flags()), terminal) == null) {
-            return 1;
-        }
+        CommandSetup.parse(arguments, commandFlags.and(client.flags()), terminal);
         String error = usageError();
         if (!error.isEmpty()) {
-            terminal.error().println(error);
-            return 1;
+            return terminal.fail(error);
         }
         ConsulClient agent = CommandSetup.connect(client, terminal);
-        if (agent == null) {
-            return 1;
-        }
         return enable.get() || disable.get() ? change(agent, terminal) : list(agent, terminal);
     }
 
@@ -74,10 +68,8 @@ public final class MaintCommand implements Command {
         try {
             agent.put(target, new byte[0]).requireSuccess();
         } catch (ClientException e) {
-            terminal.error()
-                    .println("Error " + (enable.get() ? "enabling" : "disabling") + " " + subject + " maintenance: "
-                            + e.getMessage());
-            return 1;
+            return terminal.fail("Error " + (enable.get() ? "enabling" : "disabling") + " " + subject + " maintenance: "
+                    + e.getMessage());
         }
         String suffix = " maintenance is now " + (enable.get() ? "enabled" : "disabled");
         terminal.out().println(wholeNode ? "Node" + suffix : "Service" + suffix + " for \"" + service.get() + "\"");
@@ -89,8 +81,7 @@ public final class MaintCommand implements Command {
         try {
             node = AgentName.of(agent);
         } catch (ClientException e) {
-            terminal.error().println("Error querying Consul agent: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error querying Consul agent: " + e.getMessage());
         }
         Map<String, @Nullable Object> checks;
         try {
@@ -98,8 +89,7 @@ public final class MaintCommand implements Command {
                     Fields.object(agent.get(new ScopeFlags(false).applyScope(new Target("/v1/agent/checks"), terminal))
                             .json()));
         } catch (ClientException e) {
-            terminal.error().println("Error getting checks: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error getting checks: " + e.getMessage());
         }
         checks.forEach((id, value) -> {
             Map<String, @Nullable Object> check = Fields.object(value);

@@ -42,21 +42,14 @@ public final class MembersCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.tenancyFlags()), terminal)
-                == null) {
-            return 1;
-        }
+        CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.tenancyFlags()), terminal);
         GoRegexp statusPattern;
         try {
             statusPattern = GoRegexp.compile(status.get());
         } catch (GoParseException e) {
-            terminal.error().println("Failed to compile status regexp: " + e.getMessage());
-            return 1;
+            return terminal.fail("Failed to compile status regexp: " + e.getMessage());
         }
         ConsulClient agent = CommandSetup.connect(client, terminal);
-        if (agent == null) {
-            return 1;
-        }
         Target target =
                 scope.applyScopeAndStale(new Target("/v1/agent/members").with("segment", segment.get()), terminal);
         if (wan.get()) {
@@ -73,8 +66,7 @@ public final class MembersCommand implements Command {
                 members.add(MemberRow.of(member));
             }
         } catch (ClientException e) {
-            terminal.error().println("Error retrieving members: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error retrieving members: " + e.getMessage());
         }
         members.sort(MemberRow.ORDER);
         List<MemberRow> matching = members.stream()

@@ -24,13 +24,8 @@ public final class MonitorCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parse(arguments, commandFlags.and(client.flags()), terminal) == null) {
-            return 1;
-        }
+        CommandSetup.parse(arguments, commandFlags.and(client.flags()), terminal);
         ConsulClient agent = CommandSetup.connect(client, terminal);
-        if (agent == null) {
-            return 1;
-        }
         Target target = new Target("/v1/agent/monitor").with("loglevel", level.get());
         if (json.get()) {
             target.with("logjson", "true");
@@ -50,9 +45,7 @@ public final class MonitorCommand implements Command {
             agent.get(target, log).requireSuccess();
         } catch (ClientException e) {
             if (!log.hasStarted()) {
-                terminal.error()
-                        .println("Error starting " + (json.get() ? "JSON " : "") + "monitor: " + e.getMessage());
-                return 1;
+                return terminal.fail("Error starting " + (json.get() ? "JSON " : "") + "monitor: " + e.getMessage());
             }
         }
         terminal.out()

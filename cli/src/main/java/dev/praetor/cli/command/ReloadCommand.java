@@ -18,13 +18,8 @@ public final class ReloadCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parse(arguments, client.flags(), terminal) == null) {
-            return 1;
-        }
+        CommandSetup.parse(arguments, client.flags(), terminal);
         ConsulClient agent = CommandSetup.connect(client, terminal);
-        if (agent == null) {
-            return 1;
-        }
         try {
             AgentResponse response =
                     agent.put(new Target("/v1/agent/reload"), new byte[0]).requireSuccess();
@@ -33,8 +28,7 @@ public final class ReloadCommand implements Command {
                 terminal.error().println("Warning: " + warning);
             }
         } catch (ClientException e) {
-            terminal.error().println("Error reloading: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error reloading: " + e.getMessage());
         }
         terminal.out().println("Configuration reload triggered");
         return 0;

@@ -33,23 +33,16 @@ public final class RttCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> nodes = CommandSetup.parse(arguments, commandFlags.and(client.flags()), terminal);
-        if (nodes == null) {
-            return 1;
-        }
         if (nodes.isEmpty() || nodes.size() > 2) {
             terminal.error().println("One or two node names must be specified\n");
             return SHOW_HELP;
         }
         ConsulClient agent = CommandSetup.connect(client, terminal);
-        if (agent == null) {
-            return 1;
-        }
         try {
             terminal.out().println(estimate(agent, nodes));
             return 0;
         } catch (ClientException e) {
-            terminal.error().println(e.getMessage());
-            return 1;
+            return terminal.fail(e.getMessage());
         }
     }
 

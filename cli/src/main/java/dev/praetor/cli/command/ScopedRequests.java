@@ -10,7 +10,6 @@ import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.format.Help;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Flags and request builders for commands that accept {@code -datacenter} and {@code -stale}, and optionally a
@@ -35,22 +34,16 @@ public final class ScopedRequests {
         this.tenants = tenants == 0 ? new FlagSet() : scope.tenancyFlags();
     }
 
-    /** Returns the positional arguments, or null after printing a flag error. */
-    public @Nullable List<String> parse(List<String> arguments, Terminal terminal) {
+    /** Returns the positional arguments. */
+    public List<String> parse(List<String> arguments, Terminal terminal) {
         return CommandSetup.parse(arguments, all(), terminal);
     }
 
-    /** Returns a client, or null after printing the error. */
-    public @Nullable ConsulClient connect(Terminal terminal) {
+    public ConsulClient connect(Terminal terminal) {
         return CommandSetup.connect(client, terminal);
     }
 
-    /**
-     * Returns a client, or null after printing the error with a custom prefix.
-     *
-     * @param errorPrefix the prefix of the error message
-     */
-    public @Nullable ConsulClient connect(String errorPrefix, Terminal terminal) {
+    public ConsulClient connect(String errorPrefix, Terminal terminal) {
         return CommandSetup.connect(client, errorPrefix, terminal);
     }
 
@@ -65,12 +58,11 @@ public final class ScopedRequests {
 
     /**
      * Parses the flags and returns a client for the {@code operator} commands, which ignore positional arguments and,
-     * as in Consul, print flag errors twice. Returns null after printing an error.
+     * as in Consul, print flag errors twice.
      */
-    public @Nullable ConsulClient connect(List<String> arguments, Terminal terminal) {
-        return CommandSetup.parseWithRepeatedError(arguments, all(), terminal) == null
-                ? null
-                : CommandSetup.connect(client, "Error initializing client: ", terminal);
+    public ConsulClient connect(List<String> arguments, Terminal terminal) {
+        CommandSetup.parseWithRepeatedError(arguments, all(), terminal);
+        return CommandSetup.connect(client, "Error initializing client: ", terminal);
     }
 
     private FlagSet all() {

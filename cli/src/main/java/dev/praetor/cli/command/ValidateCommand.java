@@ -31,19 +31,16 @@ public final class ValidateCommand implements Command {
             paths = flags.parse(arguments);
         } catch (FlagException e) {
             e.print(flags, terminal.error());
-            terminal.error().println(e.getMessage());
-            return 1;
+            return terminal.fail(e.getMessage());
         }
         if (paths.isEmpty()) {
-            terminal.error().println("Must specify at least one config file or directory");
-            return 1;
+            return terminal.fail("Must specify at least one config file or directory");
         }
         if (!format.get().isEmpty()
                 && !format.get().equals("hcl")
                 && !format.get().equals("json")) {
             // The closing quote is missing in Consul's message too.
-            terminal.error().println("-config-format must be either 'hcl' or 'json");
-            return 1;
+            return terminal.fail("-config-format must be either 'hcl' or 'json");
         }
         ConfigSources sources = new ConfigSources(
                 false, Map.of(), Map.of(), paths, format.get(), List.of(), List.of(), HostName.ofThisMachine());
@@ -52,8 +49,7 @@ public final class ValidateCommand implements Command {
             config = ConfigLoader.load(sources, HostAddresses.ofThisMachine());
             StartupDryRun.check(config);
         } catch (StartException e) {
-            terminal.error().println("Config validation failed: " + e.text());
-            return 1;
+            return terminal.fail("Config validation failed: " + e.text());
         } catch (ConfigException e) {
             terminal.error().println("Config validation failed: " + e.text());
             if (!e.advice().isEmpty()) {

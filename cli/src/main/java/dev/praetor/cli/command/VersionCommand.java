@@ -21,9 +21,7 @@ public final class VersionCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parse(arguments, flags, terminal) == null) {
-            return 1;
-        }
+        CommandSetup.parse(arguments, flags, terminal);
         return switch (format.get()) {
             case "pretty" -> print(terminal, pretty(Build.current()));
             case "json" -> print(terminal, json(Build.current()));

@@ -4,6 +4,7 @@ import dev.praetor.base.go.GoQuote;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A command's standard streams and environment variables. */
 public record Terminal(InputStream in, PrintStream out, PrintStream error, Map<String, String> environment) {
@@ -33,6 +34,12 @@ public record Terminal(InputStream in, PrintStream out, PrintStream error, Map<S
         return out instanceof EscapingStream && name.chars().anyMatch(EscapingStream::isControl)
                 ? GoQuote.quote(name)
                 : name;
+    }
+
+    /** Prints an error and returns exit code 1. */
+    public int fail(@Nullable String message) {
+        error.println(message);
+        return 1;
     }
 
     /** Whether standard error is a terminal. If it is not, the output must match Consul's byte for byte. */

@@ -39,15 +39,9 @@ public final class AclCommandRunner {
     /** Runs the steps and returns the exit code. */
     public int run(List<String> arguments, Terminal terminal, Check check, Work work) {
         List<String> rest = requests.parse(arguments, terminal);
-        if (rest == null) {
-            return 1;
-        }
         try {
             check.check(rest);
             ConsulClient client = requests.connect(terminal);
-            if (client == null) {
-                return 1;
-            }
             work.run(new AclAgent(client, requests, terminal));
             return 0;
         } catch (AclFailure failure) {

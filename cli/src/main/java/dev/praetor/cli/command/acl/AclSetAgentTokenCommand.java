@@ -18,9 +18,6 @@ public final class AclSetAgentTokenCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
-        if (rest == null) {
-            return 1;
-        }
         String usageError = switch (rest.size()) {
             case 0 -> "Missing TYPE and TOKEN arguments";
             case 1 -> "Missing TOKEN argument";
@@ -28,11 +25,13 @@ public final class AclSetAgentTokenCommand implements Command {
             default -> "Too many arguments: expected 2 got " + rest.size();
         };
         if (!usageError.isEmpty()) {
-            terminal.error().println("Error! " + usageError);
-            return 1;
+            return terminal.fail("Error! " + usageError);
         }
-        ConsulClient client = requests.connect("Error connecting to Consul Agent: ", terminal);
-        return client == null ? 1 : set(client, rest.getFirst(), rest.getLast(), terminal);
+        return set(
+                requests.connect("Error connecting to Consul Agent: ", terminal),
+                rest.getFirst(),
+                rest.getLast(),
+                terminal);
     }
 
     private int set(ConsulClient client, String type, String token, Terminal terminal) {
@@ -42,8 +41,7 @@ public final class AclSetAgentTokenCommand implements Command {
             default -> "";
         };
         if (path.isEmpty()) {
-            terminal.error().println("Unknown token type");
-            return 1;
+            return terminal.fail("Unknown token type");
         }
         try {
             client.put(
@@ -51,8 +49,7 @@ public final class AclSetAgentTokenCommand implements Command {
                             IndentedJson.compact(Map.of("Token", token)))
                     .requireSuccess();
         } catch (ClientException e) {
-            terminal.error().println("Failed to set ACL token \"" + type + "\": " + e.getMessage());
-            return 1;
+            return terminal.fail("Failed to set ACL token \"" + type + "\": " + e.getMessage());
         }
         terminal.out().println("ACL token \"" + type + "\" set successfully");
         return 0;

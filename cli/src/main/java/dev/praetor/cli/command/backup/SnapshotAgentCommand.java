@@ -36,17 +36,12 @@ public final class SnapshotAgentCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         if (arguments.isEmpty()) {
-            terminal.error().println(help());
-            return 1;
+            return terminal.fail(help());
         }
         FlagSet all = flags.flags().and(client.flags());
         List<String> rest = CommandSetup.parse(arguments, all, terminal);
-        if (rest == null) {
-            return 1;
-        }
         if (!rest.isEmpty()) {
-            terminal.error().println("Too many arguments (expected 0, got " + rest.size() + ")");
-            return 1;
+            return terminal.fail("Too many arguments (expected 0, got " + rest.size() + ")");
         }
         try {
             SnapshotAgentConfig config = flags.load(terminal.environment());
@@ -56,8 +51,7 @@ public final class SnapshotAgentCommand implements Command {
             CommandSetup.parse(arguments, all, terminal);
             return run(config, terminal);
         } catch (ConfigException | StartException | ClientException failure) {
-            terminal.error().println("Error starting the snapshot agent: " + failure.getMessage());
-            return 1;
+            return terminal.fail("Error starting the snapshot agent: " + failure.getMessage());
         }
     }
 

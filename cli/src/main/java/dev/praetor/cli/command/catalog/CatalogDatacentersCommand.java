@@ -26,8 +26,7 @@ public final class CatalogDatacentersCommand implements Command {
             }
             return 0;
         } catch (ClientException e) {
-            terminal.error().println("Error listing datacenters: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error listing datacenters: " + e.getMessage());
         }
     }
 

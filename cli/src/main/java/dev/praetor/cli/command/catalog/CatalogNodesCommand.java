@@ -44,8 +44,7 @@ public final class CatalogNodesCommand implements Command {
             response = agent.get(target(byService, terminal));
             nodes = Fields.objects(response.json());
         } catch (ClientException e) {
-            terminal.error().println("Error listing nodes" + (byService ? " for service: " : ": ") + e.getMessage());
-            return 1;
+            return terminal.fail("Error listing nodes" + (byService ? " for service: " : ": ") + e.getMessage());
         }
         if (nodes.isEmpty()) {
             CatalogRequests.reportEmpty(

@@ -23,9 +23,6 @@ final class CatalogRequests {
     @Nullable
     ConsulClient prepare(List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
-        if (rest == null) {
-            return null;
-        }
         if (!rest.isEmpty()) {
             terminal.error().println("Too many arguments (expected 0, got " + rest.size() + ")");
             return null;

@@ -44,8 +44,7 @@ public final class CatalogServicesCommand implements Command {
             response = agent.get(requests.withScopeAndMeta(target, nodeMeta.get(), terminal));
             body = Fields.object(response.json());
         } catch (ClientException e) {
-            terminal.error().println("Error listing services" + (byNode ? " for node: " : ": ") + e.getMessage());
-            return 1;
+            return terminal.fail("Error listing services" + (byNode ? " for node: " : ": ") + e.getMessage());
         }
         Map<String, List<String>> services =
                 byNode ? tagsByName(Fields.object(body.get("Services"))) : tagsByService(body);

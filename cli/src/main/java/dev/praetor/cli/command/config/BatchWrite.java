@@ -43,10 +43,10 @@ final class BatchWrite {
     /** Returns the exit code. */
     int run(ScopedRequests requests) {
         List<ConfigEntry> entries = read();
-        ConsulClient client = entries == null ? null : requests.connect(terminal);
-        if (entries == null || client == null) {
+        if (entries == null) {
             return 1;
         }
+        ConsulClient client = requests.connect(terminal);
         Target target = requests.target("/v1/praetor/config", terminal);
         if (dryRun) {
             target.with("dry-run", "true");
@@ -55,15 +55,12 @@ final class BatchWrite {
             AgentResponse response =
                     client.put(target, JsonWriter.encode(entries, Codecs.list(AnyEntryCodec.INSTANCE)));
             if (response.status() == 404) {
-                terminal.error().println("The agent does not support -atomic or -dry-run; upgrade it");
-                return 1;
+                return terminal.fail("The agent does not support -atomic or -dry-run; upgrade it");
             }
             byte[] body = (response.status() == CONFLICT ? response : response.requireSuccess()).body();
             return report(JsonReader.decodeWhole(body, ConfigBatchResponseCodec.INSTANCE, JsonMode.LENIENT));
         } catch (ClientException | JsonException e) {
-            terminal.error()
-                    .println("Error " + (dryRun ? "checking" : "writing") + " config entries: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error " + (dryRun ? "checking" : "writing") + " config entries: " + e.getMessage());
         }
     }
 
@@ -98,8 +95,7 @@ final class BatchWrite {
             each(outcome.warnings()).forEach(warning -> terminal.error().println("Warning in " + location + warning));
         }
         if (rejected) {
-            terminal.error().println("No config entries were written.");
-            return 1;
+            return terminal.fail("No config entries were written.");
         }
         if (response.impact() != null) {
             report(response.impact());

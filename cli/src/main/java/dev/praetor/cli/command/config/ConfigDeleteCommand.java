@@ -28,13 +28,10 @@ public final class ConfigDeleteCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (requests.parse(arguments, terminal) == null) {
-            return 1;
-        }
+        requests.parse(arguments, terminal);
         String usageError = validate();
         if (!usageError.isEmpty()) {
-            terminal.error().println(usageError);
-            return 1;
+            return terminal.fail(usageError);
         }
         String path = kind.get() + "/" + name.get();
         if (!filename.get().isEmpty()) {
@@ -42,12 +39,10 @@ public final class ConfigDeleteCommand implements Command {
                 ConfigEntry entry = EntryFile.read(filename.get(), terminal.in());
                 path = entry.kind() + "/" + entry.name();
             } catch (IOException unreadable) {
-                terminal.error().println(unreadable.getMessage());
-                return 1;
+                return terminal.fail(unreadable.getMessage());
             }
         }
-        ConsulClient client = requests.connect(terminal);
-        return client == null ? 1 : delete(client, path, terminal);
+        return delete(requests.connect(terminal), path, terminal);
     }
 
     private String validate() {
@@ -77,12 +72,10 @@ public final class ConfigDeleteCommand implements Command {
         try {
             String response = client.delete(target).requireSuccess().text();
             if (cas.get() && !response.contains("true")) {
-                terminal.error().println("Config entry not deleted: " + path);
-                return 1;
+                return terminal.fail("Config entry not deleted: " + path);
             }
         } catch (ClientException e) {
-            terminal.error().println("Error deleting config entry " + path + ": " + e.getMessage());
-            return 1;
+            return terminal.fail("Error deleting config entry " + path + ": " + e.getMessage());
         }
         terminal.out().println("Config entry deleted: " + path);
         return 0;

@@ -25,17 +25,11 @@ public final class ConfigListCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (requests.parse(arguments, terminal) == null) {
-            return 1;
-        }
+        requests.parse(arguments, terminal);
         if (kind.get().isEmpty()) {
-            terminal.error().println("Must specify the -kind parameter");
-            return 1;
+            return terminal.fail("Must specify the -kind parameter");
         }
         ConsulClient client = requests.connect(terminal);
-        if (client == null) {
-            return 1;
-        }
         Target target = requests.read("/v1/config/" + kind.get(), terminal);
         if (!filter.get().isEmpty()) {
             target.with("filter", filter.get());
@@ -51,8 +45,7 @@ public final class ConfigListCommand implements Command {
             }
             return 0;
         } catch (ClientException e) {
-            terminal.error().println("Error listing config entries for kind \"" + kind.get() + "\": " + e.getMessage());
-            return 1;
+            return terminal.fail("Error listing config entries for kind \"" + kind.get() + "\": " + e.getMessage());
         }
     }
 

@@ -23,16 +23,12 @@ public final class ConfigReadCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (requests.parse(arguments, terminal) == null) {
-            return 1;
-        }
+        requests.parse(arguments, terminal);
         if (kind.get().isEmpty() || name.get().isEmpty()) {
             String missing = kind.get().isEmpty() ? "-kind" : "-name";
-            terminal.error().println("Must specify the " + missing + " parameter");
-            return 1;
+            return terminal.fail("Must specify the " + missing + " parameter");
         }
-        ConsulClient client = requests.connect(terminal);
-        return client == null ? 1 : read(client, terminal);
+        return read(requests.connect(terminal), terminal);
     }
 
     private int read(ConsulClient client, Terminal terminal) {
@@ -47,8 +43,7 @@ public final class ConfigReadCommand implements Command {
             terminal.out().println(new String(text, StandardCharsets.UTF_8));
             return 0;
         } catch (ClientException e) {
-            terminal.error().println("Error reading config entry " + path + ": " + e.getMessage());
-            return 1;
+            return terminal.fail("Error reading config entry " + path + ": " + e.getMessage());
         }
     }
 

@@ -14,7 +14,6 @@ import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.wire.JsonWriter;
 import java.io.IOException;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** {@code config write}: creates or replaces a config entry. */
 public final class ConfigWriteCommand implements Command {
@@ -40,25 +39,21 @@ public final class ConfigWriteCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
-        if (rest == null) {
-            return 1;
-        }
         if ((atomic.get() || dryRun.get()) && !rest.isEmpty()) {
             return cas.get()
-                    ? fail(terminal, "-cas cannot be combined with -atomic or -dry-run")
+                    ? terminal.fail("-cas cannot be combined with -atomic or -dry-run")
                     : new BatchWrite(rest, dryRun.get(), terminal).run(requests);
         }
         if (rest.size() != 1) {
-            return fail(terminal, "Must provide exactly one positional argument to specify the config entry to write");
+            return terminal.fail("Must provide exactly one positional argument to specify the config entry to write");
         }
         ConfigEntry entry;
         try {
             entry = EntryFile.read(rest.getFirst(), terminal.in());
         } catch (IOException unreadable) {
-            return fail(terminal, unreadable.getMessage());
+            return terminal.fail(unreadable.getMessage());
         }
-        ConsulClient client = requests.connect(terminal);
-        return client == null ? 1 : write(client, entry, terminal);
+        return write(requests.connect(terminal), entry, terminal);
     }
 
     private int write(ConsulClient client, ConfigEntry entry, Terminal terminal) {
@@ -73,19 +68,14 @@ public final class ConfigWriteCommand implements Command {
                     .text()
                     .contains("true");
             if (!written) {
-                return fail(terminal, "Config entry not updated: " + name);
+                return terminal.fail("Config entry not updated: " + name);
             }
         } catch (ClientException e) {
-            return fail(terminal, "Error writing config entry " + name + ": " + e.getMessage());
+            return terminal.fail("Error writing config entry " + name + ": " + e.getMessage());
         }
         terminal.out().println("Config entry written: " + name);
         HttpRouteWarnings.of(entry).forEach(warning -> terminal.error().println("Warning: " + warning));
         return 0;
-    }
-
-    private static int fail(Terminal terminal, @Nullable String message) {
-        terminal.error().println(message);
-        return 1;
     }
 
     @Override

@@ -21,17 +21,13 @@ public final class CaGetConfigCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         ConsulClient agent = requests.connect(arguments, terminal);
-        if (agent == null) {
-            return 1;
-        }
         try {
             Object config =
                     Fields.object(agent.get(requests.read(PATH, terminal)).json());
             terminal.out().println(new String(IndentedJson.write(config, "\t"), StandardCharsets.UTF_8));
             return 0;
         } catch (ClientException e) {
-            terminal.error().println("Error querying CA configuration: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error querying CA configuration: " + e.getMessage());
         }
     }
 

@@ -38,12 +38,8 @@ public final class CaSetConfigCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         ConsulClient agent = requests.connect(arguments, terminal);
-        if (agent == null) {
-            return 1;
-        }
         if (file.get().isEmpty()) {
-            terminal.error().println("The -config-file flag is required");
-            return 1;
+            return terminal.fail("The -config-file flag is required");
         }
         try {
             byte[] body = body(JsonTree.parse(Files.readAllBytes(Path.of(file.get()))));

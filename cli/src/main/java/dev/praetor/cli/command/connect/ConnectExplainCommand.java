@@ -22,17 +22,10 @@ public final class ConnectExplainCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> names = requests.parse(arguments, terminal);
-        if (names == null) {
-            return 1;
-        }
         if (names.size() != 2) {
-            terminal.error().println("Expected a source and a destination, got " + names.size() + " arguments");
-            return 1;
+            return terminal.fail("Expected a source and a destination, got " + names.size() + " arguments");
         }
         ConsulClient client = requests.connect(terminal);
-        if (client == null) {
-            return 1;
-        }
         Map<String, @Nullable Object> explanation;
         try {
             explanation = Fields.object(client.get(requests.read("/v1/praetor/connect/explain", terminal)
@@ -40,8 +33,7 @@ public final class ConnectExplainCommand implements Command {
                             .with("destination", names.get(1)))
                     .json());
         } catch (ClientException e) {
-            terminal.error().println("Failed to explain the connection: " + e.getMessage());
-            return 1;
+            return terminal.fail("Failed to explain the connection: " + e.getMessage());
         }
         return print(explanation, terminal);
     }

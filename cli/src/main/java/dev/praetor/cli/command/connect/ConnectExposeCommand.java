@@ -37,13 +37,9 @@ public final class ConnectExposeCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         ConsulClient agent = requests.connect(arguments, terminal);
-        if (agent == null) {
-            return 1;
-        }
         String missing = missingFlag();
         if (missing != null) {
-            terminal.error().println(missing);
-            return 1;
+            return terminal.fail(missing);
         }
         return addService(agent, terminal) && allowGateway(agent, terminal) ? 0 : 1;
     }

@@ -27,18 +27,10 @@ public final class ConnectProxiesCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = CommandSetup.parse(arguments, flags.and(clientFlags.flags()), terminal);
-        if (rest == null) {
-            return 1;
-        }
         if (!rest.isEmpty()) {
-            terminal.error()
-                    .println("Expected no arguments, got " + rest.size() + ". Use -service to select a service.");
-            return 1;
+            return terminal.fail("Expected no arguments, got " + rest.size() + ". Use -service to select a service.");
         }
         ConsulClient client = CommandSetup.connect(clientFlags, terminal);
-        if (client == null) {
-            return 1;
-        }
         Target all = new Target("/v1/praetor/connect/proxies");
         try {
             print(
@@ -47,8 +39,7 @@ public final class ConnectProxiesCommand implements Command {
                     terminal);
             return 0;
         } catch (ClientException e) {
-            terminal.error().println("Failed to list the proxies: " + e.getMessage());
-            return 1;
+            return terminal.fail("Failed to list the proxies: " + e.getMessage());
         }
     }
 

@@ -64,32 +64,25 @@ public final class DebugCommand implements Command {
             rest = flags.parse(arguments);
         } catch (FlagException e) {
             e.print(flags, terminal.error());
-            terminal.error().println("==> Error parsing flags: " + e.getMessage());
-            return 1;
+            return terminal.fail("==> Error parsing flags: " + e.getMessage());
         }
         if (!rest.isEmpty()) {
-            terminal.error().println("==> debug: Too many arguments provided, expected 0");
-            return 1;
+            return terminal.fail("==> debug: Too many arguments provided, expected 0");
         }
         ConsulClient agent = CommandSetup.connect(client, terminal);
-        if (agent == null) {
-            return 1;
-        }
         Path directory = directory();
         CapturePlan plan;
         try {
             plan = plan(agent, directory, terminal);
         } catch (ClientException e) {
-            terminal.error().println("==> Capture validation failed: " + e.getMessage());
-            return 1;
+            return terminal.fail("==> Capture validation failed: " + e.getMessage());
         }
         Path result = archive.get() ? Path.of(directory + ".tar.gz") : directory;
         announce(plan, result, terminal);
         try {
             collect(plan, agent, directory, result, terminal);
         } catch (IOException e) {
-            terminal.error().println("==> Capture failed: " + e.getMessage());
-            return 1;
+            return terminal.fail("==> Capture failed: " + e.getMessage());
         }
         terminal.out().println("    Saved debug archive: " + result);
         return 0;

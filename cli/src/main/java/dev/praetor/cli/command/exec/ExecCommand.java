@@ -56,15 +56,11 @@ public final class ExecCommand implements Command {
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest =
                 CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.serverFlags()), terminal);
-        if (rest == null) {
-            return 1;
-        }
         JobSpec job;
         try {
             job = job(rest, terminal);
         } catch (IOException e) {
-            terminal.error().println("Failed to read stdin: " + e.getMessage());
-            return 1;
+            return terminal.fail("Failed to read stdin: " + e.getMessage());
         }
         if (job.isEmpty()) {
             terminal.error().println("Must specify a command to execute\n");
@@ -72,24 +68,18 @@ public final class ExecCommand implements Command {
         }
         String usageError = filter.usageError();
         if (!usageError.isEmpty()) {
-            terminal.error().println(usageError);
-            return 1;
+            return terminal.fail(usageError);
         }
         ConsulClient agent = CommandSetup.connect(client, terminal);
-        if (agent == null) {
-            return 1;
-        }
         try {
             AgentName.of(agent);
         } catch (ClientException e) {
-            terminal.error().println("Error querying Consul agent: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error querying Consul agent: " + e.getMessage());
         }
         try {
             return runJob(agent, job, terminal);
         } catch (ClientException e) {
-            terminal.error().println(e.getMessage());
-            return 1;
+            return terminal.fail(e.getMessage());
         }
     }
 

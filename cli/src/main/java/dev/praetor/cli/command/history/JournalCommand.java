@@ -27,17 +27,13 @@ abstract class JournalCommand implements Command {
     @Override
     public final int run(List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
-        ConsulClient client = rest == null ? null : requests.connect(terminal);
-        if (rest == null || client == null) {
-            return 1;
-        }
+        ConsulClient client = requests.connect(terminal);
         try {
             names.validate(rest);
             names.warnAboutLeadingSlash(terminal);
             run(client, terminal);
         } catch (ClientException e) {
-            terminal.error().println("Error " + action + ": " + e.getMessage());
-            return 1;
+            return terminal.fail("Error " + action + ": " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -23,17 +23,11 @@ public final class IntentionCheckCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
-        if (rest == null) {
-            return FAILED;
-        }
         if (rest.size() != 2) {
             terminal.error().println("Error: command requires exactly two arguments: src and dst");
             return FAILED;
         }
         ConsulClient client = requests.connect(terminal);
-        if (client == null) {
-            return FAILED;
-        }
         Target target = requests.target(IntentionSelector.BASE_PATH + "/check", terminal)
                 .with("source", rest.getFirst())
                 .with("destination", rest.getLast())
@@ -47,6 +41,11 @@ public final class IntentionCheckCommand implements Command {
             terminal.error().println("Error checking the connection: " + e.getMessage());
             return FAILED;
         }
+    }
+
+    @Override
+    public int abortedExitCode() {
+        return FAILED;
     }
 
     @Override

@@ -33,12 +33,8 @@ public final class IntentionCreateCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
-        if (rest == null) {
-            return 1;
-        }
         if (allow.get() && deny.get()) {
-            terminal.error().println("Only one of -allow or -deny may be specified.");
-            return 1;
+            return terminal.fail("Only one of -allow or -deny may be specified.");
         }
         List<Intention> intentions;
         try {
@@ -46,13 +42,9 @@ public final class IntentionCreateCommand implements Command {
                     ? IntentionInput.fromFiles(rest, terminal.in())
                     : List.of(IntentionInput.between(rest, deny.get() ? Intention.DENY : Intention.ALLOW, meta.get()));
         } catch (IOException failure) {
-            terminal.error().println("Error: " + failure.getMessage());
-            return 1;
+            return terminal.fail("Error: " + failure.getMessage());
         }
         ConsulClient client = requests.connect(terminal);
-        if (client == null) {
-            return 1;
-        }
         for (Intention intention : intentions) {
             if (!(replace.get() ? replace(client, intention, terminal) : create(client, intention, terminal))) {
                 return 1;

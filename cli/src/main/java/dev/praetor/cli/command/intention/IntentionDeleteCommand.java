@@ -20,14 +20,10 @@ public final class IntentionDeleteCommand implements Command {
             return 1;
         }
         ConsulClient client = requests.connect(terminal);
-        if (client == null) {
-            return 1;
-        }
         try {
             client.delete(selector.target(requests, terminal)).requireSuccess();
         } catch (ClientException e) {
-            terminal.error().println("Error deleting the intention: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error deleting the intention: " + e.getMessage());
         }
         terminal.out().println("Intention deleted.");
         return 0;

@@ -33,16 +33,14 @@ public final class IntentionGetCommand implements Command {
         if (selector == null) {
             return 1;
         }
-        ConsulClient client = requests.connect(terminal);
-        return client == null ? 1 : get(client, selector, terminal);
+        return get(requests.connect(terminal), selector, terminal);
     }
 
     private int get(ConsulClient client, IntentionSelector selector, Terminal terminal) {
         try {
             AgentResponse response = client.get(selector.target(requests, terminal));
             if (response.status() == 404) {
-                terminal.error().println("Intention not found with " + selector);
-                return 1;
+                return terminal.fail("Intention not found with " + selector);
             }
             if (response.status() != 200) {
                 throw new ClientException("Unexpected response " + response.status() + ": "
@@ -51,8 +49,7 @@ public final class IntentionGetCommand implements Command {
             show(IntentionText.readIntention(response), terminal);
             return 0;
         } catch (ClientException e) {
-            terminal.error().println("Error reading the intention: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error reading the intention: " + e.getMessage());
         }
     }
 

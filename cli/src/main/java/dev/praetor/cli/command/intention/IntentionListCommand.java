@@ -21,20 +21,14 @@ public final class IntentionListCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (requests.parse(arguments, terminal) == null) {
-            return 1;
-        }
+        requests.parse(arguments, terminal);
         ConsulClient client = requests.connect(terminal);
-        if (client == null) {
-            return 1;
-        }
         List<Map<String, @Nullable Object>> intentions;
         try {
             intentions = Fields.objects(client.get(requests.target(IntentionSelector.BASE_PATH, terminal))
                     .json());
         } catch (ClientException e) {
-            terminal.error().println("Failed to retrieve the intentions list: " + e.getMessage());
-            return 1;
+            return terminal.fail("Failed to retrieve the intentions list: " + e.getMessage());
         }
         if (intentions.isEmpty()) {
             terminal.error().println("There are no intentions.");

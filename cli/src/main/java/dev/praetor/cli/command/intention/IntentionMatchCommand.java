@@ -1,6 +1,7 @@
 package dev.praetor.cli.command.intention;
 
 import dev.praetor.cli.client.ClientException;
+import dev.praetor.cli.client.CommandAbortedException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.Command;
@@ -29,20 +30,19 @@ public final class IntentionMatchCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        List<String> rest = requests.parse(arguments, terminal);
-        if (rest == null) {
+        List<String> rest;
+        try {
+            rest = requests.parse(arguments, terminal);
+        } catch (CommandAbortedException _) {
             return EXIT_BAD_FLAG;
         }
         if (rest.size() != 1) {
-            terminal.error().println("Error: command requires exactly one argument: src or dst");
-            return 1;
+            return terminal.fail("Error: command requires exactly one argument: src or dst");
         }
         if (source.get() && destination.get()) {
-            terminal.error().println("Error: only one of -source or -destination may be specified");
-            return 1;
+            return terminal.fail("Error: only one of -source or -destination may be specified");
         }
-        ConsulClient client = requests.connect(terminal);
-        return client == null ? 1 : match(client, rest.getFirst(), terminal);
+        return match(requests.connect(terminal), rest.getFirst(), terminal);
     }
 
     private int match(ConsulClient client, String service, Terminal terminal) {
@@ -53,8 +53,7 @@ public final class IntentionMatchCommand implements Command {
         try {
             matches = IntentionText.read(client.get(target), Codecs.map(Codecs.list(IntentionCodec.INSTANCE)));
         } catch (ClientException e) {
-            terminal.error().println("Error matching the connection: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error matching the connection: " + e.getMessage());
         }
         List<Intention> found = matches == null ? null : matches.get(service);
         if (found != null) {

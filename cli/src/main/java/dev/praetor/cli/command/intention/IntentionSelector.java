@@ -19,9 +19,6 @@ record IntentionSelector(List<String> names) {
     /** Parses a command's arguments. Returns null after printing an error. */
     static @Nullable IntentionSelector read(ScopedRequests requests, List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
-        if (rest == null) {
-            return null;
-        }
         if (rest.isEmpty() || rest.size() > 2) {
             terminal.error().println("command requires exactly 1 or 2 arguments");
             return null;

@@ -33,9 +33,6 @@ public final class JoinTokenCreateCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = CommandSetup.parse(arguments, flags.and(client.flags()), terminal);
-        if (rest == null) {
-            return 1;
-        }
         if (!rest.isEmpty()) {
             terminal.error().println("This command takes no arguments.\n");
             return SHOW_HELP;
@@ -55,8 +52,7 @@ public final class JoinTokenCreateCommand implements Command {
                             .token());
             return 0;
         } catch (ClientException e) {
-            terminal.error().println("Error creating the join token: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error creating the join token: " + e.getMessage());
         }
     }
 

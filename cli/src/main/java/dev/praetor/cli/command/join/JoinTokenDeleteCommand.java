@@ -21,9 +21,6 @@ public final class JoinTokenDeleteCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = CommandSetup.parse(arguments, client.flags(), terminal);
-        if (rest == null) {
-            return 1;
-        }
         if (rest.size() != 1) {
             terminal.error().println("Specify exactly one join token or its ID.\n");
             return SHOW_HELP;
@@ -40,8 +37,7 @@ public final class JoinTokenDeleteCommand implements Command {
             terminal.out().println("Deleted join token " + id);
             return 0;
         } catch (ClientException | IOException | IllegalArgumentException e) {
-            terminal.error().println("Error deleting the join token: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error deleting the join token: " + e.getMessage());
         }
     }
 

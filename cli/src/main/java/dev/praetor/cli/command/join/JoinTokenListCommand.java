@@ -25,9 +25,6 @@ public final class JoinTokenListCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = CommandSetup.parse(arguments, client.flags(), terminal);
-        if (rest == null) {
-            return 1;
-        }
         if (!rest.isEmpty()) {
             terminal.error().println("This command takes no arguments.\n");
             return SHOW_HELP;
@@ -49,8 +46,7 @@ public final class JoinTokenListCommand implements Command {
             terminal.out().println(table);
             return 0;
         } catch (ClientException e) {
-            terminal.error().println("Error listing join tokens: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error listing join tokens: " + e.getMessage());
         }
     }
 

@@ -29,9 +29,6 @@ public final class SetupDnsCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = CommandSetup.parse(arguments, flags.and(client.flags()), terminal);
-        if (rest == null) {
-            return 1;
-        }
         if (!rest.isEmpty()) {
             terminal.error().println("This command takes no arguments.\n");
             return SHOW_HELP;
@@ -39,8 +36,7 @@ public final class SetupDnsCommand implements Command {
         try {
             apply(client.connect(terminal));
         } catch (ClientException e) {
-            terminal.error().println("Error setting up DNS: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error setting up DNS: " + e.getMessage());
         }
         terminal.out()
                 .println(

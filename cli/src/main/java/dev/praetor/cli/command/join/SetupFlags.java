@@ -83,8 +83,7 @@ final class SetupFlags {
                                 + " the cluster's data, and join needs an unused token.");
             }
         } catch (SetupException e) {
-            terminal.error().println("Error: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error: " + e.getMessage());
         }
         terminal.out().flush();
         return run.get() ? new AgentCommand().run(agentArguments, terminal) : 0;

@@ -24,9 +24,6 @@ public final class SetupGrpcCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = CommandSetup.parse(arguments, flags, terminal);
-        if (rest == null) {
-            return 1;
-        }
         if (!rest.isEmpty()) {
             terminal.error().println("This command takes no arguments.\n");
             return SHOW_HELP;
@@ -37,8 +34,7 @@ public final class SetupGrpcCommand implements Command {
                             Path.of(directory.get()).toAbsolutePath().normalize(), Map.of())));
             return 0;
         } catch (SetupException e) {
-            terminal.error().println("Error: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error: " + e.getMessage());
         }
     }
 

@@ -57,9 +57,6 @@ public final class TokenJoinCommand implements Command {
             return new JoinCommand().run(arguments, terminal);
         }
         List<String> rest = CommandSetup.parse(arguments, flags.flags(), terminal);
-        if (rest == null) {
-            return 1;
-        }
         if (rest.size() != 1) {
             terminal.error().println("Specify exactly one join token or @FILE, after the options.\n");
             return SHOW_HELP;

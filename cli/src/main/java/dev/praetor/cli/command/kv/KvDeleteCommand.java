@@ -22,28 +22,24 @@ public final class KvDeleteCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
-        if (rest == null) {
-            return 1;
-        }
         if (rest.size() > 1) {
-            return fail(terminal, "Too many arguments (expected 1, got " + rest.size() + ")");
+            return terminal.fail("Too many arguments (expected 1, got " + rest.size() + ")");
         }
         String key = rest.isEmpty() ? "" : KvRequests.stripLeadingSlash(rest.getFirst());
         if (key.isEmpty() && !recurse.get()) {
-            return fail(terminal, "Error! Missing KEY argument");
+            return terminal.fail("Error! Missing KEY argument");
         }
         if (cas.get() && modifyIndex.get() == 0) {
-            return fail(
-                    terminal, "Cannot delete a key that does not exist. Provide a -modify-index greater than than 0.");
+            return terminal.fail(
+                    "Cannot delete a key that does not exist. Provide a -modify-index greater than than 0.");
         }
         if (modifyIndex.get() != 0 && !cas.get()) {
-            return fail(terminal, "Cannot specify -modify-index without -cas!");
+            return terminal.fail("Cannot specify -modify-index without -cas!");
         }
         if (cas.get() && recurse.get()) {
-            return fail(terminal, "Cannot specify both -cas and -recurse!");
+            return terminal.fail("Cannot specify both -cas and -recurse!");
         }
-        ConsulClient client = requests.connect(terminal);
-        return client == null ? 1 : delete(client, key, terminal);
+        return delete(requests.connect(terminal), key, terminal);
     }
 
     private int delete(ConsulClient client, String key, Terminal terminal) {
@@ -56,10 +52,10 @@ public final class KvDeleteCommand implements Command {
         try {
             boolean deleted = client.delete(target).requireSuccess().text().contains("true");
             if (!deleted && cas.get()) {
-                return fail(terminal, "Error! Did not delete key " + key + ": CAS failed");
+                return terminal.fail("Error! Did not delete key " + key + ": CAS failed");
             }
         } catch (ClientException e) {
-            return fail(terminal, errorPrefix(key) + ": " + e.getMessage());
+            return terminal.fail(errorPrefix(key) + ": " + e.getMessage());
         }
         terminal.out()
                 .println(recurse.get() ? "Success! Deleted keys with prefix: " + key : "Success! Deleted key: " + key);
@@ -72,11 +68,6 @@ public final class KvDeleteCommand implements Command {
             return "Error! Did not delete prefix " + key;
         }
         return (cas.get() ? "Error! Did not delete key " : "Error deleting key ") + key;
-    }
-
-    private static int fail(Terminal terminal, String message) {
-        terminal.error().println(message);
-        return 1;
     }
 
     @Override

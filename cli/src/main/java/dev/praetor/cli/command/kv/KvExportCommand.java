@@ -19,26 +19,18 @@ public final class KvExportCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
-        if (rest == null) {
-            return 1;
-        }
         if (rest.size() > 1) {
-            terminal.error().println("Too many arguments (expected 1, got " + rest.size() + ")");
-            return 1;
+            return terminal.fail("Too many arguments (expected 1, got " + rest.size() + ")");
         }
         String prefix = rest.isEmpty() ? "" : KvRequests.stripLeadingSlash(rest.getFirst());
         ConsulClient client = requests.connect(terminal);
-        if (client == null) {
-            return 1;
-        }
         try {
             List<Map<String, @Nullable Object>> entries =
                     KvRequests.entries(client, requests.key(prefix, terminal).with("recurse", ""));
             terminal.out().println(json(entries));
             return 0;
         } catch (ClientException e) {
-            terminal.error().println("Error querying Consul agent: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error querying Consul agent: " + e.getMessage());
         }
     }
 

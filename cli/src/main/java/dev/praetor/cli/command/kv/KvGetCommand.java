@@ -43,22 +43,14 @@ public final class KvGetCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
-        if (rest == null) {
-            return 1;
-        }
         if (rest.size() > 1) {
-            terminal.error().println("Too many arguments (expected 1, got " + rest.size() + ")");
-            return 1;
+            return terminal.fail("Too many arguments (expected 1, got " + rest.size() + ")");
         }
         String key = rest.isEmpty() ? "" : KvRequests.stripLeadingSlash(rest.getFirst());
         if (key.isEmpty() && !keys.get() && !recurse.get()) {
-            terminal.error().println("Error! Missing KEY argument");
-            return 1;
+            return terminal.fail("Error! Missing KEY argument");
         }
         ConsulClient client = requests.connect(terminal);
-        if (client == null) {
-            return 1;
-        }
         try {
             Target target = requests.key(key, terminal);
             if (keys.get()) {
@@ -69,8 +61,7 @@ public final class KvGetCommand implements Command {
             }
             return printKey(client, target, key, terminal);
         } catch (ClientException e) {
-            terminal.error().println("Error querying Consul agent: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error querying Consul agent: " + e.getMessage());
         }
     }
 
@@ -116,8 +107,7 @@ public final class KvGetCommand implements Command {
     private int printKey(ConsulClient client, Target target, String key, Terminal terminal) throws ClientException {
         List<Map<String, @Nullable Object>> entries = KvRequests.entries(read(client, target));
         if (entries.isEmpty()) {
-            terminal.error().println("Error! No key exists at: " + key);
-            return 1;
+            return terminal.fail("Error! No key exists at: " + key);
         }
         if (detailed.get()) {
             printDetails(terminal, entries.getFirst());

@@ -31,37 +31,31 @@ public final class KvImportCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
-        if (rest == null) {
-            return 1;
-        }
         if (rest.size() > 1) {
-            return fail(terminal, "Error! Too many arguments (expected 1, got " + rest.size() + ")");
+            return terminal.fail("Error! Too many arguments (expected 1, got " + rest.size() + ")");
         }
         if (rest.isEmpty()) {
-            return fail(terminal, "Error! Missing DATA argument");
+            return terminal.fail("Error! Missing DATA argument");
         }
         if (rest.getFirst().isEmpty()) {
-            return fail(terminal, "Error! Empty DATA argument");
+            return terminal.fail("Error! Empty DATA argument");
         }
         byte[] data;
         try {
             data = DataArgument.read(rest.getFirst(), terminal.in());
         } catch (IOException e) {
-            return fail(terminal, "Error! " + e.getMessage());
+            return terminal.fail("Error! " + e.getMessage());
         }
         ConsulClient client = requests.connect(terminal);
-        if (client == null) {
-            return 1;
-        }
         List<Value> values;
         try {
             values = values(ExportedEntry.parse(TextDecoder.utf8(data)));
         } catch (TextException e) {
-            return fail(terminal, "Cannot unmarshal data: " + e.text());
+            return terminal.fail("Cannot unmarshal data: " + e.text());
         } catch (JsonSyntaxException e) {
-            return fail(terminal, "Cannot unmarshal data: " + e.messageWithPosition());
+            return terminal.fail("Cannot unmarshal data: " + e.messageWithPosition());
         } catch (ClientException e) {
-            return fail(terminal, String.valueOf(e.getMessage()));
+            return terminal.fail(String.valueOf(e.getMessage()));
         }
         return writeAll(client, values, terminal);
     }
@@ -133,11 +127,6 @@ public final class KvImportCommand implements Command {
             cleaned = ".";
         }
         return key.endsWith("/") && !cleaned.endsWith("/") ? cleaned + "/" : cleaned;
-    }
-
-    private static int fail(Terminal terminal, String message) {
-        terminal.error().println(message);
-        return 1;
     }
 
     @Override

@@ -41,9 +41,6 @@ public final class KvPutCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
-        if (rest == null) {
-            return 1;
-        }
         if (rest.isEmpty()) {
             return fail(terminal, "Missing KEY argument");
         }
@@ -71,9 +68,6 @@ public final class KvPutCommand implements Command {
             return fail(terminal, "Cannot use -ttl with -acquire or -release; use a session with a TTL instead");
         }
         ConsulClient client = requests.connect(terminal);
-        if (client == null) {
-            return 1;
-        }
         if (key.startsWith("/")) {
             return fail(terminal, "Failed writing data: Invalid key. Key must not begin with a '/': " + key);
         }
@@ -117,8 +111,7 @@ public final class KvPutCommand implements Command {
     }
 
     private static int fail(Terminal terminal, String message) {
-        terminal.error().println("Error! " + message);
-        return 1;
+        return terminal.fail("Error! " + message);
     }
 
     @Override

@@ -24,12 +24,10 @@ final class KvRequests {
         requests = new ScopedRequests(flags, 2);
     }
 
-    @Nullable
     List<String> parse(List<String> arguments, Terminal terminal) {
         return requests.parse(arguments, terminal);
     }
 
-    @Nullable
     ConsulClient connect(Terminal terminal) {
         return requests.connect(terminal);
     }

@@ -55,23 +55,15 @@ public final class LockCommand implements Command {
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest =
                 CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.serverFlags()), terminal);
-        if (rest == null) {
-            return 1;
-        }
         String error = usageError(rest);
         if (!error.isEmpty()) {
-            terminal.error().println(error);
-            return 1;
+            return terminal.fail(error);
         }
         ConsulClient agent = CommandSetup.connect(client, terminal);
-        if (agent == null) {
-            return 1;
-        }
         try {
             AgentName.of(agent);
         } catch (ClientException e) {
-            terminal.error().println("Error querying Consul agent: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error querying Consul agent: " + e.getMessage());
         }
         return runLocked(
                 new LockStore(agent, target -> scope.applyScope(target, terminal)),

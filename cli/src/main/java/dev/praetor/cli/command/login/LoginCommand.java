@@ -38,9 +38,6 @@ public final class LoginCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
-        if (rest == null) {
-            return 1;
-        }
         try {
             if (!rest.isEmpty()) {
                 throw new LoginException("Should have no non-flag arguments.");
@@ -58,8 +55,7 @@ public final class LoginCommand implements Command {
             }
             return 0;
         } catch (LoginException e) {
-            terminal.error().println(e.getMessage());
-            return 1;
+            return terminal.fail(e.getMessage());
         }
     }
 

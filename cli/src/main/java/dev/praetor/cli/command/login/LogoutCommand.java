@@ -16,24 +16,16 @@ public final class LogoutCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
-        if (rest == null) {
-            return 1;
-        }
         if (!rest.isEmpty()) {
-            terminal.error().println("Should have no non-flag arguments.");
-            return 1;
+            return terminal.fail("Should have no non-flag arguments.");
         }
         ConsulClient client = requests.connect(terminal);
-        if (client == null) {
-            return 1;
-        }
         try {
             client.send("POST", requests.target("/v1/acl/logout", terminal), new byte[0])
                     .requireSuccess();
             return 0;
         } catch (ClientException e) {
-            terminal.error().println("Error destroying token: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error destroying token: " + e.getMessage());
         }
     }
 

@@ -23,15 +23,11 @@ public final class AutopilotGetConfigCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         ConsulClient agent = requests.connect(arguments, terminal);
-        if (agent == null) {
-            return 1;
-        }
         try {
             print(Fields.object(agent.get(requests.read(PATH, terminal)).json()), terminal.out());
             return 0;
         } catch (ClientException e) {
-            terminal.error().println("Error querying Autopilot configuration: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error querying Autopilot configuration: " + e.getMessage());
         }
     }
 

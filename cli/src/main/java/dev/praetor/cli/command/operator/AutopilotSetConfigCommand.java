@@ -45,16 +45,12 @@ public final class AutopilotSetConfigCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         ConsulClient agent = requests.connect(arguments, terminal);
-        if (agent == null) {
-            return 1;
-        }
         Map<String, @Nullable Object> settings;
         try {
             Target target = requests.read(AutopilotGetConfigCommand.PATH, terminal);
             settings = Fields.object(agent.get(target).json());
         } catch (ClientException e) {
-            terminal.error().println("Error querying Autopilot configuration: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error querying Autopilot configuration: " + e.getMessage());
         }
         try {
             Target target = requests.inDatacenter(AutopilotGetConfigCommand.PATH)
@@ -62,12 +58,10 @@ public final class AutopilotSetConfigCommand implements Command {
             byte[] body = updatedJson(settings).getBytes(StandardCharsets.UTF_8);
             String response = agent.put(target, body).requireSuccess().text();
             if (!response.contains("true")) {
-                terminal.error().println("Configuration could not be atomically updated, please try again");
-                return 1;
+                return terminal.fail("Configuration could not be atomically updated, please try again");
             }
         } catch (ClientException e) {
-            terminal.error().println("Error setting Autopilot configuration: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error setting Autopilot configuration: " + e.getMessage());
         }
         terminal.out().println("Configuration updated!");
         return 0;

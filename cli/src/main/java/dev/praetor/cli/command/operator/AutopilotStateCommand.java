@@ -42,9 +42,6 @@ public final class AutopilotStateCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         ConsulClient agent = requests.connect(arguments, terminal);
-        if (agent == null) {
-            return 1;
-        }
         try {
             Target target = requests.read("/v1/operator/autopilot/state", terminal);
             Map<String, @Nullable Object> state =
@@ -54,15 +51,13 @@ public final class AutopilotStateCommand implements Command {
                 case "json" ->
                     terminal.out().println(new String(IndentedJson.write(state, "    "), StandardCharsets.UTF_8));
                 default -> {
-                    terminal.error().println("Unknown format: " + format.get());
-                    return 1;
+                    return terminal.fail("Unknown format: " + format.get());
                 }
             }
             warnIfSplit(state, terminal);
             return 0;
         } catch (ClientException e) {
-            terminal.error().println("Error querying Autopilot state: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error querying Autopilot state: " + e.getMessage());
         }
     }
 

@@ -26,9 +26,6 @@ public final class DoctorCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> extra = requests.parse(arguments, terminal);
-        if (extra == null) {
-            return FAILED;
-        }
         if (!extra.isEmpty()) {
             terminal.error().println("Too many arguments (expected 0, got " + extra.size() + ")");
             return FAILED;
@@ -38,9 +35,6 @@ public final class DoctorCommand implements Command {
             return FAILED;
         }
         ConsulClient agent = requests.connect(terminal);
-        if (agent == null) {
-            return FAILED;
-        }
         try {
             Object report =
                     agent.get(requests.inDatacenter("/v1/praetor/doctor")).json();
@@ -71,6 +65,11 @@ public final class DoctorCommand implements Command {
         if (!fix.isEmpty()) {
             terminal.out().println(" ".repeat(20) + "Fix: " + fix);
         }
+    }
+
+    @Override
+    public int abortedExitCode() {
+        return FAILED;
     }
 
     @Override

@@ -18,16 +18,12 @@ public final class RaftListPeersCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         ConsulClient agent = requests.connect(arguments, terminal);
-        if (agent == null) {
-            return 1;
-        }
         Target target = requests.read("/v1/operator/raft/configuration", terminal);
         try {
             terminal.out().print(RaftPeerTable.format(agent.get(target).json()));
             return 0;
         } catch (ClientException e) {
-            terminal.error().println("Error getting peers: Failed to retrieve raft configuration: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error getting peers: Failed to retrieve raft configuration: " + e.getMessage());
         }
     }
 

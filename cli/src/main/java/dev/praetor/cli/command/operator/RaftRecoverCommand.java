@@ -25,17 +25,10 @@ public final class RaftRecoverCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> extra = requests.parse(arguments, terminal);
-        if (extra == null) {
-            return 1;
-        }
         if (!extra.isEmpty()) {
-            terminal.error().println("Too many arguments (expected 0, got " + extra.size() + ")");
-            return 1;
+            return terminal.fail("Too many arguments (expected 0, got " + extra.size() + ")");
         }
         ConsulClient agent = requests.connect(terminal);
-        if (agent == null) {
-            return 1;
-        }
         Target target = requests.inDatacenter("/v1/praetor/recover");
         try {
             Map<String, @Nullable Object> plan = Fields.object(agent.get(target).json());
@@ -57,8 +50,7 @@ public final class RaftRecoverCommand implements Command {
             terminal.out().println("Empty the data directory of each lost server before you start it again.");
             return 0;
         } catch (ClientException e) {
-            terminal.error().println("Error recovering from lost quorum: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error recovering from lost quorum: " + e.getMessage());
         }
     }
 

@@ -21,14 +21,10 @@ public final class RaftRemovePeerCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         ConsulClient agent = requests.connect(arguments, terminal);
-        if (agent == null) {
-            return 1;
-        }
         try {
             agent.delete(target()).requireSuccess();
         } catch (ClientException e) {
-            terminal.error().println("Error removing peer: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error removing peer: " + e.getMessage());
         }
         terminal.out()
                 .println("Removed peer with "

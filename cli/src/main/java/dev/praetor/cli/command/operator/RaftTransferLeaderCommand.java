@@ -21,9 +21,6 @@ public final class RaftTransferLeaderCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         ConsulClient agent = requests.connect(arguments, terminal);
-        if (agent == null) {
-            return 1;
-        }
         Target target = requests.read("/v1/operator/raft/transfer-leader", terminal);
         if (!id.get().isEmpty()) {
             target.with("id", id.get());
@@ -34,8 +31,7 @@ public final class RaftTransferLeaderCommand implements Command {
                 throw new ClientException("the server reported a failure");
             }
         } catch (ClientException e) {
-            terminal.error().println("Error transfering leadership: Failed to transfer leadership " + e.getMessage());
-            return 1;
+            return terminal.fail("Error transfering leadership: Failed to transfer leadership " + e.getMessage());
         }
         terminal.out().println("Success");
         return 0;

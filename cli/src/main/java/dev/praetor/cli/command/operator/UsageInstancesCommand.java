@@ -30,21 +30,13 @@ public final class UsageInstancesCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
-        if (rest == null) {
-            return 1;
-        }
         if (!rest.isEmpty()) {
-            terminal.error().println("Too many arguments (expected 0, got " + rest.size() + ")");
-            return 1;
+            return terminal.fail("Too many arguments (expected 0, got " + rest.size() + ")");
         }
         if (billable.get() && connect.get()) {
-            terminal.error().println("Cannot specify both -billable and -connect flags");
-            return 1;
+            return terminal.fail("Cannot specify both -billable and -connect flags");
         }
         ConsulClient agent = requests.connect(terminal);
-        if (agent == null) {
-            return 1;
-        }
         Target target = requests.read("/v1/operator/usage", terminal);
         if (allDatacenters.get()) {
             target.with("global", "");
@@ -57,8 +49,7 @@ public final class UsageInstancesCommand implements Command {
             terminal.out().print(text(usage));
             return 0;
         } catch (ClientException e) {
-            terminal.error().println("Error fetching usage information: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error fetching usage information: " + e.getMessage());
         }
     }
 

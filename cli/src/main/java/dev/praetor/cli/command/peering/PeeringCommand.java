@@ -84,9 +84,7 @@ abstract class PeeringCommand implements Command {
 
     @Override
     public final int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parse(arguments, flags.and(clientFlags).and(scope.tenancyFlags()), terminal) == null) {
-            return 1;
-        }
+        CommandSetup.parse(arguments, flags.and(clientFlags).and(scope.tenancyFlags()), terminal);
         String error = required.entrySet().stream()
                 .filter(flag -> flag.getValue().get().isEmpty())
                 .map(flag -> "Missing the required -" + flag.getKey() + " flag")
@@ -95,15 +93,13 @@ abstract class PeeringCommand implements Command {
                         ? usageError()
                         : "Invalid format, valid formats are {pretty|json}");
         if (!error.isEmpty()) {
-            terminal.error().println(error);
-            return 1;
+            return terminal.fail(error);
         }
         ConsulClient agent = CommandSetup.connect(client, terminal);
         try {
-            return agent == null ? 1 : execute(agent, terminal);
+            return execute(agent, terminal);
         } catch (ClientException | JsonException e) {
-            terminal.error().println(errorPrefix() + e.getMessage());
-            return 1;
+            return terminal.fail(errorPrefix() + e.getMessage());
         }
     }
 

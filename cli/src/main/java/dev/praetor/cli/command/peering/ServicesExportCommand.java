@@ -68,8 +68,7 @@ final class ServicesExportCommand extends PeeringCommand {
                 .with("cas", Long.toUnsignedString(entry.raftIndex().modifyIndex()));
         if (!Boolean.TRUE.equals(agent.put(write, JsonWriter.encode(updated, ExportedServicesConfigEntryCodec.INSTANCE))
                 .json())) {
-            terminal.error().println("Config entry was changed during update. Please try again");
-            return 1;
+            return terminal.fail("Config entry was changed during update. Please try again");
         }
         terminal.out()
                 .println("Successfully exported service " + GoQuote.quote(name.get()) + " to cluster peers "

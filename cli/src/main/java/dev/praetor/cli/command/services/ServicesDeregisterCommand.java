@@ -29,17 +29,12 @@ public final class ServicesDeregisterCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> files = requests.parse(arguments, terminal);
-        if (files == null) {
-            return 1;
-        }
         boolean hasId = !id.get().isEmpty();
         if (files.isEmpty() && !hasId) {
-            terminal.error().println("Service deregistration requires at least one argument or -id.");
-            return 1;
+            return terminal.fail("Service deregistration requires at least one argument or -id.");
         }
         if (!files.isEmpty() && hasId) {
-            terminal.error().println("Service deregistration requires arguments or -id, not both.");
-            return 1;
+            return terminal.fail("Service deregistration requires arguments or -id, not both.");
         }
         if (!node.get().isEmpty()) {
             return deregisterFromNode(terminal);
@@ -48,32 +43,24 @@ public final class ServicesDeregisterCommand implements Command {
         try {
             services = hasId ? List.of(Map.of("id", id.get())) : ServiceFiles.read(files, terminal);
         } catch (ConfigException e) {
-            terminal.error().println("Error: " + e.textWithAdvice());
-            return 1;
+            return terminal.fail("Error: " + e.textWithAdvice());
         }
-        ConsulClient agent = requests.connect(terminal);
-        return agent == null ? 1 : deregister(agent, services, terminal);
+        return deregister(requests.connect(terminal), services, terminal);
     }
 
     private int deregisterFromNode(Terminal terminal) {
         if (id.get().isEmpty()) {
-            terminal.error().println("Service deregistration with -node requires -id.");
-            return 1;
+            return terminal.fail("Service deregistration with -node requires -id.");
         }
         ConsulClient agent = requests.connect(terminal);
-        if (agent == null) {
-            return 1;
-        }
         Map<String, @Nullable Object> body = new TreeMap<>(Map.of("Node", node.get(), "ServiceID", id.get()));
         @Nullable Object response;
         try {
             response = agent.put(requests.target("/v1/praetor/remove", terminal), ServiceRegistrationBody.json(body))
                     .json();
         } catch (ClientException e) {
-            terminal.error()
-                    .println("Error deregistering service \"" + id.get() + "\" of node \"" + node.get() + "\": "
-                            + e.getMessage());
-            return 1;
+            return terminal.fail("Error deregistering service \"" + id.get() + "\" of node \"" + node.get() + "\": "
+                    + e.getMessage());
         }
         terminal.out().println("Deregistered service: " + id.get());
         if (response instanceof Map<?, ?> fields && fields.get("Note") instanceof String note && !note.isEmpty()) {
@@ -96,8 +83,7 @@ public final class ServicesDeregisterCommand implements Command {
                                 new byte[0])
                         .requireSuccess();
             } catch (ClientException e) {
-                terminal.error().println("Error deregistering service \"" + name + "\": " + e.getMessage());
-                return 1;
+                return terminal.fail("Error deregistering service \"" + name + "\": " + e.getMessage());
             }
             terminal.out().println("Deregistered service: " + serviceId);
         }

@@ -37,17 +37,12 @@ public final class ServicesRegisterCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> files = requests.parse(arguments, terminal);
-        if (files == null) {
-            return 1;
-        }
         boolean hasName = !name.get().isEmpty();
         if (files.isEmpty() && !hasName) {
-            terminal.error().println("Service registration requires at least one argument or flags.");
-            return 1;
+            return terminal.fail("Service registration requires at least one argument or flags.");
         }
         if (!files.isEmpty() && hasName) {
-            terminal.error().println("Service registration requires arguments or -id, not both.");
-            return 1;
+            return terminal.fail("Service registration requires arguments or -id, not both.");
         }
         List<Body> bodies;
         try {
@@ -57,14 +52,11 @@ public final class ServicesRegisterCommand implements Command {
                             .map(each -> new Body(ServiceFiles.text(each, "name"), ServiceRegistrationBody.body(each)))
                             .toList();
         } catch (ConfigException e) {
-            terminal.error().println("Error: " + e.textWithAdvice());
-            return 1;
+            return terminal.fail("Error: " + e.textWithAdvice());
         } catch (IllegalArgumentException e) {
-            terminal.error().println("Invalid Tagged address: " + e.getMessage());
-            return 1;
+            return terminal.fail("Invalid Tagged address: " + e.getMessage());
         }
-        ConsulClient agent = requests.connect(terminal);
-        return agent == null ? 1 : register(agent, bodies, terminal);
+        return register(requests.connect(terminal), bodies, terminal);
     }
 
     private int register(ConsulClient agent, List<Body> bodies, Terminal terminal) {
@@ -73,8 +65,7 @@ public final class ServicesRegisterCommand implements Command {
                 agent.put(requests.target("/v1/agent/service/register", terminal), body.json())
                         .requireSuccess();
             } catch (ClientException e) {
-                terminal.error().println("Error registering service \"" + body.service() + "\": " + e.getMessage());
-                return 1;
+                return terminal.fail("Error registering service \"" + body.service() + "\": " + e.getMessage());
             }
             terminal.out().println("Registered service: " + body.service());
         }

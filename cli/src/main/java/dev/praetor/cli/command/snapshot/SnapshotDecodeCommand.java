@@ -33,13 +33,11 @@ public final class SnapshotDecodeCommand implements Command {
                 printed.read(second, SnapshotDecodeCommand::print);
             }
         } catch (IOException missing) {
-            terminal.error().println("Error opening snapshot file: " + missing.getMessage());
-            return 1;
+            return terminal.fail("Error opening snapshot file: " + missing.getMessage());
         }
         String problem = verified.error() + printed.error();
         if (!problem.isEmpty()) {
-            terminal.error().println(problem);
-            return 1;
+            return terminal.fail(problem);
         }
         return 0;
     }

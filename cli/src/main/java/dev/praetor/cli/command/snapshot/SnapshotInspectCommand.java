@@ -32,20 +32,17 @@ public final class SnapshotInspectCommand implements Command {
         try (InputStream archive = SnapshotInputFile.open(file)) {
             read.read(archive, SnapshotStats::read);
         } catch (IOException missing) {
-            terminal.error().println("Error opening snapshot file: " + missing.getMessage());
-            return 1;
+            return terminal.fail("Error opening snapshot file: " + missing.getMessage());
         }
         if (!read.error().isEmpty()) {
-            terminal.error().println(read.error());
-            return 1;
+            return terminal.fail(read.error());
         }
         InspectReport report = new InspectReport(read.meta(), read.result());
         switch (format.get()) {
             case "pretty" -> terminal.out().print(report.pretty());
             case "json" -> terminal.out().print(report.json());
             default -> {
-                terminal.error().println("Error outputting enhanced snapshot data: Unknown format: " + format.get());
-                return 1;
+                return terminal.fail("Error outputting enhanced snapshot data: Unknown format: " + format.get());
             }
         }
         return 0;

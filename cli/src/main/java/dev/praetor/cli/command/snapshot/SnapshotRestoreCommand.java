@@ -21,14 +21,11 @@ public final class SnapshotRestoreCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
-        String file = rest == null ? null : FileArgument.of(rest, terminal);
+        String file = FileArgument.of(rest, terminal);
         if (file == null) {
             return 1;
         }
         ConsulClient client = requests.connect(terminal);
-        if (client == null) {
-            return 1;
-        }
         try (InputStream archive = SnapshotInputFile.open(file)) {
             Target target = requests.target(SnapshotSaveCommand.PATH, terminal);
             // A pipe has no length.

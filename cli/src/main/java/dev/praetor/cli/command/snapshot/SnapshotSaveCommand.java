@@ -37,12 +37,11 @@ public final class SnapshotSaveCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
-        String file = rest == null ? null : FileArgument.of(rest, terminal);
+        String file = FileArgument.of(rest, terminal);
         if (file == null) {
             return 1;
         }
-        ConsulClient client = requests.connect(terminal);
-        return client == null ? 1 : save(client, file, terminal);
+        return save(requests.connect(terminal), file, terminal);
     }
 
     private int save(ConsulClient client, String file, Terminal terminal) {
@@ -50,8 +49,7 @@ public final class SnapshotSaveCommand implements Command {
         try {
             name = append.get().isEmpty() ? file : appendToFileName(client, file);
         } catch (ClientException unknown) {
-            return fail(
-                    terminal,
+            return terminal.fail(
                     "Error connecting to Consul agent and fetching datacenter/version: " + unknown.getMessage());
         }
         try (UnverifiedFile unverified = new UnverifiedFile(name)) {
@@ -61,25 +59,23 @@ public final class SnapshotSaveCommand implements Command {
                         .requireSuccess()
                         .body());
             } catch (ClientException e) {
-                return fail(
-                        terminal,
+                return terminal.fail(
                         unverified.error().isEmpty()
                                 ? "Error saving snapshot: " + e.getMessage()
                                 : "Error writing unverified snapshot file: " + unverified.error());
             } catch (IOException notWritten) {
-                return fail(terminal, "Error writing unverified snapshot file: " + notWritten.getMessage());
+                return terminal.fail("Error writing unverified snapshot file: " + notWritten.getMessage());
             }
             long index;
             try {
                 index = verify(unverified.finish(), terminal);
             } catch (IOException corrupt) {
-                return fail(terminal, "Error verifying snapshot file: " + corrupt.getMessage());
+                return terminal.fail("Error verifying snapshot file: " + corrupt.getMessage());
             }
             try {
                 unverified.commit();
             } catch (IOException cause) {
-                return fail(
-                        terminal,
+                return terminal.fail(
                         "Error renaming \"" + name + ".unverified\" to \"" + name + "\": " + cause.getMessage());
             }
             terminal.out().println("Saved and verified snapshot to index " + Long.toUnsignedString(index));
@@ -97,11 +93,6 @@ public final class SnapshotSaveCommand implements Command {
                     .meta()
                     .index();
         }
-    }
-
-    private static int fail(Terminal terminal, String message) {
-        terminal.error().println(message);
-        return 1;
     }
 
     /** Returns the file name with the {@code -append-filename} values inserted before the extension. */

@@ -49,15 +49,12 @@ public final class TlsCaCreateCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parseWithRepeatedError(arguments, flags, terminal) == null) {
-            return 1;
-        }
+        CommandSetup.parseWithRepeatedError(arguments, flags, terminal);
         String certificateFile = domain.get() + "-agent-ca.pem";
         String keyFile = domain.get() + "-agent-ca-key.pem";
         for (String file : List.of(certificateFile, keyFile)) {
             if (NewFiles.exists(file)) {
-                terminal.error().println(file + " already exists.");
-                return 1;
+                return terminal.fail(file + " already exists.");
             }
         }
         KeyPair keys = CertificateAuthority.newKeys();
@@ -65,8 +62,7 @@ public final class TlsCaCreateCommand implements Command {
         try {
             certificate = sign(keys);
         } catch (TlsException e) {
-            terminal.error().println("error generating CA certificate: " + e.getMessage());
-            return 1;
+            return terminal.fail("error generating CA certificate: " + e.getMessage());
         }
         try {
             NewFiles.writeCertificate(certificateFile, PemText.of(certificate));
@@ -74,8 +70,7 @@ public final class TlsCaCreateCommand implements Command {
             NewFiles.writeKey(keyFile, PemText.ofPrivate(keys));
             terminal.out().println("==> Saved " + keyFile);
         } catch (TlsException e) {
-            terminal.error().println(e.getMessage());
-            return 1;
+            return terminal.fail(e.getMessage());
         }
         return 0;
     }

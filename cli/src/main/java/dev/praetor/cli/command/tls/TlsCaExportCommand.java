@@ -17,9 +17,6 @@ public final class TlsCaExportCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = CommandSetup.parse(arguments, client.flags(), terminal);
-        if (rest == null) {
-            return 1;
-        }
         if (!rest.isEmpty()) {
             terminal.error().println("This command takes no arguments.\n");
             return SHOW_HELP;
@@ -32,8 +29,7 @@ public final class TlsCaExportCommand implements Command {
                             .strip());
             return 0;
         } catch (ClientException e) {
-            terminal.error().println("Error reading the cluster CA: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error reading the cluster CA: " + e.getMessage());
         }
     }
 

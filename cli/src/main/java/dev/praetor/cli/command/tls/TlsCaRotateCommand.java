@@ -42,22 +42,17 @@ public final class TlsCaRotateCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = CommandSetup.parse(arguments, flags.and(client.flags()), terminal);
-        if (rest == null) {
-            return 1;
-        }
         if (!rest.isEmpty()) {
             terminal.error().println("This command takes no arguments.\n");
             return SHOW_HELP;
         }
         if (certificate.isGiven() != key.isGiven()) {
-            terminal.error().println("Specify both -new-cert and -new-key, or neither.");
-            return 1;
+            return terminal.fail("Specify both -new-cert and -new-key, or neither.");
         }
         try {
             return rotate(new CaRotationOptions(read(certificate), read(key), crossSign.get()), terminal);
         } catch (ClientException | IOException e) {
-            terminal.error().println("Error rotating the cluster CA: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error rotating the cluster CA: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return 1;
@@ -94,10 +89,8 @@ public final class TlsCaRotateCommand implements Command {
         }
         status = await(cluster, status, terminal);
         if (!status.isDone()) {
-            terminal.error()
-                    .println("Timed out waiting for " + status.waitingFor()
-                            + ". The rotation continues in the background; follow it with: praetor doctor");
-            return 1;
+            return terminal.fail("Timed out waiting for " + status.waitingFor()
+                    + ". The rotation continues in the background; follow it with: praetor doctor");
         }
         terminal.out()
                 .println("Earlier join tokens are deleted. Get the new ca.pem for your clients with: praetor tls ca"

@@ -53,24 +53,19 @@ public final class TlsCertCreateCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parseWithRepeatedError(arguments, flags, terminal) == null) {
-            return 1;
-        }
+        CommandSetup.parseWithRepeatedError(arguments, flags, terminal);
         CertificateKind kind = kind();
         if (kind == null) {
-            terminal.error().println("Please provide either -server, -client, or -cli");
-            return 1;
+            return terminal.fail("Please provide either -server, -client, or -cli");
         }
         if (!node.get().isEmpty() && kind != CertificateKind.SERVER) {
-            terminal.error().println("-node requires -server");
-            return 1;
+            return terminal.fail("-node requires -server");
         }
         try {
             create(kind, terminal);
             return 0;
         } catch (TlsException e) {
-            terminal.error().println(e.getMessage());
-            return 1;
+            return terminal.fail(e.getMessage());
         }
     }
 

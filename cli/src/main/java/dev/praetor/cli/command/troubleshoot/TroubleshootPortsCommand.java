@@ -26,19 +26,15 @@ public final class TroubleshootPortsCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parseWithRepeatedError(arguments, flags, terminal) == null) {
-            return 1;
-        }
+        CommandSetup.parseWithRepeatedError(arguments, flags, terminal);
         if (host.get().isEmpty()) {
-            terminal.error().println("-host is required.");
-            return 1;
+            return terminal.fail("-host is required.");
         }
         List<Integer> numbers = new ArrayList<>();
         for (String port : (ports.get().isEmpty() ? DEFAULT_PORTS : ports.get()).split(",", -1)) {
             int number = port.strip().matches("[0-9]{1,5}") ? Integer.parseInt(port.strip()) : 0;
             if (number < 1 || number > MAX_PORT) {
-                terminal.error().println("Invalid port \"" + port + "\" in -ports: expected 1 to " + MAX_PORT + ".");
-                return 1;
+                return terminal.fail("Invalid port \"" + port + "\" in -ports: expected 1 to " + MAX_PORT + ".");
             }
             numbers.add(number);
         }

@@ -21,23 +21,19 @@ public final class TroubleshootProxyCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parseWithRepeatedError(arguments, admin.flags().and(admin.agentFlags()), terminal) == null) {
-            return 1;
-        }
+        CommandSetup.parseWithRepeatedError(arguments, admin.flags().and(admin.agentFlags()), terminal);
         String id = AdminFlags.flagOrVariable(envoyId, "UPSTREAM_ENVOY_ID", terminal);
         String ip = AdminFlags.flagOrVariable(upstreamIp, "UPSTREAM_IP", terminal);
         if (id.isEmpty() && ip.isEmpty()) {
             terminal.error().println("-upstream-envoy-id OR -upstream-ip is required.");
-            terminal.error().println("Run `praetor troubleshoot upstreams` to list the upstreams.");
-            return 1;
+            return terminal.fail("Run `praetor troubleshoot upstreams` to list the upstreams.");
         }
         try {
             print(check(admin.connect(terminal), id, ip), terminal);
             // As in Consul, failed checks do not change the exit code.
             return 0;
         } catch (ClientException e) {
-            terminal.error().println(e.getMessage());
-            return 1;
+            return terminal.fail(e.getMessage());
         }
     }
 

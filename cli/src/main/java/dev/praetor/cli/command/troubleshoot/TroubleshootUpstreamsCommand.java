@@ -15,15 +15,12 @@ public final class TroubleshootUpstreamsCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (CommandSetup.parseWithRepeatedError(arguments, admin.flags().and(admin.agentFlags()), terminal) == null) {
-            return 1;
-        }
+        CommandSetup.parseWithRepeatedError(arguments, admin.flags().and(admin.agentFlags()), terminal);
         try {
             print(admin.connect(terminal).config(), terminal);
             return 0;
         } catch (ClientException e) {
-            terminal.error().println(e.getMessage());
-            return 1;
+            return terminal.fail(e.getMessage());
         }
     }
 

@@ -33,9 +33,6 @@ public final class WatchCommand implements Command {
     public int run(List<String> arguments, Terminal terminal) {
         List<String> child =
                 CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.serverFlags()), terminal);
-        if (child == null) {
-            return 1;
-        }
         if (watchFlags.type().isEmpty()) {
             terminal.error().println("Watch type must be specified\n");
             return SHOW_HELP;
@@ -46,14 +43,12 @@ public final class WatchCommand implements Command {
             plan = watchFlags.plan();
             agent = client.connect(terminal);
         } catch (WatchException | ClientException e) {
-            terminal.error().println(e.getMessage());
-            return 1;
+            return terminal.fail(e.getMessage());
         }
         try {
             agent.get(scope.datacenter(new Target("/v1/status/leader"))).requireSuccess();
         } catch (ClientException e) {
-            terminal.error().println("Error querying Consul agent: " + e.getMessage());
-            return 1;
+            return terminal.fail("Error querying Consul agent: " + e.getMessage());
         }
         CompletableFuture<String> interruption = Interruption.of(terminal);
         SignalForwarder signals = SignalForwarder.of(terminal, interruption);

@@ -65,9 +65,6 @@ public final class EnvoyCommand implements Command {
     public int run(List<String> arguments, Terminal terminal) {
         List<String> envoyArguments =
                 CommandSetup.parse(arguments, own.and(http.flags()).and(scope.tenancyFlags()), terminal);
-        if (envoyArguments == null) {
-            return 1;
-        }
         try {
 
             String bootstrap = bootstrap(terminal);
@@ -81,8 +78,7 @@ public final class EnvoyCommand implements Command {
             }
             return envoy.run(bootstrap, envoyArguments);
         } catch (ClientException | UnavailableException | EncodingException e) {
-            terminal.error().println(e.getMessage());
-            return 1;
+            return terminal.fail(e.getMessage());
         }
     }
 

@@ -19,14 +19,12 @@ public final class PipeBootstrapCommand implements Command {
         try {
             byte[] bootstrap = terminal.in().readNBytes(MAX_BYTES + 1);
             if (bootstrap.length > MAX_BYTES) {
-                terminal.error().println("The bootstrap exceeds the limit of " + MAX_BYTES + " bytes.");
-                return 1;
+                return terminal.fail("The bootstrap exceeds the limit of " + MAX_BYTES + " bytes.");
             }
             BootstrapPipe.send(Path.of(arguments.getFirst()), bootstrap);
             return 0;
         } catch (IOException e) {
-            terminal.error().println("Error writing to " + arguments.getFirst() + ": " + FileErrors.reason(e));
-            return 1;
+            return terminal.fail("Error writing to " + arguments.getFirst() + ": " + FileErrors.reason(e));
         }
     }
 

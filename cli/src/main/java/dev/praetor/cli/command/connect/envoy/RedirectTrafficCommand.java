@@ -50,26 +50,22 @@ public final class RedirectTrafficCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (!parse(arguments, terminal)) {
-            return 1;
-        }
+        parse(arguments, terminal);
         try {
             for (List<String> command : commands(terminal)) {
                 Programs.output(command);
             }
         } catch (ClientException | UnavailableException e) {
-            terminal.error().println("==> " + e.getMessage());
-            return 1;
+            return terminal.fail("==> " + e.getMessage());
         } catch (IOException e) {
-            terminal.error().println("==> Error setting up traffic redirection rules: " + e.getMessage());
-            return 1;
+            return terminal.fail("==> Error setting up traffic redirection rules: " + e.getMessage());
         }
         terminal.out().println("    Successfully applied traffic redirection rules");
         return 0;
     }
 
-    boolean parse(List<String> arguments, Terminal terminal) {
-        return CommandSetup.parse(arguments, own.and(http.flags()).and(scope.tenancyFlags()), terminal) != null;
+    void parse(List<String> arguments, Terminal terminal) {
+        CommandSetup.parse(arguments, own.and(http.flags()).and(scope.tenancyFlags()), terminal);
     }
 
     /** Returns the command lines to run, without running any. */

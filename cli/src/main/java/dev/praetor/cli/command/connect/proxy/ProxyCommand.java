@@ -53,16 +53,10 @@ public final class ProxyCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = CommandSetup.parse(arguments, own.and(client.flags()), terminal);
-        if (rest == null) {
-            return 1;
-        }
         if (!rest.isEmpty()) {
             return fail(terminal, "Should have no non-flag arguments.");
         }
         ConsulClient agent = CommandSetup.connect(client, "==> Error connecting to Consul agent", terminal);
-        if (agent == null) {
-            return 1;
-        }
         LoggingConfig logging = new LoggingConfig(logLevel.get(), logJson.get(), "", 0, Duration.ZERO, 0, "");
         try (Logs logs = Logs.open(logging, new SyslogSettings(false, "", ""), terminal.rawOut())) {
             terminal.out().println("==> Consul Connect proxy starting...");
@@ -159,8 +153,7 @@ public final class ProxyCommand implements Command {
     }
 
     private static int fail(Terminal terminal, String message) {
-        terminal.error().println("==> " + message);
-        return 1;
+        return terminal.fail("==> " + message);
     }
 
     @Override

@@ -18,7 +18,7 @@ class RedirectTrafficCommandTest {
     private static List<String> commands(String arguments) throws ClientException {
         Terminal terminal = new Terminal(InputStream.nullInputStream(), System.out, System.err, Map.of());
         RedirectTrafficCommand command = new RedirectTrafficCommand();
-        assertThat(command.parse(List.of(arguments.split(" ")), terminal)).isTrue();
+        command.parse(List.of(arguments.split(" ")), terminal);
         return command.commands(terminal).stream()
                 .map(words -> String.join(" ", words)
                         .replaceFirst("^iptables -t nat ", "")
