@@ -11,8 +11,8 @@ import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.telemetry.AclTelemetry;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.auth.TokenResolver;
+import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.protocol.auth.TokenResolver;
 
 /**
  * The agent's own ACL tokens, and token resolution for the requests it serves.

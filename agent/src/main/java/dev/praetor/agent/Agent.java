@@ -6,10 +6,12 @@ import dev.praetor.agent.autoconfig.ClientEnrollment;
 import dev.praetor.agent.cache.AgentCache;
 import dev.praetor.agent.check.ScriptPermission;
 import dev.praetor.agent.cluster.GossipPools;
+import dev.praetor.agent.cluster.ServerArrivals;
 import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.UiConfig;
 import dev.praetor.agent.connect.MeshCertificates;
+import dev.praetor.agent.definition.ConfiguredDefinitionException;
 import dev.praetor.agent.dns.DnsSettings;
 import dev.praetor.agent.dns.DnsSettingsFactory;
 import dev.praetor.agent.dns.edge.DnsServer;
@@ -44,7 +46,6 @@ import dev.praetor.agent.join.EnrolledAgent;
 import dev.praetor.agent.join.GrpcAddressEndpoint;
 import dev.praetor.agent.join.MembershipJobs;
 import dev.praetor.agent.limit.RateLimit;
-import dev.praetor.agent.local.ConfiguredDefinitionException;
 import dev.praetor.agent.local.DefinitionStore;
 import dev.praetor.agent.local.Done;
 import dev.praetor.agent.local.FileStore;
@@ -55,7 +56,6 @@ import dev.praetor.agent.start.StartException;
 import dev.praetor.agent.stream.MarkedReads;
 import dev.praetor.agent.sync.CoordinateSender;
 import dev.praetor.agent.sync.RemovalListener;
-import dev.praetor.agent.sync.ServerArrivals;
 import dev.praetor.agent.sync.SyncSettings;
 import dev.praetor.agent.telemetry.CacheTelemetry;
 import dev.praetor.agent.telemetry.HostTelemetry;
@@ -76,8 +76,9 @@ import dev.praetor.base.time.OwnedTimers;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.jraft.JRaftSettings;
+import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.mesh.explain.ConnectionReader;
 import dev.praetor.protocol.Router;
-import dev.praetor.server.cluster.Pools;
 import dev.praetor.server.events.PoolEvents;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -85,6 +86,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -229,7 +231,7 @@ public final class Agent implements AutoCloseable {
                 host.time(),
                 blocking,
                 metrics);
-        AgentConnectEndpoints.register(routes, api, guard, meshCertificates, IntentionDefault.of(config));
+        AgentConnectEndpoints.register(routes, api, guard, meshCertificates::read, IntentionDefault.of(config));
         AgentMesh mesh = new AgentMesh(
                 () -> current,
                 localState,
@@ -243,7 +245,15 @@ public final class Agent implements AutoCloseable {
         new DoctorEndpoint(config, tls, this::pools, clock, timers, features, mesh).register(routes, api, guard);
         new GrpcAddressEndpoint(config, tls, this::pools).register(routes, guard);
         new ExplainConnection(
-                        api, mesh::statuses, clock, IntentionDefault.of(config).allow())
+                        api,
+                        mesh::statuses,
+                        (caller, target, options, source, destination, proxies) -> new ConnectionReader(
+                                        api.router(),
+                                        caller,
+                                        target,
+                                        options,
+                                        IntentionDefault.of(config).allow())
+                                .explain(source, destination, proxies, Instant.ofEpochMilli(clock.wallMillis())))
                 .register(routes, guard);
         SnapshotEndpoint.register(routes, api, new DeferredCore(core));
         Supplier<UiConfig> ui = () -> config.ui().reloadedTo(current.ui());

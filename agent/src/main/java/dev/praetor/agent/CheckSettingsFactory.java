@@ -1,9 +1,9 @@
 package dev.praetor.agent;
 
-import dev.praetor.agent.check.CheckSettings;
-import dev.praetor.agent.check.CheckTls;
 import dev.praetor.agent.config.ChecksConfig;
 import dev.praetor.base.time.TestSpeedup;
+import dev.praetor.check.CheckSettings;
+import dev.praetor.check.CheckTls;
 import java.util.function.Supplier;
 
 /** Builds the check settings from the configuration. Pure. */

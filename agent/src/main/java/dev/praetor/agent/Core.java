@@ -7,7 +7,7 @@ import dev.praetor.grpc.Method;
 import dev.praetor.grpc.Methods;
 import dev.praetor.grpc.peering.PeerPort;
 import dev.praetor.protocol.Router;
-import dev.praetor.server.snapshot.SnapshotService;
+import dev.praetor.protocol.snapshot.SnapshotService;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,8 +6,8 @@ import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.snapshot.SavedSnapshot;
-import dev.praetor.server.snapshot.SnapshotService;
+import dev.praetor.protocol.snapshot.SavedSnapshot;
+import dev.praetor.protocol.snapshot.SnapshotService;
 import java.io.InputStream;
 
 /**

@@ -10,7 +10,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.Member;
 import dev.praetor.gossip.Pool;
-import dev.praetor.server.cluster.Pools;
+import dev.praetor.gossip.cluster.Pools;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

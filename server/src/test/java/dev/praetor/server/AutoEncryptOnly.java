@@ -2,7 +2,7 @@ package dev.praetor.server;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.settings.Enrollment;
+import dev.praetor.protocol.settings.Enrollment;
 import java.util.List;
 
 /** The enrollment of a server with {@code auto_encrypt.allow_tls}. */

@@ -1,6 +1,6 @@
 package dev.praetor.agent.acl;
 
-import dev.praetor.server.auth.remote.RemoteObserver;
+import dev.praetor.protocol.auth.RemoteObserver;
 
 /** Receives ACL events for metrics. Implementations must be thread-safe and fast. */
 public interface AclObserver extends RemoteObserver {

@@ -1,8 +1,8 @@
 package dev.praetor.agent.acl;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.auth.TokenResolver;
+import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.protocol.auth.TokenResolver;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package dev.praetor.agent.acl;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 
 /** Resolves tokens for requests that the agent handles locally. Thread-safe. */
 @FunctionalInterface

@@ -4,7 +4,7 @@ import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.RuleSet;
 import dev.praetor.model.acl.rule.RulesException;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.praetor.agent.acl;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.auth.TokenResolver;
+import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.protocol.auth.TokenResolver;
 
 /** Resolves tokens on the in-process server. */
 public record ServerPermissions(TokenResolver server) implements LocalPermissions {

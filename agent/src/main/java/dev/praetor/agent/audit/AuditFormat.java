@@ -1,7 +1,7 @@
 package dev.praetor.agent.audit;
 
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.auth.TokenSummary;
+import dev.praetor.protocol.auth.TokenSummary;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.UUID;

@@ -1,8 +1,8 @@
 package dev.praetor.agent.backup;
 
 import dev.praetor.agent.aws.AwsSdk;
-import dev.praetor.server.backup.Destination;
-import dev.praetor.server.snapshot.SavedSnapshot;
+import dev.praetor.protocol.snapshot.Destination;
+import dev.praetor.protocol.snapshot.SavedSnapshot;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -7,8 +7,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.acl.rule.Authorizer;
-import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.auth.remote.RemoteTokenResolver;
+import dev.praetor.protocol.auth.Permissions;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -65,7 +64,7 @@ final class PermissionCheck {
                 return;
             }
             Authorizer now = outcome instanceof Outcome.Success<Permissions>(Permissions permissions)
-                            && !RemoteTokenResolver.isFallback(permissions)
+                            && !permissions.isFallback()
                     ? permissions.authorizer()
                     : null;
             if (isChange(now)) {

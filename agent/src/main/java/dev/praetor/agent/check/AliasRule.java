@@ -1,5 +1,6 @@
 package dev.praetor.agent.check;
 
+import dev.praetor.check.CheckResult;
 import dev.praetor.model.catalog.HealthCheck;
 import java.util.List;
 

@@ -3,6 +3,7 @@ package dev.praetor.agent.check;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.base.time.Clock;
+import dev.praetor.check.CheckResult;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

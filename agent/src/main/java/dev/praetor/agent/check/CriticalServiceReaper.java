@@ -9,6 +9,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
+import dev.praetor.check.CheckSettings;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

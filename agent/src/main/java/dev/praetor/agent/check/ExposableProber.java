@@ -1,9 +1,11 @@
 package dev.praetor.agent.check;
 
-import dev.praetor.agent.local.CheckType;
 import dev.praetor.agent.local.ExposedCheck;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalState;
+import dev.praetor.check.CheckResult;
+import dev.praetor.check.CheckType;
+import dev.praetor.check.Prober;
 import java.util.function.Function;
 
 /** Runs an HTTP or gRPC check directly, or through a proxy while one exposes it. Runs must not overlap. */

@@ -2,10 +2,11 @@ package dev.praetor.agent.check;
 
 import dev.praetor.agent.follow.BlockingQueryLoop;
 import dev.praetor.agent.local.LocalCheck;
-import dev.praetor.agent.local.Probe;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
+import dev.praetor.check.CheckResult;
+import dev.praetor.check.Probe;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.model.request.NodeSpecificRequest;

@@ -1,11 +1,12 @@
 package dev.praetor.agent.check;
 
-import dev.praetor.agent.local.CheckKind;
 import dev.praetor.agent.local.CheckRunners;
 import dev.praetor.agent.local.CheckState;
-import dev.praetor.agent.local.CheckType;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.Origin;
+import dev.praetor.check.CheckKind;
+import dev.praetor.check.CheckSettings;
+import dev.praetor.check.CheckType;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -4,6 +4,8 @@ import dev.praetor.agent.local.CheckState;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
+import dev.praetor.check.CheckResult;
+import dev.praetor.check.Output;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

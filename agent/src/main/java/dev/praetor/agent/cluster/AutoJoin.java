@@ -7,6 +7,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
 import dev.praetor.gossip.Pool;
+import dev.praetor.gossip.cluster.LoggedJoin;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,9 +6,9 @@ import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.UserEvent;
+import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.gossip.cluster.RaftClusters;
 import dev.praetor.model.operator.RaftCluster;
-import dev.praetor.server.members.RaftClusters;
-import dev.praetor.server.members.ServerMember;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -72,7 +72,7 @@ final class SplitClusterAlarm implements PoolListener {
 
     @Override
     public synchronized void member(MemberEvent event) {
-        if (!conflicting.isEmpty() || event.member().tag("role").equals(ServerMember.ROLE)) {
+        if (!conflicting.isEmpty() || event.member().tag("role").equals(Pools.SERVER_ROLE)) {
             check();
         }
     }

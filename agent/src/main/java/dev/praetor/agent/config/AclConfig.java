@@ -1,7 +1,7 @@
 package dev.praetor.agent.config;
 
-import dev.praetor.server.auth.remote.AclTtls;
-import dev.praetor.server.auth.remote.RemoteSettings;
+import dev.praetor.protocol.auth.AclTtls;
+import dev.praetor.protocol.auth.RemoteSettings;
 import java.time.Duration;
 
 /**

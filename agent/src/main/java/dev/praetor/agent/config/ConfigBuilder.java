@@ -4,7 +4,7 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.catalog.Locality;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.operator.AutopilotConfig;
-import dev.praetor.server.route.QueryTimes;
+import dev.praetor.protocol.settings.QueryTimes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

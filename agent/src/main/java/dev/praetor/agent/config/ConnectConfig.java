@@ -1,8 +1,8 @@
 package dev.praetor.agent.config;
 
 import dev.praetor.base.json.JsonNumber;
-import dev.praetor.server.settings.ConnectSettings;
-import dev.praetor.server.settings.Enrollment;
+import dev.praetor.protocol.settings.ConnectSettings;
+import dev.praetor.protocol.settings.Enrollment;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

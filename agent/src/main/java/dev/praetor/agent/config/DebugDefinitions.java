@@ -1,6 +1,6 @@
 package dev.praetor.agent.config;
 
-import dev.praetor.agent.local.ConfiguredDefinitions;
+import dev.praetor.agent.definition.ConfiguredDefinitions;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
 import java.util.ArrayList;

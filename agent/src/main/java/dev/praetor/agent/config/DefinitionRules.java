@@ -1,13 +1,13 @@
 package dev.praetor.agent.config;
 
-import dev.praetor.agent.local.CheckDefinition;
-import dev.praetor.agent.local.CheckRules;
-import dev.praetor.agent.local.CheckType;
-import dev.praetor.agent.local.ConfiguredDefinitions;
-import dev.praetor.agent.local.KindRules;
-import dev.praetor.agent.local.MetadataRules;
-import dev.praetor.agent.local.ServiceDefinition;
+import dev.praetor.agent.definition.ConfiguredDefinitions;
+import dev.praetor.agent.definition.KindRules;
+import dev.praetor.agent.definition.MetadataRules;
+import dev.praetor.agent.definition.ServiceDefinition;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.check.CheckDefinition;
+import dev.praetor.check.CheckRules;
+import dev.praetor.check.CheckType;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

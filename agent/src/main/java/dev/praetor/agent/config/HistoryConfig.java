@@ -1,6 +1,6 @@
 package dev.praetor.agent.config;
 
-import dev.praetor.server.settings.HistorySettings;
+import dev.praetor.protocol.settings.HistorySettings;
 
 /** Reads and validates the {@code history} settings. Pure. */
 public final class HistoryConfig {

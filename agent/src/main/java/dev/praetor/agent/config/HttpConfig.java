@@ -1,6 +1,6 @@
 package dev.praetor.agent.config;
 
-import dev.praetor.server.route.QueryTimes;
+import dev.praetor.protocol.settings.QueryTimes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

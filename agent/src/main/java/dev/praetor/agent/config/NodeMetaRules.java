@@ -1,6 +1,6 @@
 package dev.praetor.agent.config;
 
-import dev.praetor.agent.local.MetadataRules;
+import dev.praetor.agent.definition.MetadataRules;
 import java.util.Map;
 
 /** Validates node metadata (config.md 10.1, node_meta). */

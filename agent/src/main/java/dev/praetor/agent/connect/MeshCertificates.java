@@ -11,7 +11,7 @@ import dev.praetor.mesh.leaf.RootsWatch;
 import dev.praetor.model.connect.IssuedCert;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.Router;
-import dev.praetor.server.route.QueryTimes;
+import dev.praetor.protocol.settings.QueryTimes;
 import java.util.Random;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;

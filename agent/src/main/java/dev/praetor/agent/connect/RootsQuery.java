@@ -13,7 +13,7 @@ import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.ConnectCaMethods;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.route.QueryTimes;
+import dev.praetor.protocol.settings.QueryTimes;
 import java.time.Duration;
 import java.util.Random;
 

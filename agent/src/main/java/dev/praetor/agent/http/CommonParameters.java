@@ -12,7 +12,7 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySource;
 import dev.praetor.protocol.Caller;
-import dev.praetor.server.route.QueryTimes;
+import dev.praetor.protocol.settings.QueryTimes;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.praetor.agent.http;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import java.util.function.Function;
 
 /**

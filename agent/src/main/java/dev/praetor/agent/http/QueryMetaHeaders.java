@@ -5,7 +5,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -11,7 +11,7 @@ import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBatchSetRequest;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.join.DnsPolicy;
-import dev.praetor.server.auth.ContentHash;
+import dev.praetor.protocol.auth.ContentHash;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclStateModule;
 import dev.praetor.state.acl.AclTables;

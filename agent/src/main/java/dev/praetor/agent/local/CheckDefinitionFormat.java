@@ -2,6 +2,8 @@ package dev.praetor.agent.local;
 
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.text.RedactedUrl;
+import dev.praetor.check.CheckDefinition;
+import dev.praetor.check.Probe;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

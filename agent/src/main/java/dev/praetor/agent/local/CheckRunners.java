@@ -1,5 +1,6 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.check.CheckType;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the checks of this agent and writes their results into the local state. Thread-safe. */

@@ -1,6 +1,11 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.agent.definition.ConnectDefinition;
+import dev.praetor.agent.definition.ServiceDefinition;
 import dev.praetor.base.go.GoDuration;
+import dev.praetor.check.CheckDefinition;
+import dev.praetor.check.CheckKind;
+import dev.praetor.check.CheckType;
 import dev.praetor.model.catalog.ConnectProxyConfig;
 import dev.praetor.model.catalog.ConnectProxyConfigBuilder;
 import dev.praetor.model.catalog.ConnectProxyConfigCodec;

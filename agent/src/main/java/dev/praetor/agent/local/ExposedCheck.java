@@ -1,5 +1,10 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.check.CheckKind;
+import dev.praetor.check.CheckType;
+import dev.praetor.check.CheckTypeBuilder;
+import dev.praetor.check.Probe;
+import dev.praetor.check.ProbeBuilder;
 import dev.praetor.model.catalog.ExposePath;
 import dev.praetor.model.catalog.NodeService;
 import io.netty.util.NetUtil;

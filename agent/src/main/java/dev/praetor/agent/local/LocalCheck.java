@@ -1,5 +1,7 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.check.CheckKind;
+import dev.praetor.check.CheckType;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import org.jspecify.annotations.Nullable;

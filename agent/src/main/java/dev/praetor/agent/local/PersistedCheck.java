@@ -1,5 +1,6 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.check.CheckType;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;

@@ -1,5 +1,6 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.check.CheckDefinition;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import java.util.ArrayList;

@@ -1,8 +1,15 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.agent.definition.ConfiguredDefinitionException;
+import dev.praetor.agent.definition.ServiceDefinition;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
+import dev.praetor.check.CheckDefinition;
+import dev.praetor.check.CheckKind;
+import dev.praetor.check.CheckRules;
+import dev.praetor.check.CheckType;
+import dev.praetor.check.CheckTypeCodec;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeService;
 import java.util.ArrayList;

@@ -1,5 +1,7 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.agent.definition.ServiceDefinition;
+import dev.praetor.check.CheckType;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;

@@ -1,5 +1,10 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.agent.definition.KindRules;
+import dev.praetor.agent.definition.MetadataRules;
+import dev.praetor.agent.definition.ServiceDefinition;
+import dev.praetor.check.CheckRules;
+import dev.praetor.check.CheckType;
 import dev.praetor.model.catalog.Weights;
 import java.util.ArrayList;
 import java.util.List;

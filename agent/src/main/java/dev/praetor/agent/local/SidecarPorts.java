@@ -1,5 +1,6 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.agent.definition.ServiceDefinition;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

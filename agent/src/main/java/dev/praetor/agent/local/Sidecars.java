@@ -1,5 +1,10 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.agent.definition.ServiceDefinition;
+import dev.praetor.agent.definition.ServiceDefinitionBuilder;
+import dev.praetor.check.CheckType;
+import dev.praetor.check.CheckTypeBuilder;
+import dev.praetor.check.ProbeBuilder;
 import dev.praetor.model.catalog.ConnectProxyConfig;
 import dev.praetor.model.catalog.ConnectProxyConfigBuilder;
 import dev.praetor.model.catalog.ConnectProxyConfigCodec;

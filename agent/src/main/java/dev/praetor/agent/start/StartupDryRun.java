@@ -2,17 +2,17 @@ package dev.praetor.agent.start;
 
 import dev.praetor.agent.check.ScriptPermission;
 import dev.praetor.agent.config.RuntimeConfig;
-import dev.praetor.agent.local.CheckDefinition;
-import dev.praetor.agent.local.CheckKind;
-import dev.praetor.agent.local.CheckType;
-import dev.praetor.agent.local.ConfiguredDefinitions;
+import dev.praetor.agent.definition.ConfiguredDefinitions;
+import dev.praetor.agent.definition.ServiceDefinition;
 import dev.praetor.agent.local.Origin;
-import dev.praetor.agent.local.ServiceDefinition;
 import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.agent.watch.ConfiguredWatch;
 import dev.praetor.agent.watch.WatchException;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.tls.TlsException;
+import dev.praetor.check.CheckDefinition;
+import dev.praetor.check.CheckKind;
+import dev.praetor.check.CheckType;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -65,7 +65,7 @@ final class KnownInstances {
     }
 
     private RpcResponse<IndexedCheckServiceNodes> create(Matching matching, Encodings encodings) {
-        QueryMeta meta = new QueryMeta(index, Duration.ZERO, false, "", false, StreamedHealth.STREAMING, false);
+        QueryMeta meta = new QueryMeta(index, Duration.ZERO, false, "", false, QueryMeta.STREAMING, false);
         return new RpcResponse<>(new IndexedCheckServiceNodes(matching.apply(instances), meta), encodings);
     }
 

@@ -37,7 +37,7 @@ public record MarkedReads(Router router) implements Router {
                 meta.knownLeader(),
                 meta.consistencyLevel(),
                 meta.notModified(),
-                StreamedHealth.STREAMING,
+                QueryMeta.STREAMING,
                 meta.resultsFilteredByAcls());
         return new RpcResponse<>(new IndexedCheckServiceNodes(response.value().nodes(), marked), response.encodings());
     }

@@ -20,10 +20,10 @@ import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.settings.QueryTimes;
 import dev.praetor.rpc.call.MemoryBudget;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.server.endpoint.health.HealthServiceNodes.Matching;
-import dev.praetor.server.route.QueryTimes;
 import dev.praetor.server.route.ServerClient;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,9 +39,6 @@ import org.slf4j.LoggerFactory;
  * not support streaming. Thread-safe.
  */
 public final class StreamedHealth implements Router, AutoCloseable {
-
-    /** The {@link dev.praetor.model.request.QueryMeta#backend} value of streamed responses. */
-    public static final int STREAMING = 1;
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.client");
 

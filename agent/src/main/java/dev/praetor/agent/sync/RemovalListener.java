@@ -3,7 +3,7 @@ package dev.praetor.agent.sync;
 import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.UserEvent;
-import dev.praetor.server.events.EventNames;
+import dev.praetor.protocol.event.EventNames;
 import java.nio.charset.StandardCharsets;
 
 /**

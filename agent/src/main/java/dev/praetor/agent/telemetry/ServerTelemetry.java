@@ -8,11 +8,11 @@ import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.RaftStats;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.Pool;
+import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.model.peering.Peering;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.autopilot.AutopilotOverview;
 import dev.praetor.server.ca.CaExpiry;
-import dev.praetor.server.members.ServerMember;
 import dev.praetor.server.peering.PeerStreams;
 import dev.praetor.state.peering.PeeringTables;
 import java.util.List;
@@ -71,7 +71,7 @@ public final class ServerTelemetry implements Runnable {
             peers.set(log.members().size());
         }
         List<Member> members = lan.members();
-        servers.set(countWithRole(members, ServerMember.ROLE));
+        servers.set(countWithRole(members, Pools.SERVER_ROLE));
         clients.set(countWithRole(members, "node"));
         AutopilotOverview overview = server.serverHealth();
         tolerance.set(overview.failureTolerance());

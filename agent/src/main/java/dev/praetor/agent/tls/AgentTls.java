@@ -1,6 +1,5 @@
 package dev.praetor.agent.tls;
 
-import dev.praetor.agent.check.CheckTls;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.TlsConfig;
 import dev.praetor.base.tls.CaCertificates;
@@ -9,6 +8,7 @@ import dev.praetor.base.tls.PemText;
 import dev.praetor.base.tls.ServerTls;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.base.tls.TlsLibrary;
+import dev.praetor.check.CheckTls;
 import dev.praetor.model.connect.CARoot;
 import dev.praetor.model.join.ClusterTrust;
 import dev.praetor.rpc.TransportSecurity;

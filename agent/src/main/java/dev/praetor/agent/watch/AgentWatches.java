@@ -1,11 +1,11 @@
 package dev.praetor.agent.watch;
 
-import dev.praetor.agent.check.HttpCaller;
 import dev.praetor.agent.http.InternalCalls;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoExec;
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.time.Timers;
+import dev.praetor.check.HttpCaller;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

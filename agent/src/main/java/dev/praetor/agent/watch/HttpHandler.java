@@ -1,7 +1,7 @@
 package dev.praetor.agent.watch;
 
-import dev.praetor.agent.check.HttpCaller;
 import dev.praetor.base.text.RedactedUrl;
+import dev.praetor.check.HttpCaller;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.praetor.agent.watch;
 
-import dev.praetor.agent.check.ProgramOutput;
 import dev.praetor.base.go.GoExec;
 import dev.praetor.base.process.ChildProcess;
 import dev.praetor.base.process.ProcessStreams;
+import dev.praetor.check.ProgramOutput;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;

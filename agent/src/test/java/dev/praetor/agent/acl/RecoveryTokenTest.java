@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import java.io.IOException;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;

@@ -18,7 +18,7 @@ import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;

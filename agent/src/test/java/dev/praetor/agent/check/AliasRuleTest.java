@@ -2,6 +2,7 @@ package dev.praetor.agent.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.check.CheckResult;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import java.util.List;

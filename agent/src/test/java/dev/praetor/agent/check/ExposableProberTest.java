@@ -2,15 +2,17 @@ package dev.praetor.agent.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.agent.local.CheckType;
-import dev.praetor.agent.local.CheckTypeBuilder;
 import dev.praetor.agent.local.ExposedPorts;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.Origin;
-import dev.praetor.agent.local.ProbeBuilder;
 import dev.praetor.agent.local.SidecarSettings;
+import dev.praetor.check.CheckResult;
+import dev.praetor.check.CheckType;
+import dev.praetor.check.CheckTypeBuilder;
+import dev.praetor.check.ProbeBuilder;
+import dev.praetor.check.Prober;
 import dev.praetor.model.catalog.ConnectProxyConfigBuilder;
 import dev.praetor.model.catalog.ExposeConfig;
 import dev.praetor.model.catalog.HealthCheckBuilder;

@@ -7,6 +7,7 @@ import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
+import dev.praetor.check.CheckResult;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

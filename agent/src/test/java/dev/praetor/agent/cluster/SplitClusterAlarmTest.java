@@ -7,7 +7,7 @@ import dev.praetor.base.time.ManualTimers;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.MemberStatus;
-import dev.praetor.server.members.RaftClusters;
+import dev.praetor.gossip.cluster.RaftClusters;
 import dev.praetor.server.members.ServerTags;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;

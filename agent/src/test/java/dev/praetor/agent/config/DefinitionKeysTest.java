@@ -2,7 +2,7 @@ package dev.praetor.agent.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.agent.local.ConfiguredDefinitions;
+import dev.praetor.agent.definition.ConfiguredDefinitions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

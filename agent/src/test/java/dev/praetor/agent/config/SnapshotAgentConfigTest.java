@@ -4,10 +4,10 @@ import static dev.praetor.agent.config.ConfigFixture.assertRejected;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.praetor.server.backup.BackupConfig;
-import dev.praetor.server.backup.BackupPlan;
-import dev.praetor.server.backup.Destination;
-import dev.praetor.server.backup.LocalDestination;
+import dev.praetor.protocol.snapshot.BackupConfig;
+import dev.praetor.protocol.snapshot.BackupPlan;
+import dev.praetor.protocol.snapshot.Destination;
+import dev.praetor.protocol.snapshot.LocalDestination;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

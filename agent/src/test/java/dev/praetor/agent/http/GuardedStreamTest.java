@@ -9,7 +9,7 @@ import dev.praetor.base.time.ManualTimers;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;

@@ -1,5 +1,8 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.check.CheckDefinition;
+import dev.praetor.check.CheckDefinitionCodec;
+import dev.praetor.check.CheckType;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,10 @@ package dev.praetor.agent.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.agent.definition.ConfiguredDefinitions;
+import dev.praetor.agent.definition.ServiceDefinition;
 import dev.praetor.base.json.JsonTree;
+import dev.praetor.check.CheckType;
 import dev.praetor.model.catalog.Weights;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -2,6 +2,8 @@ package dev.praetor.agent.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.check.CheckDefinition;
+import dev.praetor.check.CheckType;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.ServiceAddress;

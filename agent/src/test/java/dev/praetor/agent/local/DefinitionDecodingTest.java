@@ -3,6 +3,9 @@ package dev.praetor.agent.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.agent.definition.ServiceDefinition;
+import dev.praetor.agent.definition.ServiceDefinitionCodec;
+import dev.praetor.check.CheckDefinitionCodec;
 import dev.praetor.model.wire.JsonException;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;

@@ -1,5 +1,6 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.check.CheckType;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

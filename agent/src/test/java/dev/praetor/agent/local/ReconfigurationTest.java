@@ -3,6 +3,7 @@ package dev.praetor.agent.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.agent.definition.ConfiguredDefinitions;
 import dev.praetor.base.json.JsonTree;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
+import dev.praetor.check.CheckDefinition;
 import dev.praetor.model.catalog.HealthCheck;
 import java.time.Duration;
 import java.util.ArrayList;

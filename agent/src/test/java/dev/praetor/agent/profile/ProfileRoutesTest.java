@@ -17,7 +17,7 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.agent.acl.AclObserver;
 import dev.praetor.agent.acl.AgentTokens;
-import dev.praetor.agent.local.ConfiguredDefinitions;
+import dev.praetor.agent.definition.ConfiguredDefinitions;
 import dev.praetor.agent.local.DefinitionStore;
 import dev.praetor.agent.local.FakeRunners;
 import dev.praetor.agent.local.LocalState;

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.agent.acl.AclObserver;
 import dev.praetor.agent.acl.AgentTokens;
+import dev.praetor.agent.definition.ConfiguredDefinitions;
+import dev.praetor.agent.definition.ServiceDefinition;
 import dev.praetor.agent.local.CheckRunners;
-import dev.praetor.agent.local.ConfiguredDefinitions;
 import dev.praetor.agent.local.DefinitionStore;
 import dev.praetor.agent.local.FakeRunners;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.agent.local.Origin;
 import dev.praetor.agent.local.Registrar;
-import dev.praetor.agent.local.ServiceDefinition;
 import dev.praetor.agent.local.SidecarSettings;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;

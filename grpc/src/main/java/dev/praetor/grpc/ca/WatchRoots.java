@@ -2,10 +2,10 @@ package dev.praetor.grpc.ca;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.grpc.AuthenticatedStream;
 import dev.praetor.grpc.Method;
 import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Responder;
+import dev.praetor.grpc.auth.AuthenticatedStream;
 import dev.praetor.model.connect.IndexedCARoots;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;

@@ -1,9 +1,9 @@
 package dev.praetor.grpc.discovery;
 
-import dev.praetor.grpc.AuthenticatedStream;
 import dev.praetor.grpc.Method;
 import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Responder;
+import dev.praetor.grpc.auth.AuthenticatedStream;
 import dev.praetor.server.route.StreamAdmission;
 import java.util.List;
 import java.util.function.Consumer;

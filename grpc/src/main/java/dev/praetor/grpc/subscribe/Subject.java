@@ -1,7 +1,7 @@
 package dev.praetor.grpc.subscribe;
 
 import dev.praetor.model.catalog.CheckServiceNode;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.state.interest.Query;

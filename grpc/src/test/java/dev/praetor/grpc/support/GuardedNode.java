@@ -2,10 +2,10 @@ package dev.praetor.grpc.support;
 
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.model.operator.AutopilotConfig;
+import dev.praetor.protocol.auth.AclSettings;
+import dev.praetor.protocol.settings.ConnectSettings;
+import dev.praetor.protocol.settings.HistorySettings;
 import dev.praetor.server.ServerNode;
-import dev.praetor.server.auth.AclSettings;
-import dev.praetor.server.settings.ConnectSettings;
-import dev.praetor.server.settings.HistorySettings;
 import dev.praetor.server.settings.PrimarySettings;
 import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.server.settings.ServerTimings;

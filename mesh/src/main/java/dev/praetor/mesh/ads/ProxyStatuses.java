@@ -5,7 +5,7 @@ import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.connect.ProxyStatus;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

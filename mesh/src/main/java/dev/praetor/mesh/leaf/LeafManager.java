@@ -12,7 +12,7 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.connect.IndexedCARoots;
 import dev.praetor.model.connect.IssuedCert;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.praetor.mesh.source;
 
 import dev.praetor.model.acl.rule.Authorizer;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,7 +4,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.Status;
 import dev.praetor.model.acl.rule.Authorizer;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import java.util.function.Function;
 import java.util.function.Predicate;
 

@@ -15,7 +15,7 @@ import dev.praetor.model.connect.IssuedCertBuilder;
 import dev.praetor.model.request.QueryMetaCodec;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -29,6 +29,9 @@ public record QueryMeta(
         @Key("ResultsFilteredByACLs") boolean resultsFilteredByAcls,
         @Addition @Nullable Boolean past) {
 
+    /** The {@code backend} of a result that came from a stream. */
+    public static final int STREAMING = 1;
+
     /** Creates the metadata of a result from the latest state. */
     public QueryMeta(
             @Unsigned long index,

@@ -4,7 +4,7 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.Pool;
-import dev.praetor.server.members.CapacityTag;
+import dev.praetor.gossip.cluster.CapacityTag;
 import dev.praetor.server.members.ServerMember;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

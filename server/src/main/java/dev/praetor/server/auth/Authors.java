@@ -3,6 +3,8 @@ package dev.praetor.server.auth;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.history.WriteOrigin;
+import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.protocol.auth.TokenSummary;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.table.StateReader;
 

@@ -1,6 +1,7 @@
 package dev.praetor.server.auth;
 
 import dev.praetor.model.acl.ACLPolicy;
+import dev.praetor.protocol.auth.ContentHash;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.Builtin;

@@ -9,6 +9,8 @@ import dev.praetor.model.acl.rule.NamedRules;
 import dev.praetor.model.acl.rule.RuleSet;
 import dev.praetor.model.acl.rule.RulesException;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.auth.ContentHash;
+import dev.praetor.protocol.auth.IdentityPolicies;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

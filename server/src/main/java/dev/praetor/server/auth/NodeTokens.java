@@ -5,6 +5,7 @@ import dev.praetor.model.acl.ACLNodeIdentity;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.join.EnrolledNode;
+import dev.praetor.protocol.auth.ContentHash;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.join.JoinTables;
 import java.time.Instant;

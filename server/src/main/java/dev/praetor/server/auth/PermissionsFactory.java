@@ -5,6 +5,8 @@ import dev.praetor.model.acl.rule.AccessExplainer;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.RuleSet;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.protocol.auth.TokenSummary;
 import dev.praetor.state.acl.Builtin;
 import java.time.Instant;
 import java.util.List;

@@ -4,6 +4,8 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.protocol.auth.TokenResolver;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.ApplyBootstrap;

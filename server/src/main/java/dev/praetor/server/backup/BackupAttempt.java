@@ -1,7 +1,8 @@
 package dev.praetor.server.backup;
 
 import dev.praetor.base.go.FileErrors;
-import dev.praetor.server.snapshot.SavedSnapshot;
+import dev.praetor.protocol.snapshot.Destination;
+import dev.praetor.protocol.snapshot.SavedSnapshot;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.Instant;

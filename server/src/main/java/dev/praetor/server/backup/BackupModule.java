@@ -11,6 +11,7 @@ import dev.praetor.model.backup.BackupReportRequest;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.protocol.BackupMethods;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.snapshot.BackupConfig;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.module.ModuleRegistry;

@@ -6,6 +6,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupReportRequest;
 import dev.praetor.model.request.WriteRequest;
+import dev.praetor.protocol.snapshot.BackupPlan;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.leader.LeaderWrites;
 import dev.praetor.server.snapshot.StateArchive;

@@ -13,6 +13,7 @@ import dev.praetor.protocol.BackupMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RecoveryMethods;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.snapshot.BackupConfig;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.module.ServerContext;

@@ -5,7 +5,7 @@ import dev.praetor.model.connect.CAConfigurationBuilder;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.server.settings.ConnectSettings;
+import dev.praetor.protocol.settings.ConnectSettings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -13,7 +13,7 @@ import dev.praetor.model.connect.LeafRequest;
 import dev.praetor.model.connect.SpiffeId;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;

@@ -2,7 +2,7 @@ package dev.praetor.server.dispatch;
 
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.protocol.PermissionRule;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 
 /**
  * Implements one RPC method on a server. The request has already been routed to a server that may handle it. Called on

@@ -8,7 +8,7 @@ import dev.praetor.base.time.StepDetector;
 import dev.praetor.consensus.CommitListener;
 import dev.praetor.model.history.EraseRequest;
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.server.settings.HistorySettings;
+import dev.praetor.protocol.settings.HistorySettings;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.CommandChanges;
 import dev.praetor.state.StateSnapshot;

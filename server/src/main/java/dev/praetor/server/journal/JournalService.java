@@ -5,7 +5,7 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.server.settings.HistorySettings;
+import dev.praetor.protocol.settings.HistorySettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;

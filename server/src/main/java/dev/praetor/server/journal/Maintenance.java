@@ -4,7 +4,7 @@ import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.history.HistoryKind;
 import dev.praetor.model.history.HistoryRecord;
-import dev.praetor.server.settings.HistorySettings;
+import dev.praetor.protocol.settings.HistorySettings;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -4,6 +4,9 @@ import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.UserEvent;
+import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.gossip.cluster.PraetorTag;
+import dev.praetor.gossip.cluster.RaftClusters;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -96,7 +99,7 @@ public final class Advertisement implements PoolListener {
     /** Skips client events where possible, since they are the majority in a large pool. */
     @Override
     public synchronized void member(MemberEvent event) {
-        if (!noForeignServers || event.member().tag("role").equals(ServerMember.ROLE)) {
+        if (!noForeignServers || event.member().tag("role").equals(Pools.SERVER_ROLE)) {
             refresh();
         }
     }

@@ -2,6 +2,7 @@ package dev.praetor.server.members;
 
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
+import dev.praetor.gossip.cluster.PraetorTag;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -5,6 +5,8 @@ import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.UserEvent;
+import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.cluster.ServerLinks;
 import java.util.ArrayList;
@@ -35,7 +37,7 @@ public final class LanServers implements ServerLinks.Directory, PoolListener {
     /** Skips client events, which are the majority in a large pool. */
     @Override
     public void member(MemberEvent event) {
-        if (event.member().tag("role").equals(ServerMember.ROLE)
+        if (event.member().tag("role").equals(Pools.SERVER_ROLE)
                 || Advertisement.isReserved(event.member())
                 || isKnown(event.member().name())) {
             refresh();

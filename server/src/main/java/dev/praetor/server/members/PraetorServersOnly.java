@@ -1,6 +1,7 @@
 package dev.praetor.server.members;
 
-import dev.praetor.server.cluster.Pools;
+import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.gossip.cluster.PraetorTag;
 import java.util.List;
 
 /**

@@ -6,6 +6,8 @@ import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.Pool;
 import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.UserEvent;
+import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.gossip.cluster.RaftClusters;
 import dev.praetor.model.recovery.ClusterIds;
 import java.util.Comparator;
 import java.util.List;
@@ -46,7 +48,7 @@ public final class RecoveryWitness implements PoolListener {
     }
 
     private static boolean isServer(Member member) {
-        return member.tag("role").equals(ServerMember.ROLE) || Advertisement.isReserved(member);
+        return member.tag("role").equals(Pools.SERVER_ROLE) || Advertisement.isReserved(member);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.praetor.server.members;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
+import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.rpc.ServerAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
@@ -39,20 +40,17 @@ public record ServerMember(
         boolean tls,
         Member member) {
 
-    /** The value of the {@code role} tag for servers. */
-    public static final String ROLE = "consul";
-
     private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+");
     private static final int MAX_PORT = 65_535;
 
     /** Parses a member as a server. Returns null if it is not a server or its tags are invalid. */
     public static @Nullable ServerMember of(Member member) {
-        return member.tag("role").equals(ROLE) ? ofPeer(member) : null;
+        return member.tag("role").equals(Pools.SERVER_ROLE) ? ofPeer(member) : null;
     }
 
     /** Like {@link #of}, but includes a server that is not advertised at the moment and may still be a Raft peer. */
     public static @Nullable ServerMember ofPeer(Member member) {
-        if (!member.tag("role").equals(ROLE) && !Advertisement.isReserved(member)) {
+        if (!member.tag("role").equals(Pools.SERVER_ROLE) && !Advertisement.isReserved(member)) {
             return null;
         }
         try {

@@ -4,7 +4,8 @@ import dev.praetor.base.Version;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
-import dev.praetor.server.cluster.Pools;
+import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.server.settings.ServerSettings;
 import java.net.InetSocketAddress;
 import java.util.Map;
@@ -49,7 +50,7 @@ public record ServerTags(
     /** Returns the tags for the WAN pool. */
     public Map<String, String> wan() {
         Map<String, String> tags = new TreeMap<>();
-        tags.put("role", ServerMember.ROLE);
+        tags.put("role", Pools.SERVER_ROLE);
         tags.put("dc", datacenter);
         tags.put("segment", "");
         tags.put("id", id);

@@ -11,6 +11,8 @@ import dev.praetor.gossip.Pool;
 import dev.praetor.gossip.PoolHub;
 import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.UserEvent;
+import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.gossip.cluster.PraetorTag;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -116,7 +118,7 @@ public final class WanFloodJoiner implements PoolListener, AutoCloseable {
     @Override
     public void member(MemberEvent event) {
         boolean joined = event.kind() == MemberEvent.Kind.JOINED || event.kind() == MemberEvent.Kind.UPDATED;
-        if (joined && event.member().tag("role").equals(ServerMember.ROLE)) {
+        if (joined && event.member().tag("role").equals(Pools.SERVER_ROLE)) {
             joinMissing();
         }
     }

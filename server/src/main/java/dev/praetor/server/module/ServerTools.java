@@ -3,7 +3,7 @@ package dev.praetor.server.module;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.base.time.Timers;
-import dev.praetor.server.cluster.Pools;
+import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.members.ServerRule;

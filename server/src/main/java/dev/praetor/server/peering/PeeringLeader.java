@@ -18,7 +18,7 @@ import dev.praetor.model.peering.PeeringCertificate;
 import dev.praetor.model.peering.PeeringErrors;
 import dev.praetor.model.peering.PeeringSync;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.ca.provider.Work;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.module.ServerContext;

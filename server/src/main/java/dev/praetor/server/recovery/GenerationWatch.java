@@ -8,11 +8,12 @@ import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.UserEvent;
+import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.gossip.cluster.RaftClusters;
 import dev.praetor.model.recovery.ClusterIds;
 import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.recovery.RecoveryDecision;
 import dev.praetor.model.recovery.ServerStatus;
-import dev.praetor.server.members.RaftClusters;
 import dev.praetor.server.members.ServerMember;
 import java.time.Duration;
 import java.util.Comparator;
@@ -114,7 +115,7 @@ final class GenerationWatch implements PoolListener {
             raft.suspendElections();
             retries.set(0);
             checkPeers();
-        } else if (member.tag("role").equals(ServerMember.ROLE)) {
+        } else if (member.tag("role").equals(Pools.SERVER_ROLE)) {
             retries.set(0);
             loop.wake();
         }

@@ -1,6 +1,7 @@
 package dev.praetor.server.route;
 
 import dev.praetor.model.request.QueryOptions;
+import dev.praetor.protocol.settings.QueryTimes;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

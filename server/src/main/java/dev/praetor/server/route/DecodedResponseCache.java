@@ -2,6 +2,7 @@ package dev.praetor.server.route;
 
 import dev.praetor.base.memory.BoundedCache;
 import dev.praetor.model.request.CatalogResponse;
+import dev.praetor.protocol.CachedEncodings;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcResponse;

@@ -1,6 +1,6 @@
 package dev.praetor.server.settings;
 
-import dev.praetor.server.auth.remote.AclTtls;
+import dev.praetor.protocol.auth.AclTtls;
 import java.util.function.Supplier;
 
 /**

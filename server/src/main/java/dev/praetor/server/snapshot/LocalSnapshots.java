@@ -9,6 +9,8 @@ import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.snapshot.SnapshotRequest;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.snapshot.SavedSnapshot;
+import dev.praetor.protocol.snapshot.SnapshotService;
 import dev.praetor.server.auth.Authors;
 import dev.praetor.server.ca.vault.CredentialPolicy;
 import dev.praetor.server.watch.MetaSource;

@@ -5,6 +5,8 @@ import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.snapshot.SnapshotRequest;
 import dev.praetor.protocol.Routing;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.snapshot.SavedSnapshot;
+import dev.praetor.protocol.snapshot.SnapshotService;
 import dev.praetor.server.route.Placement;
 import java.io.InputStream;
 import java.util.function.Function;

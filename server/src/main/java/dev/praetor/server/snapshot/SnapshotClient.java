@@ -3,6 +3,8 @@ package dev.praetor.server.snapshot;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.snapshot.SnapshotRequest;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.snapshot.SavedSnapshot;
+import dev.praetor.protocol.snapshot.SnapshotService;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.route.ServerClient;

@@ -6,6 +6,8 @@ import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.model.request.QueryMetaCodec;
 import dev.praetor.model.snapshot.SnapshotRequest;
 import dev.praetor.model.snapshot.SnapshotResponse;
+import dev.praetor.protocol.snapshot.SavedSnapshot;
+import dev.praetor.protocol.snapshot.SnapshotService;
 import dev.praetor.rpc.SnapshotExchange;
 import dev.praetor.rpc.SnapshotRpcHandler;
 import dev.praetor.server.route.WriteOrigins;

@@ -9,6 +9,7 @@ import dev.praetor.model.snapshot.RaftServers;
 import dev.praetor.model.snapshot.SnapshotMeta;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.MsgpackWriter;
+import dev.praetor.protocol.snapshot.SavedSnapshot;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.snapshot.StateStreamWriter;
 import dev.praetor.state.snapshot.archive.ArchiveWriter;

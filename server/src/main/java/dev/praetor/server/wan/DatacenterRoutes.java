@@ -2,15 +2,15 @@ package dev.praetor.server.wan;
 
 import dev.praetor.base.time.Timers;
 import dev.praetor.gossip.Pool;
+import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.protocol.snapshot.SnapshotService;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.cluster.Pools;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.members.ServerRebalancer;
 import dev.praetor.server.route.CallTimes;
 import dev.praetor.server.route.DatacenterCalls;
 import dev.praetor.server.route.PeerClient;
 import dev.praetor.server.route.ServerClient;
-import dev.praetor.server.snapshot.SnapshotService;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;

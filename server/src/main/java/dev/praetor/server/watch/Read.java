@@ -3,7 +3,7 @@ package dev.praetor.server.watch;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.request.QueryMeta;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.state.interest.Query;
 import java.util.Map;
 

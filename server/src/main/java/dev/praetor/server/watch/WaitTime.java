@@ -1,6 +1,6 @@
 package dev.praetor.server.watch;
 
-import dev.praetor.server.route.QueryTimes;
+import dev.praetor.protocol.settings.QueryTimes;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 

@@ -1,7 +1,7 @@
 package dev.praetor.server.watch;
 
 import dev.praetor.base.memory.HeapShare;
-import dev.praetor.server.route.QueryTimes;
+import dev.praetor.protocol.settings.QueryTimes;
 import java.time.Duration;
 
 /**

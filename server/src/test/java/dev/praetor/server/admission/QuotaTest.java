@@ -4,6 +4,7 @@ import static dev.praetor.server.admission.AdmissionCluster.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.gossip.cluster.CapacityTag;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.KvMethods;
@@ -12,7 +13,6 @@ import dev.praetor.protocol.TxnMethods;
 import dev.praetor.server.FakeGossip;
 import dev.praetor.server.TestRestores;
 import dev.praetor.server.TestServer.Call;
-import dev.praetor.server.members.CapacityTag;
 import dev.praetor.state.catalog.CatalogReads;
 import java.time.Duration;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.praetor.server.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.gossip.cluster.CapacityTag;
 import dev.praetor.server.FakeGossip;
-import dev.praetor.server.members.CapacityTag;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

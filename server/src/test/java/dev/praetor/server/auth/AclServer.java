@@ -11,6 +11,7 @@ import dev.praetor.model.wire.JsonReader;
 import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.TxnMethods;
+import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.server.TestServer;
 import dev.praetor.state.StateSnapshot;
 import java.nio.charset.StandardCharsets;

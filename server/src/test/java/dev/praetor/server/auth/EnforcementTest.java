@@ -23,6 +23,7 @@ import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.KvMethods;
+import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.server.TestServer;
 import java.time.Duration;
 import java.util.List;

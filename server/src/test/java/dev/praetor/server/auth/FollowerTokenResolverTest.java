@@ -7,6 +7,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.state.StateSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -35,6 +35,7 @@ import dev.praetor.protocol.PermissionRule;
 import dev.praetor.protocol.QueryMethods;
 import dev.praetor.protocol.SessionMethods;
 import dev.praetor.protocol.SidecarMethods;
+import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.server.TestRestores;
 import dev.praetor.server.TestServer;
 import dev.praetor.state.command.Command;

@@ -10,6 +10,7 @@ import dev.praetor.model.txn.TxnReadResponse;
 import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.protocol.KvMethods;
 import dev.praetor.protocol.TxnMethods;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.state.kv.KeyReads;
 import java.util.Collections;
 import java.util.List;

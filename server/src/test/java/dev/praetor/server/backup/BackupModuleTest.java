@@ -8,6 +8,8 @@ import dev.praetor.model.backup.BackupStatus;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.protocol.BackupMethods;
+import dev.praetor.protocol.snapshot.BackupConfig;
+import dev.praetor.protocol.snapshot.BackupPlan;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.state.backup.BackupStateModule;

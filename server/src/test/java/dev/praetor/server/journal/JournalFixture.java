@@ -20,7 +20,7 @@ import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.HistoryMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.server.settings.HistorySettings;
+import dev.praetor.protocol.settings.HistorySettings;
 import dev.praetor.state.Applied;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;

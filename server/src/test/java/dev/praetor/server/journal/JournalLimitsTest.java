@@ -8,7 +8,7 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.kv.DirEntry;
-import dev.praetor.server.settings.HistorySettings;
+import dev.praetor.protocol.settings.HistorySettings;
 import dev.praetor.state.interest.Query;
 import dev.praetor.state.kv.EntriesForNames;
 import dev.praetor.state.kv.ListEntries;

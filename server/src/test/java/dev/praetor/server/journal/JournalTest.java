@@ -24,7 +24,7 @@ import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.txn.TxnKVOp;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnRequest;
-import dev.praetor.server.settings.HistorySettings;
+import dev.praetor.protocol.settings.HistorySettings;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.GetNodeServices;
 import dev.praetor.state.history.HistoryStateModule;

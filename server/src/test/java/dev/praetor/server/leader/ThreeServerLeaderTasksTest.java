@@ -3,6 +3,7 @@ package dev.praetor.server.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.consensus.Member;
+import dev.praetor.gossip.cluster.ForceLeave;
 import dev.praetor.model.request.SessionSpecificRequest;
 import dev.praetor.model.session.SessionBuilder;
 import dev.praetor.model.session.SessionRequest;
@@ -10,7 +11,6 @@ import dev.praetor.protocol.SessionMethods;
 import dev.praetor.server.FakeGossip;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.members.ForceLeave;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.session.GetSession;
 import java.time.Duration;

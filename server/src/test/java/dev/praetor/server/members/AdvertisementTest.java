@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.MemberStatus;
+import dev.praetor.gossip.cluster.PraetorTag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

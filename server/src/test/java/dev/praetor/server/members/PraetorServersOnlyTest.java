@@ -3,7 +3,8 @@ package dev.praetor.server.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.gossip.Member;
-import dev.praetor.server.cluster.Pools;
+import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.gossip.cluster.PraetorTag;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Objects;

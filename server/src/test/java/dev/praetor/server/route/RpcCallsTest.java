@@ -7,6 +7,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.IndexedServices;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.request.QueryMeta;
+import dev.praetor.protocol.CachedEncodings;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.Encodings;

@@ -2,7 +2,7 @@ package dev.praetor.server.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.server.route.QueryTimes;
+import dev.praetor.protocol.settings.QueryTimes;
 import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,7 +2,7 @@ package dev.praetor.cli.command.backup;
 
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.Target;
-import dev.praetor.server.snapshot.SavedSnapshot;
+import dev.praetor.protocol.snapshot.SavedSnapshot;
 import dev.praetor.state.snapshot.archive.ArchiveException;
 import dev.praetor.state.snapshot.archive.ArchiveReader;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.praetor.cli.command.services;
 
-import dev.praetor.agent.local.ConfiguredDefinitions;
+import dev.praetor.agent.definition.ConfiguredDefinitions;
 import dev.praetor.base.json.JsonNumber;
 import dev.praetor.model.wire.JsonWriter;
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.cli.fixture.DevAgent;
 import dev.praetor.cli.fixture.Run;
 import dev.praetor.cli.terminal.Terminal;
-import dev.praetor.server.backup.LocalDestination;
+import dev.praetor.protocol.snapshot.LocalDestination;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

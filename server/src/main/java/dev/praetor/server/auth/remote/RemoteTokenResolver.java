@@ -12,10 +12,12 @@ import dev.praetor.model.acl.ACLTokenCodec;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.protocol.auth.RemoteObserver;
+import dev.praetor.protocol.auth.RemoteSettings;
+import dev.praetor.protocol.auth.TokenResolver;
 import dev.praetor.server.auth.AclLookup;
-import dev.praetor.server.auth.Permissions;
 import dev.praetor.server.auth.PermissionsFactory;
-import dev.praetor.server.auth.TokenResolver;
 import dev.praetor.state.acl.Builtin;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,9 +42,6 @@ public final class RemoteTokenResolver {
 
     /** Longer tokens are rejected without a request to a server. A secret ID has 36 characters. */
     static final int MAX_TOKEN_LENGTH = 4096;
-
-    /** The accessor ID of a token that could not be resolved. */
-    private static final String UNREACHABLE = "primary-dc-down";
 
     /** The error returned by servers with ACLs disabled. */
     private static final Duration DISABLED_TTL = Duration.ofSeconds(30);
@@ -82,7 +81,8 @@ public final class RemoteTokenResolver {
             Clock clock) {
         this.tokenTtl = settings.ttls().token();
         this.downPolicy = DownPolicy.of(settings.downPolicy());
-        this.downPermissions = new Permissions(downPolicy.authorizer(settings.allowByDefault()), UNREACHABLE);
+        this.downPermissions =
+                new Permissions(downPolicy.authorizer(settings.allowByDefault()), Permissions.FALLBACK_ACCESSOR);
         this.calls = calls;
         this.replicas = replicas;
         this.observer = observer;
@@ -119,14 +119,6 @@ public final class RemoteTokenResolver {
     static RpcException tooLong(String token) {
         return new RpcException(
                 "ACL not found: the token has " + token.length() + " characters, the limit is " + MAX_TOKEN_LENGTH);
-    }
-
-    /**
-     * Whether permissions come from {@code acl.down_policy} because no server responded, and so say nothing about the
-     * token.
-     */
-    public static boolean isFallback(Permissions permissions) {
-        return permissions.accessorId().equals(UNREACHABLE);
     }
 
     /** Whether any server has responded to a token lookup. */

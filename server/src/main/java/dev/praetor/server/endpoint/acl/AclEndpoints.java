@@ -10,7 +10,7 @@ import dev.praetor.model.acl.ACLBindingRuleResponse;
 import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.OidcMethods;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.module.ModuleRegistry;

@@ -11,7 +11,7 @@ import dev.praetor.protocol.AllMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.OidcMethods;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.server.auth.AclSettings;
+import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.server.auth.method.MethodTools;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;

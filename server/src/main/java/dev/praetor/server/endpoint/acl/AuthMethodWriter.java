@@ -11,7 +11,7 @@ import dev.praetor.model.acl.ACLAuthMethodSetRequest;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.auth.method.MethodException;
 import dev.praetor.server.auth.method.TokenNameFormat;
 import dev.praetor.server.endpoint.Responses;

@@ -10,7 +10,7 @@ import dev.praetor.model.acl.ACLBindingRuleDeleteRequest;
 import dev.praetor.model.acl.ACLBindingRuleSetRequest;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.auth.method.BindingRule;
 import dev.praetor.server.auth.method.Bindings;
 import dev.praetor.server.endpoint.Responses;

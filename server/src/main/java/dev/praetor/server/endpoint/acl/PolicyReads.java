@@ -10,7 +10,7 @@ import dev.praetor.model.acl.ACLPolicyListResponse;
 import dev.praetor.model.acl.ACLPolicyListStub;
 import dev.praetor.model.acl.ACLPolicyResponse;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.acl.AclTables;

@@ -10,7 +10,7 @@ import dev.praetor.model.acl.ACLRoleListRequest;
 import dev.praetor.model.acl.ACLRoleListResponse;
 import dev.praetor.model.acl.ACLRoleResponse;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;

@@ -5,7 +5,7 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBatchDeleteRequest;
-import dev.praetor.server.auth.AclSettings;
+import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.server.auth.PermissionsFactory;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.leader.LeaderWrites;

@@ -7,7 +7,7 @@ import dev.praetor.model.catalog.NodeSelectors;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.DistanceSorter;

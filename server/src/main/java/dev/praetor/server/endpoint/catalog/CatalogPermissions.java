@@ -8,7 +8,7 @@ import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;

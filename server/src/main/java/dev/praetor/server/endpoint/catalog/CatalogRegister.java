@@ -10,7 +10,7 @@ import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.protocol.Nothing;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.GatedFields;
 import dev.praetor.server.endpoint.Proposals;

@@ -5,7 +5,7 @@ import dev.praetor.model.config.ConfigEntryQuery;
 import dev.praetor.model.config.ConfigEntryResponse;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;

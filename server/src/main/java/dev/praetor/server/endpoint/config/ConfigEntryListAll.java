@@ -5,7 +5,7 @@ import dev.praetor.model.config.ConfigEntryListAllRequest;
 import dev.praetor.model.config.EntryKind;
 import dev.praetor.model.config.IndexedGenericConfigEntries;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;

@@ -6,7 +6,7 @@ import dev.praetor.model.central.ServiceConfigResponse;
 import dev.praetor.model.central.ServiceConfigResponseBuilder;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.watch.Read;

@@ -4,7 +4,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.DiscoveryChainMethods;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.server.auth.AclSettings;
+import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.mesh.VirtualIpActivation;
 import dev.praetor.server.module.ModuleRegistry;

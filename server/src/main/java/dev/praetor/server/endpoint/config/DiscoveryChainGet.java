@@ -6,7 +6,7 @@ import dev.praetor.model.chain.DiscoveryChainResponse;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.mesh.VirtualIpActivation;
 import dev.praetor.server.module.ServerContext;

@@ -7,7 +7,7 @@ import dev.praetor.model.config.EntryKind;
 import dev.praetor.model.config.ServiceLinks;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.endpoint.Filters;
 import dev.praetor.server.watch.AclFilter;
 import dev.praetor.state.StateSnapshot;

@@ -6,7 +6,7 @@ import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.EntryKind;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.request.RaftIndex;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.StateSnapshot;
 import org.jspecify.annotations.Nullable;

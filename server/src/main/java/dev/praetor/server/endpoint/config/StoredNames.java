@@ -5,7 +5,7 @@ import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.config.EntryKind;
 import dev.praetor.model.config.entry.ConfigEntry;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.ListServiceInstances;
 import dev.praetor.state.config.ConfigTables;

@@ -9,14 +9,14 @@ import dev.praetor.model.connect.SignedResponse;
 import dev.praetor.protocol.EnrollmentMethods;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.protocol.settings.Enrollment;
 import dev.praetor.server.ca.MeshCa;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.acl.AclModule;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
-import dev.praetor.server.settings.Enrollment;
 
 /** Serves client agents that have no certificate yet (semantics.md 14.3). */
 public final class EnrollmentModule implements ServerModule {

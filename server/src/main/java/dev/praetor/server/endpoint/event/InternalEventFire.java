@@ -6,11 +6,11 @@ import dev.praetor.model.event.EventFireRequest;
 import dev.praetor.model.event.EventFireResponse;
 import dev.praetor.model.request.QueryMetaCodec;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.protocol.event.EventNames;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.events.EventBroadcast;
-import dev.praetor.server.events.EventNames;
 
 /** Broadcasts a user event to all agents in this datacenter. Does not require a leader (http-api.md row 94). */
 public final class InternalEventFire implements ServiceMethod<EventFireRequest, EventFireResponse> {

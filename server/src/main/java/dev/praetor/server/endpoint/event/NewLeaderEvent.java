@@ -1,8 +1,8 @@
 package dev.praetor.server.endpoint.event;
 
 import dev.praetor.base.reply.Outcome;
+import dev.praetor.protocol.event.EventNames;
 import dev.praetor.server.events.EventBroadcast;
-import dev.praetor.server.events.EventNames;
 import dev.praetor.server.leader.LeaderTask;
 import java.nio.charset.StandardCharsets;
 import org.slf4j.Logger;

@@ -13,7 +13,7 @@ import dev.praetor.model.federation.IndexedFederationStates;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;

@@ -21,7 +21,7 @@ import dev.praetor.model.request.ServiceSpecificRequestBuilder;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.DistanceSorter;
 import dev.praetor.server.endpoint.health.AllHealth;

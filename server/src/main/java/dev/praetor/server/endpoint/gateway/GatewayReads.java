@@ -15,7 +15,7 @@ import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.protocol.GatewayMethods;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.Filters;
 import dev.praetor.server.endpoint.intention.IntentionPermissions;

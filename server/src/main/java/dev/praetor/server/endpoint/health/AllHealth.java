@@ -9,7 +9,7 @@ import dev.praetor.model.catalog.HealthPage;
 import dev.praetor.model.request.PageInfo;
 import dev.praetor.model.request.Paging;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.Filters;

@@ -17,7 +17,7 @@ import dev.praetor.model.txn.TxnKVOp;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.journal.JournalView;
 import dev.praetor.server.journal.PastStates;

@@ -13,7 +13,7 @@ import dev.praetor.model.history.Point;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.journal.Diff;

@@ -3,7 +3,7 @@ package dev.praetor.server.endpoint.history;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.auth.TokenResolver;
+import dev.praetor.protocol.auth.TokenResolver;
 import dev.praetor.server.journal.PastStates;
 import dev.praetor.server.watch.PastReader;
 import dev.praetor.state.Indexed;

@@ -17,7 +17,7 @@ import dev.praetor.model.history.RollbackResponse;
 import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;

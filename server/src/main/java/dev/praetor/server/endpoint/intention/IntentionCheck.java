@@ -12,7 +12,7 @@ import dev.praetor.model.intention.IntentionQueryRequest;
 import dev.praetor.model.intention.Intentions;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.config.FindIntentions;

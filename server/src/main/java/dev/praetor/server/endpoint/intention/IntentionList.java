@@ -7,7 +7,7 @@ import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionListRequest;
 import dev.praetor.model.intention.IntentionSelectors;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Filters;
 import dev.praetor.server.watch.Read;

@@ -1,7 +1,7 @@
 package dev.praetor.server.endpoint.intention;
 
 import dev.praetor.protocol.IntentionMethods;
-import dev.praetor.server.auth.AclSettings;
+import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;

@@ -6,7 +6,7 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.Intentions;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.endpoint.Filters;
 import dev.praetor.server.watch.AclFilter;
 import java.util.List;

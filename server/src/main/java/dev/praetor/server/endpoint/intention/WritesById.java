@@ -12,7 +12,7 @@ import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionBuilder;
 import dev.praetor.model.intention.IntentionEntryEdits;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.endpoint.Filters;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.state.config.FindIntentions;

@@ -9,7 +9,7 @@ import dev.praetor.model.config.rule.PermissionCheck;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionEntryEdits;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.endpoint.Filters;
 import java.util.List;
 import java.util.Map;

@@ -9,6 +9,7 @@ import dev.praetor.base.pki.SigningRequest;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
+import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.join.EnrolledNode;
 import dev.praetor.model.join.EnrollmentCommand;
@@ -26,7 +27,6 @@ import dev.praetor.server.auth.NodeTokens;
 import dev.praetor.server.join.GossipView;
 import dev.praetor.server.join.NodeCertificates;
 import dev.praetor.server.join.QuorumGuard;
-import dev.praetor.server.members.ServerMember;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.join.JoinStateModule;
@@ -204,7 +204,7 @@ record Enrollments(ServerContext context) {
     private Stream<Member> servers() {
         return context.pools().lan().members().stream()
                 .filter(member -> member.status() != MemberStatus.LEFT
-                        && member.tag("role").equals(ServerMember.ROLE));
+                        && member.tag("role").equals(Pools.SERVER_ROLE));
     }
 
     private ACLToken newToken(EnrolledNode node) {

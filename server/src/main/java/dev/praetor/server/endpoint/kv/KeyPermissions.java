@@ -3,7 +3,7 @@ package dev.praetor.server.endpoint.kv;
 import dev.praetor.base.Bytes;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 
 /** The permissions required for KV operations. */
 public final class KeyPermissions {

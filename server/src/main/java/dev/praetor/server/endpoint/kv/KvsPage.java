@@ -9,7 +9,7 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.kv.KeyPage;
 import dev.praetor.model.kv.KeyPageRequest;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;

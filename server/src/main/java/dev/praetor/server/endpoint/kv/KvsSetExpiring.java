@@ -7,7 +7,7 @@ import dev.praetor.model.kv.ExpiringKeyRequest;
 import dev.praetor.model.kv.SetExpiringKey;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.state.kv.KeyTtlCommands;

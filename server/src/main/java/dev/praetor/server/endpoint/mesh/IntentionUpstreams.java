@@ -9,7 +9,7 @@ import dev.praetor.model.catalog.ServiceName;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Filters;
 import dev.praetor.server.watch.AclFilter;

@@ -5,7 +5,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.mesh.ServiceVirtualIp;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.Responses;

@@ -4,7 +4,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.autopilot.Autopilot;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Responses;

@@ -10,7 +10,7 @@ import dev.praetor.model.operator.AutopilotState;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.wire.GoTime;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.autopilot.Autopilot;
 import dev.praetor.server.autopilot.AutopilotOverview;
 import dev.praetor.server.autopilot.KnownServer;

@@ -1,12 +1,12 @@
 package dev.praetor.server.endpoint.operator;
 
 import dev.praetor.consensus.Consensus;
+import dev.praetor.gossip.cluster.ForceLeave;
 import dev.praetor.protocol.OperatorMethods;
 import dev.praetor.server.autopilot.Autopilot;
 import dev.praetor.server.autopilot.ServerDirectory;
 import dev.praetor.server.autopilot.StatsSource;
 import dev.praetor.server.cluster.ServerLinks;
-import dev.praetor.server.members.ForceLeave;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;

@@ -7,7 +7,7 @@ import dev.praetor.model.operator.RaftConfigurationResponse;
 import dev.praetor.model.operator.RaftServer;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.autopilot.Autopilot;
 import dev.praetor.server.autopilot.AutopilotOverview;
 import dev.praetor.server.dispatch.ServiceMethod;

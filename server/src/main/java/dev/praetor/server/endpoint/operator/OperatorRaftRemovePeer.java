@@ -8,7 +8,7 @@ import dev.praetor.model.operator.RaftRemovePeerRequest;
 import dev.praetor.protocol.Nothing;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Responses;
 import java.util.function.Function;

@@ -12,7 +12,7 @@ import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.OperatorMethods;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.route.DatacenterCalls;
 import dev.praetor.server.watch.Read;

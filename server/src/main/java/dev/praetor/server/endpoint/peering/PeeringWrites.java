@@ -21,7 +21,7 @@ import dev.praetor.model.peering.SecretsWrite;
 import dev.praetor.model.peering.TokenRemote;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.ca.provider.Work;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.module.ServerContext;

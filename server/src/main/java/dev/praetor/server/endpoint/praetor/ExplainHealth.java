@@ -8,7 +8,7 @@ import dev.praetor.model.explain.ExplainedCheck;
 import dev.praetor.model.explain.HealthExplanation;
 import dev.praetor.model.explain.IndexedHealthExplanation;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.Responses;

@@ -13,7 +13,7 @@ import dev.praetor.model.explain.ExplainListingRequest;
 import dev.praetor.model.explain.IndexedListingExplanation;
 import dev.praetor.model.explain.ListingExplanation;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.StoredPermissions;

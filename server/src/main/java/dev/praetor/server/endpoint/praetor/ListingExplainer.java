@@ -2,11 +2,11 @@ package dev.praetor.server.endpoint.praetor;
 
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
+import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.explain.Removal;
 import dev.praetor.server.endpoint.ShellWord;
-import dev.praetor.server.members.PraetorTag;
-import dev.praetor.server.members.ServerMember;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +46,7 @@ record ListingExplainer(
         return instance != null
                 && instance.service().equals(SERVER_SERVICE)
                 && member != null
-                && member.tag("role").equals(ServerMember.ROLE);
+                && member.tag("role").equals(Pools.SERVER_ROLE);
     }
 
     String reason() {

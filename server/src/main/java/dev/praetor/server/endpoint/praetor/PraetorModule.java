@@ -4,7 +4,7 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.CommitListener;
 import dev.praetor.protocol.PraetorMethods;
-import dev.praetor.server.auth.AclSettings;
+import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.server.history.CheckHistory;
 import dev.praetor.server.module.CommitListeners;
 import dev.praetor.server.module.ModuleRegistry;

@@ -10,7 +10,7 @@ import dev.praetor.model.query.PreparedQueryExecuteResponse;
 import dev.praetor.model.query.PreparedQueryExecuteResponseBuilder;
 import dev.praetor.model.query.QueryFailoverTarget;
 import dev.praetor.model.query.ServiceQueryBuilder;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;

@@ -4,7 +4,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.query.IndexedPreparedQueries;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;

@@ -7,7 +7,7 @@ import dev.praetor.model.operator.SystemMetadataRequest;
 import dev.praetor.model.removal.RemovalDoneRequest;
 import dev.praetor.protocol.Nothing;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;

@@ -2,16 +2,16 @@ package dev.praetor.server.endpoint.removal;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.gossip.Member;
+import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.removal.RemoveReply;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.protocol.event.EventNames;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.StoredPermissions;
-import dev.praetor.server.events.EventNames;
-import dev.praetor.server.members.PraetorTag;
-import dev.praetor.server.members.ServerMember;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;
@@ -69,7 +69,7 @@ final class InstanceRemoval {
     }
 
     private static boolean isServer(@Nullable Member member) {
-        return member != null && member.tag("role").equals(ServerMember.ROLE);
+        return member != null && member.tag("role").equals(Pools.SERVER_ROLE);
     }
 
     /**

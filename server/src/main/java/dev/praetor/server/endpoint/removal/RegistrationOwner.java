@@ -2,7 +2,7 @@ package dev.praetor.server.endpoint.removal;
 
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
-import dev.praetor.server.members.PraetorTag;
+import dev.praetor.gossip.cluster.PraetorTag;
 import org.jspecify.annotations.Nullable;
 
 /** The owner of a node's registrations according to gossip, which determines how to remove them permanently. */

@@ -9,7 +9,7 @@ import dev.praetor.model.request.SessionSpecificRequest;
 import dev.praetor.model.session.IndexedSessions;
 import dev.praetor.model.session.Session;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.Indexed;

@@ -7,6 +7,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.session.Session;
 import dev.praetor.model.session.SessionBuilder;
 import dev.praetor.model.session.SessionRequest;
+import dev.praetor.protocol.SessionRules;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.leader.LeaderTask;

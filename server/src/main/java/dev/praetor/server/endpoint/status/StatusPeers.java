@@ -5,7 +5,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Member;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Responses;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.praetor.server.endpoint.status;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.protocol.Nothing;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Responses;
 

@@ -5,7 +5,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.operator.RaftStats;
 import dev.praetor.protocol.Nothing;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.autopilot.ServerStats;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Responses;

@@ -9,7 +9,7 @@ import dev.praetor.model.txn.TxnResult;
 import dev.praetor.model.txn.TxnResultCodec;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.state.kv.KeyRange;
 import dev.praetor.state.txn.TxnResults;
 import java.util.ArrayList;

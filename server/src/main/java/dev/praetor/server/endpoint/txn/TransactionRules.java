@@ -17,7 +17,7 @@ import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnServiceOp;
 import dev.praetor.model.txn.TxnSessionOp;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.endpoint.LockDelays;
 import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.server.endpoint.catalog.CatalogRegister;

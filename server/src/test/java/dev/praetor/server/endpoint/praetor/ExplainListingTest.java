@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
+import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.explain.Removal;
-import dev.praetor.server.members.PraetorTag;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;

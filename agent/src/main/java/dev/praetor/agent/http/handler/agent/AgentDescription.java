@@ -2,8 +2,8 @@ package dev.praetor.agent.http.handler.agent;
 
 import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.model.catalog.Coord;
-import dev.praetor.server.cluster.Pools;
 import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;

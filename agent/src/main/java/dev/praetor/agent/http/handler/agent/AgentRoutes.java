@@ -12,7 +12,7 @@ import dev.praetor.base.log.LogSystem;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.protocol.Router;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Function;

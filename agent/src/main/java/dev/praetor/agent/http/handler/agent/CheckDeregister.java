@@ -5,7 +5,7 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.local.Done;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import java.util.function.Function;
 
 /** {@code PUT /v1/agent/check/deregister/<id>}. */

@@ -16,7 +16,7 @@ import dev.praetor.model.catalog.HealthCheckSelectors;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.filter.FilterException;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import java.util.List;
 import java.util.function.Function;
 

@@ -4,9 +4,6 @@ import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.LocalHandler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
-import dev.praetor.agent.local.CheckDefinition;
-import dev.praetor.agent.local.CheckDefinitionCodec;
-import dev.praetor.agent.local.CheckRules;
 import dev.praetor.agent.local.DefinitionRejectedException;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
@@ -14,8 +11,11 @@ import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.agent.local.Origin;
 import dev.praetor.agent.local.UnknownServiceException;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.check.CheckDefinition;
+import dev.praetor.check.CheckDefinitionCodec;
+import dev.praetor.check.CheckRules;
 import dev.praetor.model.wire.JsonMode;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import java.util.function.Function;
 
 /** {@code PUT /v1/agent/check/register}: responds after the check is synced to the catalog. */

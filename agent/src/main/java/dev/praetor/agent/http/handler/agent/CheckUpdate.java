@@ -4,10 +4,10 @@ import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.LocalHandler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
-import dev.praetor.agent.local.CheckRules;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.check.CheckRules;
 import dev.praetor.model.wire.JsonMode;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import java.util.function.Function;
 
 /** {@code PUT /v1/agent/check/update/<id>}. */

@@ -1,6 +1,5 @@
 package dev.praetor.agent.http.handler.agent;
 
-import dev.praetor.agent.cluster.LoggedJoin;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
@@ -10,6 +9,7 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.gossip.Pool;
+import dev.praetor.gossip.cluster.LoggedJoin;
 import java.util.List;
 
 /** {@code PUT /v1/agent/join/<address>}: joins a gossip pool through the given address (http-api.md row 50). */

@@ -1,14 +1,14 @@
 package dev.praetor.agent.http.handler.agent;
 
+import dev.praetor.agent.definition.ServiceDefinition;
 import dev.praetor.agent.local.Conversions;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.LocalSnapshot;
-import dev.praetor.agent.local.ServiceDefinition;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.HealthCheck;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 
 /**
  * The permissions required to change local services and checks (http-api.md rows 55 to 63). Each method throws Consul's

@@ -2,10 +2,10 @@ package dev.praetor.agent.http.handler.agent;
 
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.gossip.Member;
+import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.gossip.cluster.PraetorTag;
+import dev.praetor.gossip.cluster.RaftClusters;
 import dev.praetor.model.wire.GoStruct;
-import dev.praetor.server.members.PraetorTag;
-import dev.praetor.server.members.RaftClusters;
-import dev.praetor.server.members.ServerMember;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -35,7 +35,7 @@ public record MemberView(
     /** Like {@link #of(Member)}, but keeps the tag that names a server's Raft cluster. */
     static MemberView withCluster(Member member) {
         Map<String, String> tags = new TreeMap<>(PraetorTag.without(member.tags()));
-        if (member.tag("role").equals(ServerMember.ROLE)
+        if (member.tag("role").equals(Pools.SERVER_ROLE)
                 && !member.tag(RaftClusters.TAG).isEmpty()) {
             tags.put(RaftClusters.TAG, member.tag(RaftClusters.TAG));
         }

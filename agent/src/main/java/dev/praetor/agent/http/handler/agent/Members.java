@@ -9,12 +9,12 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.Pool;
+import dev.praetor.gossip.cluster.RaftClusters;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.members.RaftClusters;
+import dev.praetor.protocol.auth.Permissions;
 import java.util.List;
 import java.util.function.Function;
 

@@ -13,7 +13,7 @@ import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceSelectors;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import java.util.function.Function;
 
 /** {@code GET /v1/agent/services}: all services of this agent by ID. */

@@ -1,5 +1,7 @@
 package dev.praetor.agent.http.handler.agent;
 
+import dev.praetor.agent.definition.ServiceDefinition;
+import dev.praetor.agent.definition.ServiceDefinitionCodec;
 import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.LocalHandler;
 import dev.praetor.agent.http.Request;
@@ -7,13 +9,11 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.agent.local.DefinitionRejectedException;
 import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.agent.local.Origin;
-import dev.praetor.agent.local.ServiceDefinition;
-import dev.praetor.agent.local.ServiceDefinitionCodec;
 import dev.praetor.agent.local.ServiceRules;
 import dev.praetor.agent.local.Sidecars;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.wire.JsonMode;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,7 @@ import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.Request;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
-import dev.praetor.server.route.QueryTimes;
+import dev.praetor.protocol.settings.QueryTimes;
 import java.time.Duration;
 
 /** Parses the wait time of a hash-based blocking query (semantics.md 1.7 and 1.11). Pure. */

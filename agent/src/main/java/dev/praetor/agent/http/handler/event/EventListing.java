@@ -13,8 +13,8 @@ import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.event.UserEventCodec;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.server.auth.Permissions;
-import dev.praetor.server.route.QueryTimes;
+import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.protocol.settings.QueryTimes;
 import java.util.function.Function;
 import java.util.function.Predicate;
 

@@ -13,7 +13,6 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.events.EventStreams;
 import dev.praetor.agent.http.handler.catalog.PeerRows;
-import dev.praetor.agent.stream.StreamedHealth;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.CheckServiceNodeCodec;
@@ -158,7 +157,7 @@ final class HealthService implements Handler {
                         out -> JsonLists.write(
                                 out, nodes, CheckServiceNodeCodec.INSTANCE, JsonLists::withEmptyDefaults))
                 .with(
-                        meta.backend() == StreamedHealth.STREAMING
+                        meta.backend() == QueryMeta.STREAMING
                                 ? QueryMetaHeaders.streaming(meta, options)
                                 : QueryMetaHeaders.headers(meta, options));
     }

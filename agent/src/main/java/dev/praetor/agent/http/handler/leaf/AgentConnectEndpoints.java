@@ -1,7 +1,6 @@
 package dev.praetor.agent.http.handler.leaf;
 
 import dev.praetor.agent.cache.CacheRequest;
-import dev.praetor.agent.connect.MeshCertificates;
 import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CachedReads;
@@ -36,7 +35,7 @@ public final class AgentConnectEndpoints {
      * @param intentionDefault applies to connections that match no intention
      */
     public static void register(
-            Routes routes, Api api, AclGuard guard, MeshCertificates certificates, IntentionDefault intentionDefault) {
+            Routes routes, Api api, AclGuard guard, LeafCertificates certificates, IntentionDefault intentionDefault) {
         routes.route(PATH + "/authorize", List.of("POST"), guard.withPermissions(new Authorize(api, intentionDefault)));
         routes.route(PATH + "/ca/roots", List.of("GET"), AclGuard.open(request -> roots(api, request)));
         // The leaf manager checks the permissions, before and after blocking.
@@ -66,7 +65,7 @@ public final class AgentConnectEndpoints {
                         .with(QueryMetaHeaders.headers(response.value().meta())));
     }
 
-    private static Reply<Response> leaf(Api api, MeshCertificates certificates, Request request) {
+    private static Reply<Response> leaf(Api api, LeafCertificates certificates, Request request) {
         CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         QueryOptions options = common.options(request);

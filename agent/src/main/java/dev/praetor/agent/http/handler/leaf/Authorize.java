@@ -23,7 +23,7 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.IntentionMethods;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;

@@ -8,16 +8,16 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.base.go.GoQuote;
-import dev.praetor.base.time.Clock;
-import dev.praetor.mesh.explain.ConnectionReader;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.connect.ConnectionExplanation;
 import dev.praetor.model.connect.ConnectionExplanationCodec;
 import dev.praetor.model.connect.ProxyStatus;
 import dev.praetor.model.intention.Intentions;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.auth.Permissions;
-import java.time.Instant;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.auth.Permissions;
 import java.util.List;
 import java.util.function.Function;
 
@@ -26,16 +26,25 @@ public final class ExplainConnection {
 
     private final Api api;
     private final Function<Permissions, List<ProxyStatus>> proxies;
-    private final Clock clock;
-    private final boolean defaultAllow;
+    private final Explainer explainer;
+
+    /** Explains a connection from the state of a datacenter and of the given proxies. */
+    @FunctionalInterface
+    public interface Explainer {
+        Reply<ConnectionExplanation> explain(
+                Caller caller,
+                String datacenter,
+                QueryOptions options,
+                String source,
+                String destination,
+                List<ProxyStatus> proxies);
+    }
 
     /** @param proxies lists this agent's proxies that a caller may see */
-    public ExplainConnection(
-            Api api, Function<Permissions, List<ProxyStatus>> proxies, Clock clock, boolean defaultAllow) {
+    public ExplainConnection(Api api, Function<Permissions, List<ProxyStatus>> proxies, Explainer explainer) {
         this.api = api;
         this.proxies = proxies;
-        this.clock = clock;
-        this.defaultAllow = defaultAllow;
+        this.explainer = explainer;
     }
 
     public void register(Routes routes, AclGuard guard) {
@@ -48,13 +57,15 @@ public final class ExplainConnection {
             QueryOptions options = QueryOptionsBuilder.from(common.consistency(request))
                     .token(common.token(request))
                     .build();
-            ConnectionReader reader =
-                    new ConnectionReader(api.router(), common.caller(request), datacenter, options, defaultAllow);
-            return granted -> reader.explain(
+            Caller caller = common.caller(request);
+            return granted -> explainer
+                    .explain(
+                            caller,
+                            datacenter,
+                            options,
                             source,
                             destination,
-                            datacenter.equals(api.datacenter()) ? proxies.apply(granted) : List.of(),
-                            Instant.ofEpochMilli(clock.wallMillis()))
+                            datacenter.equals(api.datacenter()) ? proxies.apply(granted) : List.of())
                     .map(explanation ->
                             Response.json(JsonWriter.encode(explanation, ConnectionExplanationCodec.INSTANCE)));
         }));

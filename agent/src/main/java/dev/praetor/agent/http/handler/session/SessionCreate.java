@@ -13,7 +13,7 @@ import dev.praetor.model.session.SessionBuilder;
 import dev.praetor.model.session.SessionCodec;
 import dev.praetor.model.session.SessionRequest;
 import dev.praetor.protocol.SessionMethods;
-import dev.praetor.server.endpoint.session.SessionRules;
+import dev.praetor.protocol.SessionRules;
 import java.time.Duration;
 import java.util.List;
 

@@ -11,8 +11,8 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.snapshot.SnapshotRequest;
-import dev.praetor.server.snapshot.SavedSnapshot;
-import dev.praetor.server.snapshot.SnapshotService;
+import dev.praetor.protocol.snapshot.SavedSnapshot;
+import dev.praetor.protocol.snapshot.SnapshotService;
 import java.util.ArrayList;
 import java.util.List;
 

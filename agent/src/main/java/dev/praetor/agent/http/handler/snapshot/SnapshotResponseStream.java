@@ -1,7 +1,7 @@
 package dev.praetor.agent.http.handler.snapshot;
 
 import dev.praetor.agent.http.Streaming;
-import dev.praetor.server.snapshot.SavedSnapshot;
+import dev.praetor.protocol.snapshot.SavedSnapshot;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;

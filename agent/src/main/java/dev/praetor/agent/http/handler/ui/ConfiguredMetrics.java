@@ -7,7 +7,7 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.text.RedactedUrl;
-import dev.praetor.server.auth.Permissions;
+import dev.praetor.protocol.auth.Permissions;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;

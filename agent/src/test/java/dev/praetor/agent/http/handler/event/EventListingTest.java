@@ -18,7 +18,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.model.event.UserEvent;
 import dev.praetor.model.event.UserEventEncoding;
-import dev.praetor.server.route.QueryTimes;
+import dev.praetor.protocol.settings.QueryTimes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,0 +1,54 @@
+package dev.praetor.check;
+
+import dev.praetor.base.proxy.ProxySettings;
+import dev.praetor.base.text.RedactedUrl;
+import dev.praetor.base.time.Timers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** Runs an HTTP check: 2xx is passing, 429 is warning, and anything else is critical (semantics.md 5.2). */
+public final class HttpProber implements Prober {
+
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
+    private static final int TOO_MANY_REQUESTS = 429;
+
+    private final HttpCaller caller;
+    private final HttpCaller.Call call;
+    private final String displayUrl;
+
+    public HttpProber(CheckType type, int outputMaximum, Timers timers, Supplier<CheckTls> tls, ProxySettings proxies) {
+        Probe probe = type.probe();
+        Map<String, List<String>> headers = probe.header() == null ? Map.of() : probe.header();
+        displayUrl = RedactedUrl.of(probe.http());
+        caller = new HttpCaller(timers, tls, proxies);
+        call = new HttpCaller.Call(
+                probe.method().isEmpty() ? "GET" : probe.method(),
+                probe.http(),
+                headers,
+                probe.body(),
+                probe.tlsServerName(),
+                probe.tlsSkipVerify(),
+                !type.disableRedirects(),
+                probe.timeout().isPositive() ? probe.timeout() : DEFAULT_TIMEOUT,
+                outputMaximum);
+    }
+
+    @Override
+    public CheckResult probe() {
+        return switch (caller.call(call)) {
+            case HttpCaller.Result.Failed(String message) -> CheckResult.critical(message);
+            case HttpCaller.Result.Responded response -> toCheckResult(response);
+        };
+    }
+
+    private CheckResult toCheckResult(HttpCaller.Result.Responded response) {
+        String output =
+                "HTTP " + call.method() + " " + displayUrl + ": " + response.status() + " Output: " + response.body();
+        if (response.code() >= 200 && response.code() <= 299) {
+            return CheckResult.passing(output);
+        }
+        return response.code() == TOO_MANY_REQUESTS ? CheckResult.warning(output) : CheckResult.critical(output);
+    }
+}

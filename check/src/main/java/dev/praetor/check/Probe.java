@@ -1,0 +1,63 @@
+package dev.praetor.check;
+
+import dev.praetor.model.wire.Alias;
+import dev.praetor.model.wire.GoStruct;
+import dev.praetor.model.wire.Key;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The probe settings shared by standalone checks and service checks. If several types are set, {@link CheckKind}
+ * decides which runs. The aliases are alternative field names in the HTTP API (semantics.md A.4).
+ *
+ * @param scriptArgs the command and its arguments
+ * @param interval the time from the end of one run to the start of the next
+ * @param timeout the timeout per run; zero for the type's default
+ * @param ttl how long a status update is valid
+ * @param successBeforePassing consecutive successes before the check passes
+ * @param failuresBeforeWarning consecutive failures before the check warns; zero means {@code failuresBeforeCritical}
+ * @param failuresBeforeCritical consecutive failures before the check is critical
+ * @param deregisterCriticalServiceAfter how long the check may be critical before its service is deregistered; zero for
+ *     no limit
+ * @param outputMaxSize the output limit in bytes; zero for the agent's setting
+ */
+@GoStruct("CheckType")
+public record Probe(
+        @Alias({"args", "script_args"}) @Nullable List<String> scriptArgs,
+        @Key("HTTP") String http,
+        @Key("H2PING") String h2Ping,
+        @Alias("h2ping_use_tls") @Nullable Boolean h2PingUseTLS,
+        @Nullable Map<String, List<String>> header,
+        String method,
+        String body,
+        @Key("TCP") String tcp,
+        @Key("TCPUseTLS") @Alias("tcp_use_tls") boolean tcpUseTLS,
+        @Key("UDP") String udp,
+        Duration interval,
+        String aliasNode,
+        String aliasService,
+
+        @Key("DockerContainerID") @Alias("docker_container_id")
+        String dockerContainerId,
+
+        String shell,
+        @Key("GRPC") String grpc,
+        @Key("GRPCUseTLS") @Alias("grpc_use_tls") boolean grpcUseTLS,
+        @Key("OSService") String osService,
+        @Key("TLSServerName") @Alias("tls_server_name") String tlsServerName,
+        @Key("TLSSkipVerify") @Alias("tls_skip_verify") boolean tlsSkipVerify,
+        Duration timeout,
+        @Key("TTL") Duration ttl,
+        int successBeforePassing,
+        int failuresBeforeWarning,
+        int failuresBeforeCritical,
+        @Alias("deregister_critical_service_after") Duration deregisterCriticalServiceAfter,
+        int outputMaxSize) {
+
+    /** Whether a command is set, for a script or Docker check. */
+    public boolean hasScript() {
+        return scriptArgs != null && !scriptArgs.isEmpty();
+    }
+}

@@ -1,0 +1,68 @@
+package dev.praetor.check;
+
+import dev.praetor.base.go.GoDuration;
+import dev.praetor.base.process.ChildProcess;
+import dev.praetor.base.process.ProcessStreams;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.event.Level;
+
+/**
+ * Runs a command. Exit code 0 is passing, 1 is warning and anything else is critical. On timeout, kills the command and
+ * its descendants.
+ */
+public final class ScriptProber implements Prober {
+
+    static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+
+    private final List<String> command;
+    private final Duration timeout;
+    private final int outputMaximum;
+    private final CheckLog log;
+
+    public ScriptProber(Probe probe, int outputMaximum, CheckLog log) {
+        List<String> args = probe.scriptArgs();
+        this.command = args == null ? List.of() : List.copyOf(args);
+        this.timeout = probe.timeout().isPositive() ? probe.timeout() : DEFAULT_TIMEOUT;
+        this.outputMaximum = outputMaximum;
+        this.log = log;
+    }
+
+    @Override
+    public CheckResult probe() throws InterruptedException {
+        ProgramOutput output = new ProgramOutput(outputMaximum);
+        ProcessStreams streams = new ProcessStreams.Piped(new byte[0], output);
+        try (ChildProcess process = ChildProcess.start(command, Map.of(), streams)) {
+            if (!process.awaitExit(timeout)) {
+                return timedOut(process, output);
+            }
+            log.write(Level.TRACE, "Check output", "output", output.text());
+            return toResult(process.await(), output.text());
+        } catch (IOException cause) {
+            String reason = String.valueOf(cause.getMessage());
+            log.write(Level.ERROR, "Check failed to invoke", "error", reason);
+            return CheckResult.critical(reason);
+        }
+    }
+
+    /** Maps an exit code to a check result. */
+    static CheckResult toResult(int exitCode, String output) {
+        return switch (exitCode) {
+            case 0 -> CheckResult.passing(output);
+            case 1 -> CheckResult.warning(output);
+            default -> CheckResult.critical(output);
+        };
+    }
+
+    private CheckResult timedOut(ChildProcess process, ProgramOutput captured) throws InterruptedException {
+        process.kill();
+        // A process stuck in the kernel survives SIGKILL, so wait only briefly and use the output so far.
+        process.awaitExit(Duration.ofSeconds(1));
+        log.write(Level.WARN, "Timed out running check", "timeout", GoDuration.format(timeout));
+        String output = captured.text();
+        String message = "Timed out (" + GoDuration.format(timeout) + ") running check";
+        return CheckResult.critical(output.isEmpty() ? message : message + "\n\n" + output);
+    }
+}

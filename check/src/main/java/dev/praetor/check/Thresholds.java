@@ -1,0 +1,52 @@
+package dev.praetor.check;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the success and failure thresholds: the status changes only after the configured number of consecutive
+ * results (semantics.md 5.7). The counters start at their thresholds, so the first result always takes effect. Owned by
+ * a single check; does no I/O.
+ */
+public final class Thresholds {
+
+    private final int successBeforePassing;
+    private final int failuresBeforeWarning;
+    private final int failuresBeforeCritical;
+    private int successes;
+    private int failures;
+
+    public Thresholds(Probe probe) {
+        this(probe.successBeforePassing(), probe.failuresBeforeWarning(), probe.failuresBeforeCritical());
+    }
+
+    /**
+     * @param failuresBeforeWarning zero means the same as {@code failuresBeforeCritical}
+     */
+    public Thresholds(int successBeforePassing, int failuresBeforeWarning, int failuresBeforeCritical) {
+        this.successBeforePassing = successBeforePassing;
+        this.failuresBeforeWarning = failuresBeforeWarning == 0 ? failuresBeforeCritical : failuresBeforeWarning;
+        this.failuresBeforeCritical = failuresBeforeCritical;
+        this.successes = successBeforePassing;
+        this.failures = failuresBeforeCritical;
+    }
+
+    /** Records a result and returns the new status, or {@code null} to keep the current status. */
+    @Nullable
+    public String update(String status) {
+        if (status.equals(CheckResult.CRITICAL)) {
+            return recordFailure();
+        }
+        failures = 0;
+        successes = Math.min(successes, Integer.MAX_VALUE - 1) + 1;
+        return successes >= successBeforePassing ? status : null;
+    }
+
+    private @Nullable String recordFailure() {
+        successes = 0;
+        failures = Math.min(failures, Integer.MAX_VALUE - 1) + 1;
+        if (failures >= failuresBeforeCritical) {
+            return CheckResult.CRITICAL;
+        }
+        return failures >= failuresBeforeWarning ? CheckResult.WARNING : null;
+    }
+}

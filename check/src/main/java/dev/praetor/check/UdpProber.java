@@ -1,0 +1,72 @@
+package dev.praetor.check;
+
+import dev.praetor.base.go.GoAddress;
+import dev.praetor.base.socket.Deadline;
+import dev.praetor.base.socket.HostPort;
+import dev.praetor.base.socket.Lookup;
+import dev.praetor.base.time.Timers;
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.net.PortUnreachableException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import org.slf4j.event.Level;
+
+/** Sends a newline. A response or a timeout passes; an unreachable port is critical. */
+public final class UdpProber implements Prober {
+
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
+
+    /**
+     * Consul sends an empty datagram, but the JDK does not send those on a connected socket, and an unconnected socket
+     * would not detect an unreachable port.
+     */
+    private static final byte[] PAYLOAD = {'\n'};
+
+    private final Probe probe;
+    private final Timers timers;
+    private final Duration timeout;
+    private final CheckLog log;
+
+    public UdpProber(Probe probe, Timers timers, CheckLog log) {
+        this.probe = probe;
+        this.timers = timers;
+        this.log = log;
+        this.timeout = probe.timeout().isPositive() ? probe.timeout() : DEFAULT_TIMEOUT;
+    }
+
+    @Override
+    public CheckResult probe() {
+        try (Deadline deadline = new Deadline(timers, timeout);
+                DatagramSocket socket = new DatagramSocket()) {
+            InetSocketAddress target = Lookup.resolve(HostPort.parse(probe.udp()), deadline)[0];
+            socket.connect(target);
+            socket.setSoTimeout(Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE));
+            socket.send(new DatagramPacket(PAYLOAD, PAYLOAD.length));
+            return listen(socket, target);
+        } catch (IOException cause) {
+            return failed("connection", String.valueOf(cause.getMessage()).replace("dial tcp", "dial udp"));
+        }
+    }
+
+    private CheckResult failed(String step, String reason) {
+        log.write(Level.WARN, "Check socket " + step + " failed", "error", reason);
+        return CheckResult.critical(reason);
+    }
+
+    private CheckResult listen(DatagramSocket socket, InetSocketAddress target) throws IOException {
+        try {
+            socket.receive(new DatagramPacket(new byte[1], 1));
+        } catch (PortUnreachableException cause) {
+            InetSocketAddress local = (InetSocketAddress) socket.getLocalSocketAddress();
+            return failed(
+                    "read",
+                    "read udp " + GoAddress.text(local) + "->" + GoAddress.text(target) + ": read: connection refused");
+        } catch (SocketTimeoutException cause) {
+            return CheckResult.passing("UDP connect " + probe.udp() + ": Success");
+        }
+        return CheckResult.passing("UDP connect " + probe.udp() + ": Success");
+    }
+}

@@ -1,0 +1,43 @@
+package dev.praetor.protocol.auth;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.protocol.RpcException;
+import org.jspecify.annotations.Nullable;
+
+/** Resolves a token to its current permissions. Thread-safe, and may be called on event loops. */
+@FunctionalInterface
+public interface TokenResolver {
+
+    /** ACLs disabled. */
+    TokenResolver OFF = token -> Permissions.UNLIMITED;
+
+    /**
+     * Returns a token's permissions, usually as the same instance while they are unchanged.
+     *
+     * @param token the secret, empty for the anonymous token
+     * @throws RpcException {@code ACL not found} if the token does not exist or has expired
+     * @throws dev.praetor.protocol.TryAgainException if another datacenter has not responded yet
+     */
+    Permissions of(String token);
+
+    /**
+     * Resolves a token asynchronously. Returns {@code null} if {@link #of} is already up to date. The reply fails like
+     * {@link #of}.
+     */
+    default @Nullable Reply<Permissions> resolveAsync(String token) {
+        return null;
+    }
+
+    /**
+     * Returns the error for an unknown secret.
+     *
+     * @param token the secret; the three legacy root ACL names get a different message
+     */
+    static RpcException unknown(String token) {
+        return new RpcException(
+                switch (token) {
+                    case "allow", "deny", "manage" -> "Cannot resolve root ACL";
+                    default -> "ACL not found";
+                });
+    }
+}

@@ -1,0 +1,23 @@
+package dev.praetor.protocol.auth;
+
+import dev.praetor.base.text.Excerpt;
+import dev.praetor.model.acl.ACLToken;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Identifies a token in the audit log. Holds no secret.
+ *
+ * @param description shortened to 256 characters
+ * @param createTime {@code null} if the token is not stored
+ */
+public record TokenSummary(
+        String accessorId, String description, @Nullable Instant createTime) {
+
+    private static final int MAX_DESCRIPTION = 256;
+
+    public static TokenSummary of(ACLToken token) {
+        return new TokenSummary(
+                token.accessorId(), Excerpt.of(token.description(), MAX_DESCRIPTION), token.createTime());
+    }
+}

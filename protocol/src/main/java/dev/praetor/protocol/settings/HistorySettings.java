@@ -1,0 +1,25 @@
+package dev.praetor.protocol.settings;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The {@code history} settings.
+ *
+ * @param maxAge how long records are kept
+ * @param maxBytes the limit for each of keys, the catalog, and config entries with ACL objects
+ * @param excludePrefixes the key prefixes whose changes are not recorded
+ */
+public record HistorySettings(boolean enabled, Duration maxAge, long maxBytes, List<String> excludePrefixes) {
+
+    public static final HistorySettings DEFAULT =
+            new HistorySettings(true, Duration.ofDays(7), 256 << 20, List.of("vault/", "_rexec/"));
+
+    /** The defaults of a server whose journal is in memory. */
+    public static final HistorySettings IN_MEMORY =
+            new HistorySettings(true, DEFAULT.maxAge(), 16 << 20, DEFAULT.excludePrefixes());
+
+    public HistorySettings {
+        excludePrefixes = List.copyOf(excludePrefixes);
+    }
+}
