@@ -35,11 +35,18 @@
     <module>gossip</module>
     <module>build/raft-messages</module>
     <module>consensus</module>
+    <module>grpc/transport</module>
+    <module>check</module>
     <module>server</module>
-    <module>grpc</module>
+    <module>grpc/services</module>
     <module>mesh</module>
     <module>ui</module>
-    <module>agent</module>
+    <module>agent/cloud</module>
+    <module>agent/config</module>
+    <module>agent/local</module>
+    <module>agent/dns</module>
+    <module>agent/http</module>
+    <module>agent/runtime</module>
     <module>cli</module>
     <module>sdk/embedded</module>
     <module>sdk/testing</module>

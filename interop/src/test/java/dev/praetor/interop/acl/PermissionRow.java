@@ -48,7 +48,7 @@ record PermissionRow(
     static List<PermissionRow> of(String table) {
         try {
             return Files.readAllLines(Executable.root()
-                            .resolve("agent/src/test/resources/dev/praetor/agent")
+                            .resolve("agent/runtime/src/test/resources/dev/praetor/agent")
                             .resolve(table))
                     .stream()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))

@@ -29,6 +29,8 @@ final class DependencyRulesTest {
             .definedBy("dev.praetor.envoy..")
             .layer("grpc")
             .definedBy("dev.praetor.grpc..")
+            .layer("check")
+            .definedBy("dev.praetor.check..")
             .layer("server")
             .definedBy("dev.praetor.server..")
             .layer("consensus")
@@ -63,6 +65,8 @@ final class DependencyRulesTest {
             .mayOnlyAccessLayers("rpc", "state", "model", "base")
             .whereLayer("server")
             .mayOnlyAccessLayers("consensus", "gossip", "rpc", "protocol", "state", "model", "base")
+            .whereLayer("check")
+            .mayOnlyAccessLayers("grpc", "rpc", "protocol", "model", "base")
             .whereLayer("grpc")
             .mayOnlyAccessLayers("server", "rpc", "protocol", "state", "model", "base")
             .whereLayer("protocol")
@@ -77,6 +81,7 @@ final class DependencyRulesTest {
                     "envoy",
                     "grpc",
                     "server",
+                    "check",
                     "consensus",
                     "gossip",
                     "rpc",
@@ -91,6 +96,7 @@ final class DependencyRulesTest {
                     "envoy",
                     "grpc",
                     "server",
+                    "check",
                     "consensus",
                     "gossip",
                     "rpc",
@@ -106,6 +112,7 @@ final class DependencyRulesTest {
                     "envoy",
                     "grpc",
                     "server",
+                    "check",
                     "consensus",
                     "gossip",
                     "rpc",

@@ -92,13 +92,15 @@ final class ErrorRulesTest {
     }
 
     private static List<Path> sourceRoots() throws IOException {
-        try (Stream<Path> modules = Files.list(Path.of(".."));
-                Stream<Path> libraries = Files.list(Path.of("../sdk"))) {
-            return Stream.concat(modules, libraries)
-                    .filter(module -> !module.endsWith("bench"))
-                    .map(module -> module.resolve("src/main/java"))
-                    .filter(Files::isDirectory)
-                    .toList();
+        List<Path> roots = new ArrayList<>();
+        for (String parent : List.of("..", "../agent", "../grpc", "../sdk")) {
+            try (Stream<Path> modules = Files.list(Path.of(parent))) {
+                modules.filter(module -> !module.endsWith("bench"))
+                        .map(module -> module.resolve("src/main/java"))
+                        .filter(Files::isDirectory)
+                        .forEach(roots::add);
+            }
         }
+        return roots;
     }
 }
