@@ -32,7 +32,7 @@ public final class GeneratedFile {
                 .isEqualTo(expected);
     }
 
-    private static Path root() {
+    public static Path root() {
         Path directory = Path.of("").toAbsolutePath();
         while (!Files.isDirectory(directory.resolve(".mvn"))) {
             directory = directory.getParent();

@@ -10,6 +10,8 @@ import dev.praetor.agent.cluster.ServerArrivals;
 import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.UiConfig;
+import dev.praetor.agent.config.key.GossipKeys;
+import dev.praetor.agent.config.key.RpcKeys;
 import dev.praetor.agent.connect.MeshCertificates;
 import dev.praetor.agent.definition.ConfiguredDefinitionException;
 import dev.praetor.agent.dns.DnsSettings;
@@ -51,6 +53,7 @@ import dev.praetor.agent.local.Done;
 import dev.praetor.agent.local.FileStore;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.NodeIdentity;
+import dev.praetor.agent.local.SidecarSettings;
 import dev.praetor.agent.profile.ProfileRoutes;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.agent.stream.MarkedReads;
@@ -173,7 +176,7 @@ public final class Agent implements AutoCloseable {
                         SyncSettings.DEFAULTS.interval(),
                         SyncSettings.DEFAULTS.retry(),
                         config.checkRules().updateInterval()),
-                SidecarSettingsFactory.from(config.settings()),
+                SidecarSettings.of(config.settings()),
                 store,
                 meteredRouter,
                 tokens,
@@ -188,7 +191,7 @@ public final class Agent implements AutoCloseable {
                 node, () -> pools().lan().coordinate(), meteredRouter, tokens::ofAgent, timers, random);
         settings = new LiveSettings(HttpSettingsFactory.from(config));
         CacheTelemetry cacheTelemetry = new CacheTelemetry(metrics);
-        Router cacheRouter = config.node().server() && config.settings().flag("use_streaming_backend", true)
+        Router cacheRouter = config.node().server() && config.settings().get(RpcKeys.USE_STREAMING_BACKEND)
                 ? new MarkedReads(meteredRouter)
                 : meteredRouter;
         cache = new AgentCache(
@@ -325,7 +328,7 @@ public final class Agent implements AutoCloseable {
     }
 
     private boolean coordinatesEnabled() {
-        return !config.settings().flag("disable_coordinates", false);
+        return !config.settings().get(GossipKeys.DISABLE_COORDINATES);
     }
 
     private @Nullable Consensus consensus() {

@@ -4,6 +4,7 @@ import dev.praetor.agent.acl.AclObserver;
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.cluster.GossipPools;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.RpcKeys;
 import dev.praetor.agent.limit.RateLimit;
 import dev.praetor.agent.limit.ThrottledRouter;
 import dev.praetor.agent.stream.ConsulPeering;
@@ -124,7 +125,7 @@ final class ClientCore implements Core {
                 new ClientRouter(direct, hold, times), gossip.servers()::areConsul, dialer, servers, times, timers);
         Router router =
                 new ThrottledRouter(peering, RateLimit.following(current, RateLimit::ofRpcs), metrics, time.clock());
-        StreamedHealth streamed = config.settings().flag("use_streaming_backend", true)
+        StreamedHealth streamed = config.settings().get(RpcKeys.USE_STREAMING_BACKEND)
                 ? new StreamedHealth(
                         router,
                         dialer,

@@ -1,6 +1,7 @@
 package dev.praetor.agent;
 
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.ServiceKeys;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.agent.watch.ConfiguredWatch;
 import dev.praetor.agent.watch.WatchException;
@@ -25,7 +26,7 @@ final class ConfiguredWatchesFactory {
     static List<ConfiguredWatch> from(RuntimeConfig config) throws StartException {
         List<ConfiguredWatch> configured = new ArrayList<>();
         try {
-            for (Map<String, Object> each : config.settings().objects("watches")) {
+            for (Map<String, Object> each : config.settings().get(ServiceKeys.WATCHES)) {
                 configured.add(ConfiguredWatch.parse(each, log::warn));
             }
         } catch (WatchException e) {

@@ -2,6 +2,7 @@ package dev.praetor.agent;
 
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.RpcKeys;
 import dev.praetor.agent.grpc.GrpcServer;
 import dev.praetor.agent.grpc.PeerAcceptor;
 import dev.praetor.agent.http.BindErrors;
@@ -144,8 +145,8 @@ final class GrpcPorts implements AutoCloseable {
         Duration handshake = config.http().httpsHandshakeTimeout();
         return defaults.withTimeouts(
                         defaults.stallTimeout(),
-                        config.settings().duration("performance.grpc_keepalive_interval", Duration.ofSeconds(30)),
-                        config.settings().duration("performance.grpc_keepalive_timeout", Duration.ofSeconds(20)))
+                        config.settings().get(RpcKeys.GRPC_KEEPALIVE_INTERVAL),
+                        config.settings().get(RpcKeys.GRPC_KEEPALIVE_TIMEOUT))
                 // The preface follows the TLS handshake.
                 .withPreface(handshake.compareTo(defaults.preface()) > 0 ? handshake : defaults.preface())
                 .withConnectionsPerClient(httpConnections <= 0 ? 0 : Math.max(CONNECTIONS_PER_CLIENT, httpConnections))

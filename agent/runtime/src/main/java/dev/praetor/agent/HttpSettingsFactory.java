@@ -4,11 +4,11 @@ import dev.praetor.agent.config.HttpConfig;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.Settings;
+import dev.praetor.agent.config.key.HttpKeys;
 import dev.praetor.agent.http.AddressRange;
 import dev.praetor.agent.http.HttpSettings;
 import dev.praetor.agent.http.HttpTimeouts;
 import dev.praetor.agent.http.Response;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -52,10 +52,10 @@ final class HttpSettingsFactory {
 
     private static HttpTimeouts timeouts(Settings settings) {
         return new HttpTimeouts(
-                settings.duration("http_config.read_header_timeout", Duration.ZERO),
-                settings.duration("http_config.read_timeout", Duration.ZERO),
-                settings.duration("http_config.write_timeout", Duration.ZERO),
-                settings.duration("http_config.idle_timeout", Duration.ZERO));
+                settings.get(HttpKeys.READ_HEADER_TIMEOUT),
+                settings.get(HttpKeys.READ_TIMEOUT),
+                settings.get(HttpKeys.WRITE_TIMEOUT),
+                settings.get(HttpKeys.IDLE_TIMEOUT));
     }
 
     /** Returns the allowed host names of a dev agent that listens only on loopback, or {@code null} to allow any. */

@@ -3,6 +3,7 @@ package dev.praetor.agent;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.Settings;
 import dev.praetor.agent.config.TelemetryConfig;
+import dev.praetor.agent.config.key.TelemetryKeys;
 import dev.praetor.agent.start.HostName;
 import dev.praetor.base.metrics.LineSink;
 import dev.praetor.base.metrics.MetricNames;
@@ -30,18 +31,17 @@ final class MetricsFactory {
 
     private static List<MetricSink> sinks(Settings settings) {
         List<MetricSink> sinks = new ArrayList<>();
-        String statsite = settings.text("telemetry.statsite_address", "");
+        String statsite = settings.get(TelemetryKeys.STATSITE_ADDRESS);
         if (!statsite.isEmpty()) {
             sinks.add(LineSink.statsite(host(statsite), port(statsite)));
         }
-        String statsd = settings.text("telemetry.statsd_address", "");
+        String statsd = settings.get(TelemetryKeys.STATSD_ADDRESS);
         if (!statsd.isEmpty()) {
             sinks.add(LineSink.statsd(host(statsd), port(statsd)));
         }
-        String dogstatsd = settings.text("telemetry.dogstatsd_addr", "");
+        String dogstatsd = settings.get(TelemetryKeys.DOGSTATSD_ADDR);
         if (!dogstatsd.isEmpty()) {
-            sinks.add(
-                    LineSink.dogstatsd(host(dogstatsd), port(dogstatsd), settings.strings("telemetry.dogstatsd_tags")));
+            sinks.add(LineSink.dogstatsd(host(dogstatsd), port(dogstatsd), settings.get(TelemetryKeys.DOGSTATSD_TAGS)));
         }
         return sinks;
     }

@@ -4,6 +4,7 @@ import dev.praetor.agent.config.DebugConfig;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.TlsConfig;
+import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.http.handler.agent.AgentDescription;
 import dev.praetor.agent.http.handler.agent.LocalStats;
 import dev.praetor.agent.local.NodeIdentity;
@@ -88,7 +89,7 @@ final class SelfDescription implements AgentDescription {
 
     @Override
     public @Nullable Coord coordinate() {
-        return config.settings().flag("disable_coordinates", false)
+        return config.settings().get(GossipKeys.DISABLE_COORDINATES)
                 ? null
                 : pools.get().lan().coordinate();
     }

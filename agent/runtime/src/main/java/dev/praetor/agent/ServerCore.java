@@ -10,6 +10,7 @@ import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.ServerConfig;
 import dev.praetor.agent.config.SnapshotAgentConfig;
+import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.agent.limit.LimitedCalls;
 import dev.praetor.agent.limit.LimitedMethod;
 import dev.praetor.agent.limit.LimitedRouter;
@@ -142,7 +143,7 @@ record ServerCore(
                 router,
                 limiter,
                 new PeerPort(node, limited, host.time().clock(), host.time().timers()));
-        node.peering().attach(config.settings().flag("peering.enabled", true), LeaderStreams::new);
+        node.peering().attach(config.settings().get(MeshKeys.PEERING_ENABLED), LeaderStreams::new);
         node.consensus().onLeadership(new LeadershipTelemetry(metrics));
         if (config.node().devMode()) {
             // An in-memory log is never shared with another process.

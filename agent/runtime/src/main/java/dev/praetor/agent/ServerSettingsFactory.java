@@ -81,7 +81,7 @@ final class ServerSettingsFactory {
                         ? config.consensus().bootstrapEntries()
                         : List.of(),
                 ConnectConfig.of(config.settings()).withEnrollment(enrollment),
-                HistoryConfig.of(config.settings(), config.node().devMode()));
+                HistoryConfig.of(config.settings()));
     }
 
     private static AclSettings acl(RuntimeConfig config, UnaryOperator<TokenResolver> resolverWrapper) {

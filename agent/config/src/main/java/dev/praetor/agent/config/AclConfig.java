@@ -1,5 +1,7 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.AclKeys;
+import dev.praetor.agent.config.key.LegacyKeys;
 import dev.praetor.protocol.auth.AclTtls;
 import dev.praetor.protocol.auth.RemoteSettings;
 import java.time.Duration;
@@ -64,25 +66,26 @@ public record AclConfig(
 
     static AclConfig of(Settings settings) {
         return new AclConfig(
-                settings.flag(
-                        "acl.enabled", !settings.text("acl_datacenter", "").isEmpty()),
-                settings.text("acl.default_policy", "allow").equals("allow"),
-                settings.text("acl.down_policy", "extend-cache"),
-                settings.duration("acl.token_ttl", Duration.ofSeconds(30)),
-                settings.duration("acl.policy_ttl", Duration.ofSeconds(30)),
-                settings.duration("acl.role_ttl", Duration.ZERO),
-                settings.flag("acl.enable_key_list_policy", false),
-                settings.flag(
-                        "acl.enable_token_replication",
-                        !settings.text("acl_replication_token", "").isEmpty()),
-                settings.flag("acl.enable_token_persistence", false),
+                settings.getOrDefault(
+                        AclKeys.ENABLED,
+                        !settings.get(LegacyKeys.ACL_DATACENTER).isEmpty()),
+                settings.get(AclKeys.DEFAULT_POLICY).equals("allow"),
+                settings.get(AclKeys.DOWN_POLICY),
+                settings.get(AclKeys.TOKEN_TTL),
+                settings.get(AclKeys.POLICY_TTL),
+                settings.get(AclKeys.ROLE_TTL),
+                settings.get(AclKeys.ENABLE_KEY_LIST_POLICY),
+                settings.getOrDefault(
+                        AclKeys.ENABLE_TOKEN_REPLICATION,
+                        !settings.get(LegacyKeys.ACL_REPLICATION_TOKEN).isEmpty()),
+                settings.get(AclKeys.ENABLE_TOKEN_PERSISTENCE),
                 new Tokens(
-                        settings.text("acl.tokens.default", ""),
-                        settings.text("acl.tokens.agent", ""),
-                        settings.text("acl.tokens.agent_recovery", ""),
-                        settings.text("acl.tokens.replication", ""),
-                        settings.text("acl.tokens.config_file_service_registration", ""),
-                        settings.text("acl.tokens.dns", ""),
-                        settings.text("acl.tokens.initial_management", "")));
+                        settings.get(AclKeys.DEFAULT_TOKEN),
+                        settings.get(AclKeys.AGENT_TOKEN),
+                        settings.get(AclKeys.RECOVERY_TOKEN),
+                        settings.get(AclKeys.REPLICATION_TOKEN),
+                        settings.get(AclKeys.REGISTRATION_TOKEN),
+                        settings.get(AclKeys.DNS_TOKEN),
+                        settings.get(AclKeys.INITIAL_MANAGEMENT_TOKEN)));
     }
 }

@@ -1,5 +1,7 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.AuditKeys;
+import dev.praetor.agent.config.key.Key;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.go.GoQuote;
@@ -22,7 +24,6 @@ import java.util.function.Consumer;
  */
 public record AuditConfig(List<Sink> sinks, boolean includeReads) {
 
-    private static final Duration DEFAULT_ROTATION = Duration.ofHours(24);
     private static final List<String> DEVICES = List.of("/dev/stdout", "/dev/stderr", "/dev/null");
 
     /**
@@ -53,10 +54,10 @@ public record AuditConfig(List<Sink> sinks, boolean includeReads) {
      * @param warnings receives each invalid setting, and what is not audited as a result
      */
     public static AuditConfig of(Settings settings, Consumer<String> warnings) {
-        if (!settings.flag("audit.enabled", false)) {
+        if (!settings.get(AuditKeys.ENABLED)) {
             return new AuditConfig(List.of(), false);
         }
-        Map<String, Object> configured = Settings.mapOf(settings.find("audit.sink"));
+        Map<String, Object> configured = settings.get(AuditKeys.SINKS);
         List<Sink> sinks = new ArrayList<>();
         configured.forEach((name, block) -> {
             try {
@@ -64,7 +65,7 @@ public record AuditConfig(List<Sink> sinks, boolean includeReads) {
                 if (sinks.stream().anyMatch(other -> other.path().equals(sink.path()))) {
                     throw invalid(
                             name,
-                            "path",
+                            AuditKeys.PATH,
                             "differ from the paths of other sinks",
                             sink.path().toString());
                 }
@@ -78,26 +79,26 @@ public record AuditConfig(List<Sink> sinks, boolean includeReads) {
                     "audit.enabled is true, but no requests are audited because there is no valid sink. Add one,"
                             + " such as: audit { sink \"file\" { path = \"/var/log/praetor/audit.json\" } }");
         }
-        return new AuditConfig(List.copyOf(sinks), settings.flag("audit.include_reads", true));
+        return new AuditConfig(List.copyOf(sinks), settings.get(AuditKeys.INCLUDE_READS));
     }
 
     private static Sink sink(String name, Settings sink) throws ConfigException {
-        requireValue(name, sink, "type", "file");
-        requireValue(name, sink, "format", "json");
-        requireValue(name, sink, "delivery_guarantee", "best-effort");
+        requireValue(name, sink, AuditKeys.TYPE);
+        requireValue(name, sink, AuditKeys.FORMAT);
+        requireValue(name, sink, AuditKeys.DELIVERY_GUARANTEE);
         return new Sink(
                 name,
-                path(name, sink.text("path", "")),
-                mode(name, sink.text("mode", "0600")),
+                path(name, sink.get(AuditKeys.PATH)),
+                mode(name, sink.get(AuditKeys.MODE)),
                 rotateDuration(name, sink),
-                limit(name, sink, "rotate_bytes"),
-                limit(name, sink, "rotate_max_files"));
+                limit(name, sink, AuditKeys.ROTATE_BYTES),
+                limit(name, sink, AuditKeys.ROTATE_MAX_FILES));
     }
 
-    private static void requireValue(String name, Settings sink, String key, String only) throws ConfigException {
-        String value = sink.text(key, only);
-        if (!value.equals(only)) {
-            throw invalid(name, key, "be " + GoQuote.quote(only), value);
+    private static void requireValue(String name, Settings sink, Key<String> key) throws ConfigException {
+        String value = sink.get(key);
+        if (!value.equals(key.defaultValue())) {
+            throw invalid(name, key, "be " + GoQuote.quote(key.defaultValue()), value);
         }
     }
 
@@ -110,12 +111,12 @@ public record AuditConfig(List<Sink> sinks, boolean includeReads) {
         } catch (InvalidPathException malformed) {
             // Reported below.
         }
-        throw invalid(name, "path", "name a file", text);
+        throw invalid(name, AuditKeys.PATH, "name a file", text);
     }
 
     private static Set<PosixFilePermission> mode(String name, String text) throws ConfigException {
         if (!text.matches("0?[0-7]{3}")) {
-            throw invalid(name, "mode", "be an octal string such as \"0600\"", text);
+            throw invalid(name, AuditKeys.MODE, "be an octal string such as \"0600\"", text);
         }
         int bits = Integer.parseInt(text, 8);
         StringBuilder symbolic = new StringBuilder();
@@ -126,10 +127,10 @@ public record AuditConfig(List<Sink> sinks, boolean includeReads) {
     }
 
     private static Duration rotateDuration(String name, Settings sink) throws ConfigException {
-        if (!sink.has("rotate_duration")) {
-            return DEFAULT_ROTATION;
+        if (!sink.has(AuditKeys.ROTATE_DURATION)) {
+            return sink.get(AuditKeys.ROTATE_DURATION);
         }
-        String text = sink.text("rotate_duration", "");
+        String text = sink.asWritten(AuditKeys.ROTATE_DURATION);
         try {
             Duration duration = GoDuration.parse(text);
             if (!duration.isNegative()) {
@@ -138,19 +139,19 @@ public record AuditConfig(List<Sink> sinks, boolean includeReads) {
         } catch (GoParseException malformed) {
             // Reported below.
         }
-        throw invalid(name, "rotate_duration", "be 0 or a positive duration such as \"24h\"", text);
+        throw invalid(name, AuditKeys.ROTATE_DURATION, "be 0 or a positive duration such as \"24h\"", text);
     }
 
-    private static long limit(String name, Settings sink, String key) throws ConfigException {
-        long value = sink.number(key, 0);
+    private static long limit(String name, Settings sink, Key<Long> key) throws ConfigException {
+        long value = sink.get(key);
         if (value < 0) {
             throw invalid(name, key, "not be negative", Long.toString(value));
         }
         return value;
     }
 
-    private static ConfigException invalid(String name, String key, String rule, String value) {
-        return new ConfigException(
-                "audit.sink[" + GoQuote.quote(name) + "]." + key + " must " + rule + ", got " + GoQuote.quote(value));
+    private static ConfigException invalid(String name, Key<?> key, String rule, String value) {
+        return new ConfigException("audit.sink[" + GoQuote.quote(name) + "]." + key.relativeName() + " must " + rule
+                + ", got " + GoQuote.quote(value));
     }
 }

@@ -1,5 +1,6 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.NodeKeys;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ public record AutoReload(boolean enabled, List<Path> files) {
             paths.addAll(List.of(each.caFile(), each.caPath(), each.certificateFile(), each.keyFile()));
         }
         return new AutoReload(
-                settings.flag("auto_reload_config", false),
+                settings.get(NodeKeys.AUTO_RELOAD_CONFIG),
                 paths.stream()
                         .filter(each -> !each.isEmpty())
                         .distinct()

@@ -1,5 +1,7 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.EnrollmentKeys;
+import dev.praetor.agent.config.key.ServerKeys;
 import java.util.List;
 
 /** Validates {@code bootstrap} and {@code bootstrap_expect} (config.md 10.1 and 10.3). */
@@ -26,12 +28,12 @@ record BootstrapRules(Settings settings, boolean dev, boolean server) {
         if (expect > 0 && node.bootstrap()) {
             throw new ConfigException("'bootstrap_expect > 0' and 'bootstrap = true' are mutually exclusive");
         }
-        if (node.bootstrap() && settings.flag("read_replica", false)) {
+        if (node.bootstrap() && settings.get(ServerKeys.READ_REPLICA)) {
             warnings.add("'read_replica = true' has no effect with 'bootstrap = true' or 'bootstrap_expect = 1':"
                     + " the server that bootstraps the cluster has to vote");
         }
         // After init, the agent sets bootstrap itself for its first start.
-        if (node.bootstrap() && !settings.has("enrollment.directory")) {
+        if (node.bootstrap() && !settings.has(EnrollmentKeys.DIRECTORY)) {
             warnings.add("bootstrap = true: do not enable unless necessary");
         }
         if (expect == 2) {

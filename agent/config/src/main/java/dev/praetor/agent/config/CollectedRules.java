@@ -1,11 +1,29 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.AclKeys;
+import dev.praetor.agent.config.key.AllKeys;
+import dev.praetor.agent.config.key.AuditKeys;
+import dev.praetor.agent.config.key.DnsKeys;
+import dev.praetor.agent.config.key.EnrollmentKeys;
+import dev.praetor.agent.config.key.GossipKeys;
+import dev.praetor.agent.config.key.HttpKeys;
+import dev.praetor.agent.config.key.IgnoredKeys;
+import dev.praetor.agent.config.key.Key;
+import dev.praetor.agent.config.key.Kind;
+import dev.praetor.agent.config.key.LogKeys;
+import dev.praetor.agent.config.key.MeshKeys;
+import dev.praetor.agent.config.key.RpcKeys;
+import dev.praetor.agent.config.key.ServerKeys;
+import dev.praetor.agent.config.key.ServiceKeys;
+import dev.praetor.agent.config.key.TelemetryKeys;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.join.ClusterAuthority;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Rules whose violations are reported in one error, in Consul's order (marked in config.md 10.1). Errors in definitions
@@ -13,6 +31,10 @@ import java.util.List;
  */
 final class CollectedRules {
 
+    /** Checked by {@link HistoryConfig} and {@link AuditConfig}, which have their own messages. */
+    private static final Set<Key<?>> CHECKED_ELSEWHERE = Set.of(ServerKeys.HISTORY_MAX_AGE, AuditKeys.ROTATE_DURATION);
+
+    private final Set<Key<?>> checked = new HashSet<>(CHECKED_ELSEWHERE);
     private final Settings settings;
     private final List<String> collected;
 
@@ -22,84 +44,86 @@ final class CollectedRules {
     }
 
     void check() {
-        for (String pool : List.of("gossip_lan", "gossip_wan")) {
-            for (String key : List.of("gossip_interval", "probe_interval", "probe_timeout")) {
+        for (GossipKeys.Tuning pool : List.of(GossipKeys.LAN, GossipKeys.WAN)) {
+            for (Key<Duration> key : List.of(pool.gossipInterval, pool.probeInterval, pool.probeTimeout)) {
                 // Consul's message also has two dots.
-                duration(pool + "." + key, pool + ".." + key);
+                duration(key, key.name().replace(".", ".."));
             }
         }
         durations(
-                "acl.policy_ttl",
-                "acl.token_ttl",
-                "acl.role_ttl",
-                "autopilot.last_contact_threshold",
-                "autopilot.server_stabilization_time",
-                "dns_config.max_stale",
-                "dns_config.node_ttl");
+                AclKeys.POLICY_TTL,
+                AclKeys.TOKEN_TTL,
+                AclKeys.ROLE_TTL,
+                ServerKeys.LAST_CONTACT_THRESHOLD,
+                ServerKeys.SERVER_STABILIZATION_TIME,
+                DnsKeys.MAX_STALE,
+                DnsKeys.NODE_TTL);
         recursorStrategy();
-        duration("dns_config.recursor_timeout", "recursor_timeout");
-        durations("dns_config.cache_max_age");
-        for (String range : settings.strings("http_config.allow_write_http_from")) {
+        duration(DnsKeys.RECURSOR_TIMEOUT, "recursor_timeout");
+        durations(DnsKeys.CACHE_MAX_AGE);
+        for (String range : settings.get(HttpKeys.ALLOW_WRITE_HTTP_FROM)) {
             if (!Cidr.isValid(range)) {
                 collected.add("allow_write_http_from: invalid cidr: " + range);
             }
         }
-        duration("telemetry.prometheus_retention_time", "prometheus_retention_time");
-        durations("advertise_reconnect_timeout", "check_update_interval", "default_query_time", "discovery_max_stale");
-        atLeast("performance.grpc_keepalive_interval", Duration.ofSeconds(1));
-        atLeast("performance.grpc_keepalive_timeout", Duration.ofSeconds(1));
+        duration(TelemetryKeys.PROMETHEUS_RETENTION_TIME, "prometheus_retention_time");
         durations(
-                "limits.https_handshake_timeout",
-                "performance.leave_drain_time",
-                "log_rotate_duration",
-                "max_query_time",
-                "primary_gateways_interval",
-                "limits.rpc_handshake_timeout",
-                "performance.rpc_hold_timeout",
-                "limits.rpc_client_timeout",
-                "raft_snapshot_interval",
-                "raft_logstore.verification.interval",
-                "reconnect_timeout",
-                "reconnect_timeout_wan");
+                GossipKeys.ADVERTISE_RECONNECT_TIMEOUT,
+                ServiceKeys.CHECK_UPDATE_INTERVAL,
+                HttpKeys.DEFAULT_QUERY_TIME,
+                HttpKeys.DISCOVERY_MAX_STALE);
+        atLeast(RpcKeys.GRPC_KEEPALIVE_INTERVAL, Duration.ofSeconds(1));
+        atLeast(RpcKeys.GRPC_KEEPALIVE_TIMEOUT, Duration.ofSeconds(1));
         durations(
-                "http_config.read_header_timeout",
-                "http_config.read_timeout",
-                "http_config.write_timeout",
-                "http_config.idle_timeout");
+                HttpKeys.HTTPS_HANDSHAKE_TIMEOUT,
+                ServerKeys.LEAVE_DRAIN_TIME,
+                LogKeys.ROTATE_DURATION,
+                HttpKeys.MAX_QUERY_TIME,
+                MeshKeys.PRIMARY_GATEWAYS_INTERVAL,
+                RpcKeys.HANDSHAKE_TIMEOUT,
+                RpcKeys.HOLD_TIMEOUT,
+                RpcKeys.CLIENT_TIMEOUT,
+                ServerKeys.RAFT_SNAPSHOT_INTERVAL,
+                IgnoredKeys.VERIFICATION_INTERVAL,
+                GossipKeys.RECONNECT_TIMEOUT,
+                GossipKeys.RECONNECT_TIMEOUT_WAN);
+        durations(HttpKeys.READ_HEADER_TIMEOUT, HttpKeys.READ_TIMEOUT, HttpKeys.WRITE_TIMEOUT, HttpKeys.IDLE_TIMEOUT);
         requestLimits();
-        durations("retry_interval", "retry_interval_wan");
-        atLeast("enrollment.cert_ttl", ClusterAuthority.MIN_CERT_TTL);
-        atLeast("server_rejoin_age_max", Duration.ofHours(6));
-        durations(
-                "session_ttl_min",
-                "auto_config.authorization.static.expiration_leeway",
-                "auto_config.authorization.static.not_before_leeway",
-                "auto_config.authorization.static.clock_skew_leeway");
+        durations(GossipKeys.RETRY_INTERVAL, GossipKeys.RETRY_INTERVAL_WAN);
+        atLeast(EnrollmentKeys.CERT_TTL, ClusterAuthority.MIN_CERT_TTL);
+        atLeast(ServerKeys.SERVER_REJOIN_AGE_MAX, Duration.ofHours(6));
+        // The remaining durations are reported in declaration order.
+        for (Key<?> key : AllKeys.current()) {
+            if (key.kind() == Kind.DURATION && !checked.contains(key)) {
+                durations(key);
+            }
+        }
     }
 
     private void recursorStrategy() {
-        String strategy = settings.text("dns_config.recursor_strategy", "");
+        String strategy = settings.get(DnsKeys.RECURSOR_STRATEGY);
         if (!strategy.isEmpty() && !strategy.equals("sequential") && !strategy.equals("random")) {
             collected.add("dns_config.recursor_strategy: invalid strategy: " + GoQuote.quote(strategy));
         }
     }
 
     private void requestLimits() {
-        String mode = settings.text("limits.request_limits.mode", "disabled");
+        String mode = settings.get(RpcKeys.REQUEST_LIMITS_MODE);
         if (!List.of("disabled", "permissive", "enforcing").contains(mode)) {
             collected.add("limits.request_limits.mode: invalid mode: " + GoQuote.quote(mode));
         }
     }
 
-    private void durations(String... keys) {
-        for (String key : keys) {
-            duration(key, key);
+    private void durations(Key<?>... keys) {
+        for (Key<?> key : keys) {
+            duration(key, key.name());
         }
     }
 
-    private void duration(String key, String displayName) {
+    private void duration(Key<?> key, String displayName) {
+        checked.add(key);
         if (settings.has(key)) {
-            duration(displayName, settings.text(key, ""), collected);
+            duration(displayName, settings.asWritten(key), collected);
         }
     }
 
@@ -113,11 +137,11 @@ final class CollectedRules {
     }
 
     /** An invalid duration is treated as zero, so it produces two errors. */
-    private void atLeast(String key, Duration min) {
-        duration(key, key);
-        if (settings.has(key) && settings.duration(key, Duration.ZERO).compareTo(min) < 0) {
-            collected.add(
-                    key + ": duration '" + settings.text(key, "") + "' cannot be less than: " + GoDuration.format(min));
+    private void atLeast(Key<Duration> key, Duration min) {
+        duration(key, key.name());
+        if (settings.has(key) && settings.get(key).compareTo(min) < 0) {
+            collected.add(key + ": duration '" + settings.asWritten(key) + "' cannot be less than: "
+                    + GoDuration.format(min));
         }
     }
 }

@@ -1,5 +1,17 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.EnrollmentKeys;
+import dev.praetor.agent.config.key.GossipKeys;
+import dev.praetor.agent.config.key.HttpKeys;
+import dev.praetor.agent.config.key.IgnoredKeys;
+import dev.praetor.agent.config.key.Key;
+import dev.praetor.agent.config.key.LogKeys;
+import dev.praetor.agent.config.key.MeshKeys;
+import dev.praetor.agent.config.key.NetworkKeys;
+import dev.praetor.agent.config.key.NodeKeys;
+import dev.praetor.agent.config.key.RpcKeys;
+import dev.praetor.agent.config.key.ServerKeys;
+import dev.praetor.agent.config.key.ServiceKeys;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.catalog.Locality;
 import dev.praetor.model.config.entry.ConfigEntry;
@@ -36,23 +48,23 @@ final class ConfigBuilder {
         this.template = new AddressTemplate(host);
         this.warnings = warnings;
         this.dev = sources.devMode();
-        this.server = settings.flag("server", dev);
+        this.server = settings.get(NodeKeys.SERVER);
     }
 
     RuntimeConfig build() throws ConfigException {
         Map<String, Duration> serviceTtls = DnsBuilder.serviceTtls(settings, collected);
         DefinitionRules definitions = new DefinitionRules(settings, collected);
         definitions.collect();
-        NetworkConfig network = new NetworkBuilder(settings, host, template, dev, server, collected, warnings).build();
+        NetworkConfig network = new NetworkBuilder(settings, host, template, collected, warnings).build();
         DnsConfig dns = new DnsBuilder(settings, template).build(serviceTtls);
         checkEarlyRules();
         new CollectedRules(settings, collected).check();
         TelemetryConfig telemetry = new TelemetryBuilder(settings, warnings).build();
-        if (!server && settings.flag("rpc.enable_streaming", false)) {
+        if (!server && settings.getOrDefault(RpcKeys.ENABLE_STREAMING, false)) {
             warnings.add("rpc.enable_streaming = true has no effect when not running in server mode");
         }
-        warnAboutAddresses("auto_encrypt.ip_san", "AutoEncrypt.IPSAN");
-        warnAboutAddresses("auto_config.ip_sans", "auto_config.ip_sans");
+        warnAboutAddresses(EnrollmentKeys.AUTO_ENCRYPT_IP_SAN, "AutoEncrypt.IPSAN");
+        warnAboutAddresses(EnrollmentKeys.AUTO_CONFIG_IP_SANS, "auto_config.ip_sans");
         DeprecatedKeys.warnAboutUi(settings, warnings);
         NodeConfig node = node(network);
         TlsConfig tls = new TlsBuilder(settings, collected).build();
@@ -60,15 +72,15 @@ final class ConfigBuilder {
         RuntimeConfig config = new RuntimeConfig(
                 node,
                 network,
-                new GossipBuilder(settings, template, dev).build(),
+                new GossipBuilder(settings, template).build(),
                 http(),
-                new UiBuilder(settings, dev).build(),
+                new UiBuilder(settings).build(),
                 dns,
                 tls,
                 new UnixSocketConfig(
-                        settings.text("unix_sockets.user", ""),
-                        settings.text("unix_sockets.group", ""),
-                        settings.text("unix_sockets.mode", "")),
+                        settings.get(NetworkKeys.UNIX_SOCKETS_USER),
+                        settings.get(NetworkKeys.UNIX_SOCKETS_GROUP),
+                        settings.get(NetworkKeys.UNIX_SOCKETS_MODE)),
                 checks(),
                 consensus(),
                 AclConfig.of(settings),
@@ -76,11 +88,11 @@ final class ConfigBuilder {
                 syslog(),
                 requestLimits(),
                 new ShutdownConfig(
-                        settings.flag("leave_on_terminate", !server), settings.flag("skip_leave_on_interrupt", server)),
+                        settings.get(NodeKeys.LEAVE_ON_TERMINATE), settings.get(NodeKeys.SKIP_LEAVE_ON_INTERRUPT)),
                 telemetry,
-                settings.objects("services"),
-                settings.objects("checks"),
-                settings.objects("watches"),
+                settings.get(ServiceKeys.SERVICES),
+                settings.get(ServiceKeys.CHECKS),
+                settings.get(ServiceKeys.WATCHES),
                 AutoReload.of(settings, sources, tls),
                 settings,
                 warnings,
@@ -99,33 +111,33 @@ final class ConfigBuilder {
 
     /** Checks the rules that Consul checks while reading the settings, in the same order. */
     private void checkEarlyRules() throws ConfigException {
-        int multiplier = settings.integer("performance.raft_multiplier", 1);
+        int multiplier = settings.get(ServerKeys.RAFT_MULTIPLIER);
         if (multiplier < 1 || multiplier > 10) {
             throw new ConfigException(
                     "performance.raft_multiplier cannot be " + multiplier + ". Must be between 1 and 10");
         }
         MeshRules.checkEarly(settings);
-        bootstrapEntries = BootstrapEntryRules.read(settings.objects("config_entries.bootstrap"), warnings);
-        checkAllowedCidrs("serf_lan_allowed_cidrs");
-        checkAllowedCidrs("serf_wan_allowed_cidrs");
+        bootstrapEntries = BootstrapEntryRules.read(settings.get(MeshKeys.BOOTSTRAP_ENTRIES), warnings);
+        checkAllowedCidrs(GossipKeys.SERF_LAN_ALLOWED_CIDRS);
+        checkAllowedCidrs(GossipKeys.SERF_WAN_ALLOWED_CIDRS);
         TlsBuilder.checkLocations(settings);
-        if (settings.has("cache.entry_fetch_max_burst") && settings.number("cache.entry_fetch_max_burst", 1) <= 0) {
+        if (settings.get(RpcKeys.ENTRY_FETCH_MAX_BURST) <= 0) {
             throw new ConfigException("cache.entry_fetch_max_burst must be strictly positive, was: "
-                    + settings.number("cache.entry_fetch_max_burst", 1));
+                    + settings.get(RpcKeys.ENTRY_FETCH_MAX_BURST));
         }
-        double rate = settings.decimal("cache.entry_fetch_rate", 1);
+        double rate = settings.get(RpcKeys.ENTRY_FETCH_RATE);
         if (rate <= 0) {
             throw new ConfigException("cache.entry_fetch_rate must be strictly positive, was: " + (long) rate);
         }
-        int protocol = settings.integer("raft_protocol", 3);
+        int protocol = settings.get(ServerKeys.RAFT_PROTOCOL);
         if (protocol != 3) {
             throw new ConfigException(
                     "raft_protocol version " + protocol + " is not supported by this version of Consul");
         }
     }
 
-    private void checkAllowedCidrs(String key) throws ConfigException {
-        List<String> invalid = settings.strings(key).stream()
+    private void checkAllowedCidrs(Key<List<String>> key) throws ConfigException {
+        List<String> invalid = settings.get(key).stream()
                 .filter(each -> !Cidr.isValid(each))
                 .map(each -> "invalid cidr: " + each)
                 .toList();
@@ -143,7 +155,7 @@ final class ConfigBuilder {
                     + " enable-local-script-checks instead, see"
                     + " https://www.hashicorp.com/blog/protecting-consul-from-rce-risk-in-specific-configurations/");
         }
-        if (settings.flag("auto_encrypt.allow_tls", false)
+        if (settings.get(EnrollmentKeys.AUTO_ENCRYPT_ALLOW_TLS)
                 && !config.tls().internalRpc().verifyIncoming()) {
             warnings.add("if auto_encrypt.allow_tls is turned on, tls.internal_rpc.verify_incoming should be enabled"
                     + " (either explicitly or via tls.defaults.verify_incoming). It is necessary to turn it off during"
@@ -152,8 +164,8 @@ final class ConfigBuilder {
     }
 
     /** Warns about invalid IP SANs, which are ignored. */
-    private void warnAboutAddresses(String key, String displayName) {
-        for (String address : settings.strings(key)) {
+    private void warnAboutAddresses(Key<List<String>> key, String displayName) {
+        for (String address : settings.get(key)) {
             if (!Ip.isValid(address)) {
                 warnings.add("Cannot parse ip " + GoQuote.quote(address) + " from " + displayName);
             }
@@ -161,16 +173,16 @@ final class ConfigBuilder {
     }
 
     private NodeConfig node(NetworkConfig network) {
-        String datacenter = settings.text("datacenter", "dc1").toLowerCase(Locale.ROOT);
-        String primary = settings.text("primary_datacenter", "").toLowerCase(Locale.ROOT);
-        int expect = settings.integer("bootstrap_expect", 0);
-        boolean bootstrap = settings.flag("bootstrap", false);
+        String datacenter = settings.get(NodeKeys.DATACENTER).toLowerCase(Locale.ROOT);
+        String primary = settings.get(NodeKeys.PRIMARY_DATACENTER).toLowerCase(Locale.ROOT);
+        int expect = settings.get(ServerKeys.BOOTSTRAP_EXPECT);
+        boolean bootstrap = settings.get(ServerKeys.BOOTSTRAP);
         if (expect == 1 && !bootstrap) {
             warnings.add("BootstrapExpect is set to 1; this is the same as Bootstrap mode.");
             bootstrap = true;
             expect = 0;
         }
-        String name = settings.text("node_name", "").strip();
+        String name = settings.get(NodeKeys.NODE_NAME).strip();
         if (name.isEmpty()) {
             name = sources.hostName();
         }
@@ -178,10 +190,10 @@ final class ConfigBuilder {
                 datacenter,
                 primary.isEmpty() ? datacenter : primary,
                 name,
-                settings.text("node_id", "").toLowerCase(Locale.ROOT),
-                !settings.flag("disable_host_node_id", true),
-                settings.pairs("node_meta"),
-                network.taggedAddresses(settings.pairs("tagged_addresses")),
+                settings.get(NodeKeys.NODE_ID).toLowerCase(Locale.ROOT),
+                !settings.get(NodeKeys.DISABLE_HOST_NODE_ID),
+                settings.get(NodeKeys.NODE_META),
+                network.taggedAddresses(settings.get(NetworkKeys.TAGGED_ADDRESSES)),
                 locality(),
                 dataDirectory(),
                 dev,
@@ -191,110 +203,107 @@ final class ConfigBuilder {
     }
 
     private @Nullable Locality locality() {
-        String region = settings.text("locality.region", "");
-        return region.isEmpty() ? null : new Locality(region, settings.text("locality.zone", ""));
+        String region = settings.get(NodeKeys.LOCALITY_REGION);
+        return region.isEmpty() ? null : new Locality(region, settings.get(NodeKeys.LOCALITY_ZONE));
     }
 
     private @Nullable Path dataDirectory() {
-        String directory = settings.text("data_dir", "");
+        String directory = settings.get(NodeKeys.DATA_DIR);
         return directory.isEmpty() ? null : Path.of(directory);
     }
 
     private HttpConfig http() {
         return new HttpConfig(
-                settings.pairs("http_config.response_headers"),
-                settings.strings("http_config.block_endpoints"),
-                settings.strings("http_config.allow_write_http_from"),
-                settings.integer("http_config.max_header_bytes", 0),
-                settings.flag("http_config.use_cache", true),
-                settings.duration("discovery_max_stale", Duration.ZERO),
-                new QueryTimes(
-                        settings.duration("default_query_time", QueryTimes.DEFAULT.defaultWait()),
-                        settings.duration("max_query_time", QueryTimes.DEFAULT.max())),
-                settings.number("limits.kv_max_value_size", 524_288),
-                settings.number("limits.txn_max_req_len", 524_288),
-                settings.integer("limits.http_max_conns_per_client", 200),
-                settings.duration("limits.https_handshake_timeout", Duration.ofSeconds(5)),
-                !settings.flag("disable_http_unprintable_char_filter", false),
-                settings.flag("translate_wan_addrs", false),
-                settings.flag("enable_debug", dev));
+                settings.get(HttpKeys.RESPONSE_HEADERS),
+                settings.get(HttpKeys.BLOCK_ENDPOINTS),
+                settings.get(HttpKeys.ALLOW_WRITE_HTTP_FROM),
+                settings.get(HttpKeys.MAX_HEADER_BYTES),
+                settings.get(HttpKeys.USE_CACHE),
+                settings.get(HttpKeys.DISCOVERY_MAX_STALE),
+                new QueryTimes(settings.get(HttpKeys.DEFAULT_QUERY_TIME), settings.get(HttpKeys.MAX_QUERY_TIME)),
+                settings.get(HttpKeys.KV_MAX_VALUE_SIZE),
+                settings.get(HttpKeys.TXN_MAX_REQ_LEN),
+                settings.get(HttpKeys.MAX_CONNS_PER_CLIENT),
+                settings.get(HttpKeys.HTTPS_HANDSHAKE_TIMEOUT),
+                !settings.get(HttpKeys.DISABLE_UNPRINTABLE_FILTER),
+                settings.get(NetworkKeys.TRANSLATE_WAN_ADDRS),
+                settings.get(HttpKeys.ENABLE_DEBUG));
     }
 
     private ChecksConfig checks() {
         return new ChecksConfig(
-                settings.duration("check_update_interval", Duration.ofMinutes(5)),
-                settings.integer("check_output_max_size", 4096),
-                settings.flag("discard_check_output", false),
-                settings.flag("enable_script_checks", false),
-                settings.flag("enable_local_script_checks", false),
+                settings.get(ServiceKeys.CHECK_UPDATE_INTERVAL),
+                settings.get(ServiceKeys.CHECK_OUTPUT_MAX_SIZE),
+                settings.get(ServiceKeys.DISCARD_CHECK_OUTPUT),
+                settings.get(ServiceKeys.ENABLE_SCRIPT_CHECKS),
+                settings.get(ServiceKeys.ENABLE_LOCAL_SCRIPT_CHECKS),
                 Duration.ofMinutes(1),
                 Duration.ofSeconds(30));
     }
 
     private ServerConfig consensus() {
         return new ServerConfig(
-                settings.integer("performance.raft_multiplier", dev ? 1 : 5),
+                settings.get(ServerKeys.RAFT_MULTIPLIER),
                 // The log keeps the entries since the previous snapshot, so their distance sets the trailing entries.
-                Math.max(settings.number("raft_snapshot_threshold", 16_384), settings.number("raft_trailing_logs", 0)),
-                settings.duration("raft_snapshot_interval", Duration.ofSeconds(30)),
+                Math.max(settings.get(ServerKeys.RAFT_SNAPSHOT_THRESHOLD), settings.get(ServerKeys.RAFT_TRAILING_LOGS)),
+                settings.get(ServerKeys.RAFT_SNAPSHOT_INTERVAL),
                 autopilot(),
-                settings.duration("session_ttl_min", Duration.ofSeconds(10)),
-                settings.duration("performance.rpc_hold_timeout", Duration.ofSeconds(7)),
-                settings.duration("limits.rpc_client_timeout", Duration.ofSeconds(60)),
-                settings.duration("limits.rpc_handshake_timeout", Duration.ofSeconds(5)),
-                settings.integer("limits.rpc_max_conns_per_client", 100),
-                settings.duration("performance.leave_drain_time", Duration.ofSeconds(5)),
-                settings.duration("server_rejoin_age_max", Duration.ofDays(7)),
-                settings.flag("rpc.enable_streaming", true),
+                settings.get(ServerKeys.SESSION_TTL_MIN),
+                settings.get(RpcKeys.HOLD_TIMEOUT),
+                settings.get(RpcKeys.CLIENT_TIMEOUT),
+                settings.get(RpcKeys.HANDSHAKE_TIMEOUT),
+                settings.get(RpcKeys.MAX_CONNS_PER_CLIENT),
+                settings.get(ServerKeys.LEAVE_DRAIN_TIME),
+                settings.get(ServerKeys.SERVER_REJOIN_AGE_MAX),
+                settings.get(RpcKeys.ENABLE_STREAMING),
                 bootstrapEntries);
     }
 
     private AutopilotConfig autopilot() {
-        AutopilotConfig defaults = AutopilotConfig.DEFAULT;
         return new AutopilotConfig(
-                settings.flag("autopilot.cleanup_dead_servers", defaults.cleanupDeadServers()),
-                settings.duration("autopilot.last_contact_threshold", defaults.lastContactThreshold()),
-                settings.number("autopilot.max_trailing_logs", defaults.maxTrailingLogs()),
-                settings.number("autopilot.min_quorum", defaults.minQuorum()),
-                settings.duration("autopilot.server_stabilization_time", defaults.serverStabilizationTime()),
-                settings.text("autopilot.redundancy_zone_tag", ""),
-                settings.flag("autopilot.disable_upgrade_migration", false),
-                settings.text("autopilot.upgrade_version_tag", ""),
-                defaults.raftIndex());
+                settings.get(ServerKeys.CLEANUP_DEAD_SERVERS),
+                settings.get(ServerKeys.LAST_CONTACT_THRESHOLD),
+                settings.get(ServerKeys.MAX_TRAILING_LOGS),
+                settings.get(ServerKeys.MIN_QUORUM),
+                settings.get(ServerKeys.SERVER_STABILIZATION_TIME),
+                settings.get(ServerKeys.REDUNDANCY_ZONE_TAG),
+                settings.get(IgnoredKeys.DISABLE_UPGRADE_MIGRATION),
+                settings.get(IgnoredKeys.UPGRADE_VERSION_TAG),
+                AutopilotConfig.DEFAULT.raftIndex());
     }
 
     private LoggingConfig logging() {
         return new LoggingConfig(
-                settings.text("log_level", dev ? "DEBUG" : "INFO"),
-                settings.flag("log_json", false),
-                settings.text("log_file", ""),
-                settings.number("log_rotate_bytes", 0),
-                settings.duration("log_rotate_duration", Duration.ZERO),
-                settings.integer("log_rotate_max_files", 0),
-                settings.text("pid_file", ""));
+                settings.get(LogKeys.LEVEL),
+                settings.get(LogKeys.JSON),
+                settings.get(LogKeys.FILE),
+                settings.get(LogKeys.ROTATE_BYTES),
+                settings.get(LogKeys.ROTATE_DURATION),
+                settings.get(LogKeys.ROTATE_MAX_FILES),
+                settings.get(NodeKeys.PID_FILE));
     }
 
     private SyslogSettings syslog() {
         return new SyslogSettings(
-                settings.flag("enable_syslog", false),
-                settings.text("syslog_facility", "LOCAL0").toUpperCase(Locale.ROOT),
+                settings.get(LogKeys.ENABLE_SYSLOG),
+                settings.get(LogKeys.SYSLOG_FACILITY).toUpperCase(Locale.ROOT),
                 "consul");
     }
 
     private RequestLimits requestLimits() {
         return new RequestLimits(
-                switch (settings.text("limits.request_limits.mode", "disabled")) {
+                switch (settings.get(RpcKeys.REQUEST_LIMITS_MODE)) {
                     case "permissive" -> RequestLimits.Mode.PERMISSIVE;
                     case "enforcing" -> RequestLimits.Mode.ENFORCING;
                     default -> RequestLimits.Mode.DISABLED;
                 },
-                rate("limits.request_limits.read_rate"),
-                rate("limits.request_limits.write_rate"));
+                rate(RpcKeys.READ_RATE),
+                rate(RpcKeys.WRITE_RATE));
     }
 
     /** A negative rate means unlimited. */
-    private double rate(String key) {
-        double rate = settings.decimal(key, -1);
+    private double rate(Key<Double> key) {
+        double rate = settings.get(key);
         return rate < 0 ? Double.POSITIVE_INFINITY : rate;
     }
 }

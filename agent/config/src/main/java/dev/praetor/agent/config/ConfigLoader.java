@@ -1,11 +1,12 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.IgnoredKeys;
+import dev.praetor.agent.config.key.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,21 +14,6 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class ConfigLoader {
-
-    /** Keys that are accepted and ignored (end of config.md 4.1). */
-    private static final Set<String> IGNORED_KEYS = Set.of(
-            "version",
-            "revision",
-            "version_prerelease",
-            "version_metadata",
-            "consul",
-            "ae_interval",
-            "check_reap_interval",
-            "check_deregister_interval_min",
-            "sync_coordinate_interval_min",
-            "sync_coordinate_rate_target",
-            "segment_limit",
-            "segment_name_limit");
 
     private final KeyTable table = KeyTable.load();
     private final ConfigSources sources;
@@ -80,12 +66,14 @@ public final class ConfigLoader {
             tree = Merge.of(tree, files.parse("flags-" + i + ".hcl", text, false));
         }
         Map<String, Object> effective = new LinkedHashMap<>(tree);
-        effective.keySet().removeAll(IGNORED_KEYS);
+        for (Key<?> key : IgnoredKeys.INTERNAL.keys()) {
+            effective.remove(key.name());
+        }
         SnapshotAgentConfig.removeIgnored(effective);
         Settings rawSettings = new Settings(effective);
         DeprecatedKeys.warnAboutObsolete(rawSettings, warnings);
-        EnterpriseKeys.warn(rawSettings, warnings);
-        Settings settings = new Settings(DeprecatedKeys.replace(effective, warnings));
+        UnimplementedSettings.warnAboutEnterprise(rawSettings, warnings);
+        Settings settings = new Settings(DeprecatedKeys.replace(effective, warnings), sources.devMode());
         RuntimeConfig config = new ConfigBuilder(settings, sources, host, warnings).build();
         SnapshotAgentConfig.embeddedPlan(settings, Map.of());
         return config;

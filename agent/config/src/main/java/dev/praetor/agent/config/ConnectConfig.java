@@ -1,5 +1,8 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.DnsKeys;
+import dev.praetor.agent.config.key.EnrollmentKeys;
+import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.base.json.JsonNumber;
 import dev.praetor.protocol.settings.ConnectSettings;
 import dev.praetor.protocol.settings.Enrollment;
@@ -13,27 +16,26 @@ public final class ConnectConfig {
 
     /** The CA starts with the cluster only if the configuration asks for a CA or for certificates from it. */
     public static ConnectSettings of(Settings settings) {
-        String provider = settings.text("connect.ca_provider", "");
+        String provider = settings.get(MeshKeys.CA_PROVIDER);
         Map<String, Object> config = caConfig(settings);
-        boolean issuesToAgents = settings.flag("auto_encrypt.allow_tls", false)
-                || settings.flag("auto_config.authorization.enabled", false);
-        String domain = settings.text("domain", "consul");
+        boolean issuesToAgents = settings.get(EnrollmentKeys.AUTO_ENCRYPT_ALLOW_TLS)
+                || settings.get(EnrollmentKeys.AUTHORIZATION_ENABLED);
+        String domain = settings.get(DnsKeys.DOMAIN);
         return new ConnectSettings(
-                settings.flag("connect.enabled", true) || issuesToAgents,
+                settings.get(MeshKeys.ENABLED) || issuesToAgents,
                 provider,
                 config,
-                settings.strings("connect.ca_credential_dirs"),
+                settings.get(MeshKeys.CA_CREDENTIAL_DIRS),
                 domain.endsWith(".") ? domain.substring(0, domain.length() - 1) : domain,
                 issuesToAgents || !provider.isEmpty() || !config.isEmpty(),
-                settings.text("default_intention_policy", ""),
+                settings.get(MeshKeys.DEFAULT_INTENTION_POLICY),
                 Enrollment.NONE);
     }
 
     /** Returns {@code connect.ca_config} with the keys of the HTTP API. */
     static Map<String, Object> caConfig(Settings settings) {
         Map<String, Object> config = new LinkedHashMap<>();
-        Settings.mapOf(settings.find("connect.ca_config"))
-                .forEach((key, value) -> config.put(ConnectSettings.apiKey(key), plain(value)));
+        settings.get(MeshKeys.CA_CONFIG).forEach((key, value) -> config.put(ConnectSettings.apiKey(key), plain(value)));
         return config;
     }
 

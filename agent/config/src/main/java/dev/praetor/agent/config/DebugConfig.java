@@ -1,9 +1,15 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.AllKeys;
+import dev.praetor.agent.config.key.EnrollmentKeys;
+import dev.praetor.agent.config.key.IgnoredKeys;
+import dev.praetor.agent.config.key.Key;
+import dev.praetor.agent.config.key.MeshKeys;
+import dev.praetor.agent.config.key.RpcKeys;
+import dev.praetor.agent.config.key.ServiceKeys;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoHostPort;
-import dev.praetor.gossip.swim.GossipTuning;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,8 +20,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renders the effective configuration for {@code agent/self} (config.md section 11). Starts from the defaults in
- * {@code debug-config.json}, applies the settings that map directly to a field ({@link DebugFields}), then the derived
+ * Renders the effective configuration for {@code agent/self} (config.md section 11). Starts from the constants in
+ * {@code debug-config.json}, adds the settings that declare {@linkplain Key#debugFields fields}, then the derived
  * values. Secrets appear as {@code hidden}. Not thread-safe.
  */
 public final class DebugConfig {
@@ -32,7 +38,7 @@ public final class DebugConfig {
     /** Returns the configuration as a JSON object. */
     public static byte[] of(RuntimeConfig config, String nodeId) {
         DebugConfig debug = new DebugConfig(config);
-        DebugFields.copy(debug.settings, debug.tree);
+        debug.declaredFields();
         debug.node(nodeId);
         debug.network();
         debug.pools();
@@ -45,6 +51,17 @@ public final class DebugConfig {
 
     private void put(String path, @Nullable Object value) {
         tree.put(path, value);
+    }
+
+    /** For a few absent settings, Consul shows a value other than Praetor's default. The resource has those values. */
+    private void declaredFields() {
+        for (Key<?> key : AllKeys.current()) {
+            for (String field : key.debugFields()) {
+                if (settings.has(key) || !tree.has(field)) {
+                    put(field, settings.get(key));
+                }
+            }
+        }
     }
 
     private void node(String nodeId) {
@@ -64,7 +81,6 @@ public final class DebugConfig {
             put(path, directory);
         }
         put("NodeID", nodeId);
-        put("NodeMeta", node.meta());
         put("PrimaryDatacenter", node.primaryDatacenter());
         put("TaggedAddresses", node.taggedAddresses());
         put("Bootstrap", node.bootstrap());
@@ -80,16 +96,11 @@ public final class DebugConfig {
                             "Zone",
                             node.locality().zone()));
         }
-        put("LeaveOnTerm", config.shutdown().leaveOnTerminate());
-        put("SkipLeaveOnInt", config.shutdown().skipLeaveOnInterrupt());
-        put("DisableAnonymousSignature", settings.flag("disable_anonymous_signature", node.devMode()));
-        put("DisableKeyringFile", settings.flag("disable_keyring_file", node.devMode()));
-        put("EnableDebug", config.http().enableDebug());
-        put("EnableRemoteScriptChecks", config.checkRules().scripts());
         put(
                 "EnableLocalScriptChecks",
-                settings.flag("enable_local_script_checks", config.checkRules().scripts()));
-        put("Logging.LogLevel", config.logging().level());
+                settings.getOrDefault(
+                        ServiceKeys.ENABLE_LOCAL_SCRIPT_CHECKS,
+                        config.checkRules().scripts()));
     }
 
     private void network() {
@@ -133,19 +144,9 @@ public final class DebugConfig {
     }
 
     private void pools() {
-        gossip("LAN", config.gossip().lan().tuning());
-        gossip("WAN", config.gossip().wan().tuning());
         put("RetryJoinLAN", config.gossip().lan().join());
         put("RetryJoinWAN", config.gossip().wan().join());
         put("PrimaryGateways", config.gossip().primaryGateways());
-    }
-
-    private void gossip(String pool, GossipTuning tuning) {
-        String prefix = "Gossip" + pool;
-        put(prefix + "GossipInterval", tuning.gossipInterval());
-        put(prefix + "ProbeInterval", tuning.probeInterval());
-        put(prefix + "ProbeTimeout", tuning.probeTimeout());
-        put(prefix + "SuspicionMult", (long) tuning.suspicionMultiplier());
     }
 
     /** Adds the Raft and leader timings, which are configurable only through the multiplier. */
@@ -159,10 +160,8 @@ public final class DebugConfig {
         put("ConsulCoordinateUpdatePeriod", dev ? "100ms" : "5s");
         put(
                 "RPCConfig.EnableStreaming",
-                settings.flag("rpc.enable_streaming", config.node().server()));
-        put(
-                "RaftLogStoreConfig.WAL.SegmentSize",
-                settings.number("raft_logstore.wal.segment_size_mb", 64) * 1024 * 1024);
+                settings.getOrDefault(RpcKeys.ENABLE_STREAMING, config.node().server()));
+        put("RaftLogStoreConfig.WAL.SegmentSize", settings.get(IgnoredKeys.WAL_SEGMENT_SIZE_MB) * 1024 * 1024);
         put(
                 "RequestLimitsMode",
                 switch (config.requestLimits().mode()) {
@@ -173,22 +172,24 @@ public final class DebugConfig {
         put("ConnectCAConfig", ConnectConfig.caConfig(settings));
         put(
                 "ConfigEntryBootstrap",
-                settings.objects("config_entries.bootstrap").stream()
+                settings.get(MeshKeys.BOOTSTRAP_ENTRIES).stream()
                         .map(FreeFormValues::map)
                         .toList());
     }
 
     private void autoConfig() {
-        put("AutoEncryptIPSAN", bytes(settings.strings("auto_encrypt.ip_san")));
-        put("AutoConfig.IPSANs", bytes(settings.strings("auto_config.ip_sans")));
-        for (Map.Entry<String, String> leeway : Map.of(
-                        "expiration_leeway", "ExpirationLeeway",
-                        "not_before_leeway", "NotBeforeLeeway",
-                        "clock_skew_leeway", "ClockSkewLeeway")
-                .entrySet()) {
-            Duration duration = settings.duration("auto_config.authorization.static." + leeway.getKey(), Duration.ZERO);
-            put("AutoConfig.Authorizer.AuthMethod.Config." + leeway.getValue(), duration.toNanos());
-        }
+        put("AutoEncryptIPSAN", bytes(settings.get(EnrollmentKeys.AUTO_ENCRYPT_IP_SAN)));
+        put("AutoConfig.IPSANs", bytes(settings.get(EnrollmentKeys.AUTO_CONFIG_IP_SANS)));
+        String method = "AutoConfig.Authorizer.AuthMethod.Config.";
+        put(
+                method + "ExpirationLeeway",
+                settings.get(EnrollmentKeys.EXPIRATION_LEEWAY).toNanos());
+        put(
+                method + "NotBeforeLeeway",
+                settings.get(EnrollmentKeys.NOT_BEFORE_LEEWAY).toNanos());
+        put(
+                method + "ClockSkewLeeway",
+                settings.get(EnrollmentKeys.CLOCK_SKEW_LEEWAY).toNanos());
     }
 
     /** Go renders these addresses as 16 bytes each. */
@@ -219,7 +220,6 @@ public final class DebugConfig {
         put("Watches", config.watches().stream().map(each -> Map.of()).toList());
         DnsConfig dns = config.dns();
         put("DNSRecursors", dns.recursors());
-        put("DNSAltDomain", dns.altDomain());
         put("DNSSOA.Refresh", dns.soa().refresh());
         put("DNSSOA.Retry", dns.soa().retry());
         put("DNSSOA.Expire", dns.soa().expire());
@@ -246,7 +246,6 @@ public final class DebugConfig {
     }
 
     private void ui(UiConfig ui) {
-        put("UIConfig.Enabled", ui.enabled());
         put("UIConfig.ContentPath", ui.contentPath());
         put(
                 "UIConfig.MetricsProxy",

@@ -55,18 +55,22 @@ final class DebugTree {
         return fields.get(name);
     }
 
-    /** Sets an existing field. Use {@code Section.Field} for a nested field. */
+    /** Sets a field. Use {@code Section.Field} for a nested field. */
     void put(String path, @Nullable Object value) {
+        owner(path).put(path.substring(path.lastIndexOf('.') + 1), convert(value));
+    }
+
+    boolean has(String path) {
+        return owner(path).containsKey(path.substring(path.lastIndexOf('.') + 1));
+    }
+
+    private Map<String, @Nullable Object> owner(String path) {
         Map<String, @Nullable Object> owner = fields;
         String[] names = path.split("\\.", -1);
         for (int i = 0; i < names.length - 1; i++) {
             owner = child(owner, names[i], path);
         }
-        String name = names[names.length - 1];
-        if (!owner.containsKey(name)) {
-            throw new IllegalArgumentException("DebugConfig has no field " + path);
-        }
-        owner.put(name, convert(value));
+        return owner;
     }
 
     @SuppressWarnings("unchecked") // objectOf creates only maps with string keys

@@ -1,5 +1,6 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.ServiceKeys;
 import dev.praetor.agent.definition.ConfiguredDefinitions;
 import dev.praetor.agent.definition.KindRules;
 import dev.praetor.agent.definition.MetadataRules;
@@ -31,8 +32,8 @@ final class DefinitionRules {
 
     /** Collects the errors that are reported together with other errors. */
     void collect() {
-        settings.objects("checks").forEach(this::collectCheck);
-        settings.objects("services").forEach(service -> collectService(service, false));
+        settings.get(ServiceKeys.CHECKS).forEach(this::collectCheck);
+        settings.get(ServiceKeys.SERVICES).forEach(service -> collectService(service, false));
     }
 
     private void collectCheck(Map<String, Object> check) {
@@ -115,7 +116,7 @@ final class DefinitionRules {
 
     /** Checks the rules that are reported individually, after all other validation has passed. */
     void check() throws ConfigException {
-        for (Map<String, Object> tree : settings.objects("services")) {
+        for (Map<String, Object> tree : settings.get(ServiceKeys.SERVICES)) {
             ServiceDefinition service = ConfiguredDefinitions.service(tree);
             String name = "service " + GoQuote.quote(service.name()) + ": ";
             for (CheckType check : service.allChecks()) {
@@ -129,7 +130,7 @@ final class DefinitionRules {
                 throw new ConfigException(name + Errors.list(violations));
             }
         }
-        for (Map<String, Object> tree : settings.objects("checks")) {
+        for (Map<String, Object> tree : settings.get(ServiceKeys.CHECKS)) {
             CheckDefinition check = ConfiguredDefinitions.check(tree);
             String violation = CheckRules.violation(check.type());
             if (violation != null) {

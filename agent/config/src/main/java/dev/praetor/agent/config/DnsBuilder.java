@@ -1,5 +1,7 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.DnsKeys;
+import dev.praetor.agent.config.key.Key;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.go.GoQuote;
@@ -28,29 +30,33 @@ final class DnsBuilder {
 
     DnsConfig build(Map<String, Duration> serviceTtls) throws ConfigException {
         return new DnsConfig(
-                settings.text("domain", "consul."),
-                settings.text("alt_domain", ""),
+                settings.get(DnsKeys.DOMAIN),
+                settings.get(DnsKeys.ALT_DOMAIN),
                 recursors(),
                 strategy(),
-                settings.duration("dns_config.recursor_timeout", Duration.ofSeconds(2)),
-                settings.flag("dns_config.allow_stale", true),
-                settings.duration("dns_config.max_stale", Duration.ofDays(3650)),
-                settings.duration("dns_config.node_ttl", Duration.ZERO),
+                settings.get(DnsKeys.RECURSOR_TIMEOUT),
+                settings.get(DnsKeys.ALLOW_STALE),
+                settings.get(DnsKeys.MAX_STALE),
+                settings.get(DnsKeys.NODE_TTL),
                 serviceTtls,
-                settings.flag("dns_config.only_passing", false),
-                settings.integer("dns_config.a_record_limit", 0),
-                settings.integer("dns_config.udp_answer_limit", 3),
-                settings.flag("dns_config.enable_truncate", false),
-                settings.flag("dns_config.disable_compression", false),
-                new DnsConfig.Soa(soa("refresh", 3600), soa("retry", 600), soa("expire", 86_400), soa("min_ttl", 0)),
-                settings.flag("dns_config.enable_additional_node_meta_txt", true),
-                settings.flag("dns_config.use_cache", false),
-                settings.duration("dns_config.cache_max_age", Duration.ZERO));
+                settings.get(DnsKeys.ONLY_PASSING),
+                settings.get(DnsKeys.A_RECORD_LIMIT),
+                settings.get(DnsKeys.UDP_ANSWER_LIMIT),
+                settings.get(DnsKeys.ENABLE_TRUNCATE),
+                settings.get(DnsKeys.DISABLE_COMPRESSION),
+                new DnsConfig.Soa(
+                        soa(DnsKeys.SOA_REFRESH),
+                        soa(DnsKeys.SOA_RETRY),
+                        soa(DnsKeys.SOA_EXPIRE),
+                        soa(DnsKeys.SOA_MIN_TTL)),
+                settings.get(DnsKeys.NODE_META_TXT),
+                settings.get(DnsKeys.USE_CACHE),
+                settings.get(DnsKeys.CACHE_MAX_AGE));
     }
 
     private List<String> recursors() throws ConfigException {
         Set<String> found = new LinkedHashSet<>();
-        for (String configured : settings.strings("recursors")) {
+        for (String configured : settings.get(DnsKeys.RECURSORS)) {
             String expanded;
             try {
                 expanded = template.expandWithRawError(configured);
@@ -72,7 +78,7 @@ final class DnsBuilder {
 
     /** {@link CollectedRules} rejects any other value. */
     private DnsConfig.RecursorStrategy strategy() {
-        return settings.text("dns_config.recursor_strategy", "").equals("random")
+        return settings.get(DnsKeys.RECURSOR_STRATEGY).equals("random")
                 ? DnsConfig.RecursorStrategy.RANDOM
                 : DnsConfig.RecursorStrategy.SEQUENTIAL;
     }
@@ -80,7 +86,7 @@ final class DnsBuilder {
     /** Parses the service TTLs and adds invalid values to the collected errors. */
     static Map<String, Duration> serviceTtls(Settings settings, List<String> collected) {
         Map<String, Duration> ttls = new TreeMap<>();
-        Settings.mapOf(settings.find("dns_config.service_ttl")).forEach((service, value) -> {
+        Settings.mapOf(settings.find(DnsKeys.SERVICE_TTL)).forEach((service, value) -> {
             String text = String.valueOf(value);
             try {
                 ttls.put(service, GoDuration.parse(text));
@@ -93,8 +99,8 @@ final class DnsBuilder {
     }
 
     /** Truncates to 32 bits, as Consul does. */
-    private long soa(String name, long defaultValue) {
-        return settings.number("dns_config.soa." + name, defaultValue) & UNSIGNED_32_BITS;
+    private long soa(Key<Long> key) {
+        return settings.get(key) & UNSIGNED_32_BITS;
     }
 
     /** Rejects an alternate domain that starts with a reserved label, because it would shadow other names. */

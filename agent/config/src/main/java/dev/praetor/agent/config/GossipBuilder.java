@@ -1,59 +1,65 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.EnrollmentKeys;
+import dev.praetor.agent.config.key.GossipKeys;
+import dev.praetor.agent.config.key.Key;
+import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.gossip.swim.AllowedNetworks;
 import dev.praetor.gossip.swim.GossipTuning;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 
 /** Builds the gossip configuration from validated settings. Not thread-safe. */
 final class GossipBuilder {
 
-    private static final Duration JOIN_INTERVAL = Duration.ofSeconds(30);
+    /** The settings whose entries are addresses, templates or cloud auto-join entries. */
+    static final List<Key<List<String>>> JOIN_LISTS =
+            List.of(GossipKeys.RETRY_JOIN, GossipKeys.RETRY_JOIN_WAN, MeshKeys.PRIMARY_GATEWAYS);
 
     private final Settings settings;
     private final AddressTemplate template;
-    private final boolean dev;
 
-    GossipBuilder(Settings settings, AddressTemplate template, boolean dev) {
+    GossipBuilder(Settings settings, AddressTemplate template) {
         this.settings = settings;
         this.template = template;
-        this.dev = dev;
     }
 
     GossipConfig build() {
         return new GossipConfig(
-                pool("lan", "", GossipTuning.LAN),
-                pool("wan", "_wan", GossipTuning.WAN),
-                settings.text("encrypt", ""),
-                settings.flag("encrypt_verify_incoming", true),
-                settings.flag("encrypt_verify_outgoing", true),
-                !settings.flag("disable_keyring_file", dev),
-                settings.flag("rejoin_after_leave", settings.has("enrollment.directory")),
-                entries("primary_gateways"));
+                new GossipConfig.Pool(
+                        tuning(GossipKeys.LAN),
+                        settings.get(GossipKeys.RECONNECT_TIMEOUT),
+                        AllowedNetworks.of(settings.get(GossipKeys.SERF_LAN_ALLOWED_CIDRS)),
+                        entries(GossipKeys.RETRY_JOIN),
+                        settings.get(GossipKeys.RETRY_INTERVAL),
+                        settings.get(GossipKeys.RETRY_MAX)),
+                new GossipConfig.Pool(
+                        tuning(GossipKeys.WAN),
+                        settings.get(GossipKeys.RECONNECT_TIMEOUT_WAN),
+                        AllowedNetworks.of(settings.get(GossipKeys.SERF_WAN_ALLOWED_CIDRS)),
+                        entries(GossipKeys.RETRY_JOIN_WAN),
+                        settings.get(GossipKeys.RETRY_INTERVAL_WAN),
+                        settings.get(GossipKeys.RETRY_MAX_WAN)),
+                settings.get(GossipKeys.ENCRYPT),
+                settings.get(GossipKeys.ENCRYPT_VERIFY_INCOMING),
+                settings.get(GossipKeys.ENCRYPT_VERIFY_OUTGOING),
+                !settings.get(GossipKeys.DISABLE_KEYRING_FILE),
+                settings.getOrDefault(GossipKeys.REJOIN_AFTER_LEAVE, settings.has(EnrollmentKeys.DIRECTORY)),
+                entries(MeshKeys.PRIMARY_GATEWAYS));
     }
 
-    private GossipConfig.Pool pool(String name, String suffix, GossipTuning defaults) {
-        GossipTuning base = dev ? defaults.development() : defaults;
-        String key = "gossip_" + name;
-        GossipTuning tuning = new GossipTuning(
-                settings.duration(key + ".gossip_interval", base.gossipInterval()),
-                settings.integer(key + ".gossip_nodes", base.gossipNodes()),
-                settings.integer(key + ".retransmit_mult", base.retransmitMultiplier()),
-                settings.duration(key + ".probe_interval", base.probeInterval()),
-                settings.duration(key + ".probe_timeout", base.probeTimeout()),
-                settings.integer(key + ".suspicion_mult", base.suspicionMultiplier()));
-        return new GossipConfig.Pool(
-                tuning,
-                settings.duration("reconnect_timeout" + suffix, Duration.ZERO),
-                AllowedNetworks.of(settings.strings("serf_" + name + "_allowed_cidrs")),
-                entries("retry_join" + suffix),
-                settings.duration("retry_interval" + suffix, JOIN_INTERVAL),
-                settings.integer("retry_max" + suffix, 0));
+    private GossipTuning tuning(GossipKeys.Tuning pool) {
+        return new GossipTuning(
+                settings.get(pool.gossipInterval),
+                settings.get(pool.gossipNodes),
+                settings.get(pool.retransmitMultiplier),
+                settings.get(pool.probeInterval),
+                settings.get(pool.probeTimeout),
+                settings.get(pool.suspicionMultiplier));
     }
 
-    private List<String> entries(String key) {
-        return settings.strings(key).stream()
+    private List<String> entries(Key<List<String>> key) {
+        return settings.get(key).stream()
                 .flatMap(entry -> addresses(entry).stream())
                 .toList();
     }

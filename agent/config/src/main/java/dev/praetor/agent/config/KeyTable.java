@@ -1,23 +1,23 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.AllKeys;
+import dev.praetor.agent.config.key.Key;
+import dev.praetor.agent.config.key.Kind;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** All valid config keys, loaded from {@code keys.txt}. Immutable after loading. */
+/** All valid config keys, by block: the declared settings and the fields of definitions. Immutable. */
 final class KeyTable {
 
     /**
@@ -26,11 +26,11 @@ final class KeyTable {
      * @param name the current name
      * @param section the section that defines its nested keys, or empty
      */
-    record Key(String name, Kind kind, String section) {}
+    record Entry(String name, Kind kind, String section) {}
 
     private static final KeyTable ALL = read();
 
-    private final Map<String, Map<String, Key>> sections = new HashMap<>();
+    private final Map<String, Map<String, Entry>> sections = new HashMap<>();
 
     private KeyTable() {}
 
@@ -41,16 +41,20 @@ final class KeyTable {
 
     private static KeyTable read() {
         KeyTable table = new KeyTable();
-        try (InputStream in = KeyTable.class.getResourceAsStream("keys.txt")) {
+        for (List<Key<?>> keys : List.of(AllKeys.current(), AllKeys.renamed())) {
+            for (Key<?> key : keys) {
+                table.declare(key);
+            }
+        }
+        try (InputStream in = KeyTable.class.getResourceAsStream("definition-keys.txt")) {
             if (in == null) {
-                throw new IllegalStateException("keys.txt is not packaged");
+                throw new IllegalStateException("definition-keys.txt is not packaged");
             }
             BufferedReader reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
-            Map<String, Key> section = new HashMap<>();
+            Map<String, Entry> section = new HashMap<>();
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
                 if (line.startsWith("[")) {
-                    section = new HashMap<>();
-                    table.sections.put(line.substring(1, line.length() - 1), section);
+                    section = table.section(line.substring(1, line.length() - 1));
                 } else if (!line.isBlank() && !line.startsWith("#")) {
                     table.add(section, line);
                 }
@@ -61,85 +65,65 @@ final class KeyTable {
         return table;
     }
 
-    private void add(Map<String, Key> section, String line) {
-        String[] words = line.split(" ", -1);
-        if (words.length == 3) {
-            Key target = section.get(words[2]);
-            section.put(words[0], target == null ? new Key(words[2], Kind.BOOL, "") : target);
-            return;
+    /** Adds a setting and its enclosing blocks. A block's section is named by its path. */
+    private void declare(Key<?> key) {
+        String path = key.name().replace("[]", "");
+        Map<String, Entry> section = section("root");
+        int start = 0;
+        for (int dot = path.indexOf('.'); dot >= 0; dot = path.indexOf('.', start)) {
+            Entry block = new Entry(path.substring(start, dot), Kind.OBJECT, path.substring(0, dot));
+            section.putIfAbsent(block.name(), block);
+            section = section(block.section());
+            start = dot + 1;
         }
-        section.put(words[0], key(words[0], words[1]));
+        String nested = switch (key.kind()) {
+            case OBJECT, OBJECTS, OBJECT_MAP -> path;
+            default -> "";
+        };
+        if (key.singular() != null) {
+            nested = key.singular();
+            section.put(nested, new Entry(nested, Kind.OBJECT, nested));
+        }
+        Entry entry = new Entry(path.substring(start), key.kind(), nested);
+        section.put(entry.name(), entry);
+        if (key.alias() != null) {
+            section.put(key.alias(), entry);
+        }
     }
 
-    private static Key key(String name, String kind) {
+    private Map<String, Entry> section(String name) {
+        return sections.computeIfAbsent(name, _ -> new HashMap<>());
+    }
+
+    private void add(Map<String, Entry> section, String line) {
+        String[] words = line.split(" ", -1);
+        section.put(
+                words[0], words.length == 3 ? Objects.requireNonNull(section.get(words[2])) : key(words[0], words[1]));
+    }
+
+    private static Entry key(String name, String kind) {
         if (kind.startsWith("{")) {
             int end = kind.indexOf('}');
             String section = kind.substring(1, end);
             return switch (kind.substring(end + 1)) {
-                case "[]" -> new Key(name, Kind.OBJECTS, section);
-                case "{}" -> new Key(name, Kind.OBJECT_MAP, section);
-                default -> new Key(name, Kind.OBJECT, section);
+                case "[]" -> new Entry(name, Kind.OBJECTS, section);
+                case "{}" -> new Entry(name, Kind.OBJECT_MAP, section);
+                default -> new Entry(name, Kind.OBJECT, section);
             };
         }
-        if (kind.equals("any[]")) {
-            return new Key(name, Kind.ANYTHINGS, "");
-        }
-        return new Key(name, Kind.valueOf(kind.toUpperCase(Locale.ROOT)), "");
+
+        return new Entry(name, Kind.valueOf(kind.toUpperCase(Locale.ROOT)), "");
     }
 
     /** Looks up a key, ignoring case. Returns {@code null} if the section has no such key. */
     @Nullable
-    Key find(String section, String name) {
-        Map<String, Key> keys = sections.get(section);
+    Entry find(String section, String name) {
+        Map<String, Entry> keys = sections.get(section);
         return keys == null ? null : keys.get(name.toLowerCase(Locale.ROOT));
     }
 
     /** The names of a section's keys. */
     Set<String> names(String section) {
         return sections.getOrDefault(section, Map.of()).keySet();
-    }
-
-    /** Looks up a key by its dotted path from the root. Returns {@code null} if there is none. */
-    @Nullable
-    Key path(String path) {
-        String section = "root";
-        Key key = null;
-        for (String name : path.split("\\.", -1)) {
-            key = find(section, name);
-            if (key == null) {
-                return null;
-            }
-            section = key.section();
-        }
-        return key;
-    }
-
-    /**
-     * Returns the dotted paths of all leaf keys below a section, without aliases. Lists and maps of objects get the
-     * suffix {@code []}.
-     */
-    List<String> paths(String section) {
-        List<String> paths = new ArrayList<>();
-        collect(section, "", new ArrayDeque<>(), paths);
-        return paths;
-    }
-
-    private void collect(String section, String prefix, Deque<String> outer, List<String> paths) {
-        if (outer.contains(section)) {
-            return;
-        }
-        outer.push(section);
-        new TreeMap<>(sections.getOrDefault(section, Map.of())).forEach((name, key) -> {
-            if (!name.equals(key.name())) {
-                return;
-            }
-            if (key.section().isEmpty()) {
-                paths.add(prefix + name);
-            } else {
-                String list = key.kind() == Kind.OBJECT ? "." : "[].";
-                collect(key.section(), prefix + name + list, outer, paths);
-            }
-        });
-        outer.pop();
     }
 }

@@ -1,5 +1,7 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.GossipKeys;
+import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
 import java.util.List;
@@ -8,30 +10,28 @@ import java.util.Map;
 /** Checks settings of the service mesh as Consul does (config.md 10.1, connect). Pure. */
 final class MeshRules {
 
-    private static final String FEDERATION = "connect.enable_mesh_gateway_wan_federation";
-
     private MeshRules() {}
 
     /** Runs with the first validation rules. */
     static void checkEarly(Settings settings) throws ConfigException {
-        if (settings.flag(FEDERATION, false) && !settings.flag("connect.enabled", true)) {
-            throw new ConfigException("'" + FEDERATION + "=true' requires 'connect.enabled=true'");
+        if (settings.get(MeshKeys.WAN_FEDERATION) && !settings.get(MeshKeys.ENABLED)) {
+            throw new ConfigException("'" + MeshKeys.WAN_FEDERATION + "=true' requires 'connect.enabled=true'");
         }
     }
 
     static void check(Settings settings, NodeConfig node, boolean server) throws ConfigException {
-        boolean federation = settings.flag(FEDERATION, false);
+        boolean federation = settings.get(MeshKeys.WAN_FEDERATION);
         if (federation && !server) {
-            throw new ConfigException("'" + FEDERATION + " = true' requires 'server = true'");
+            throw new ConfigException("'" + MeshKeys.WAN_FEDERATION + " = true' requires 'server = true'");
         }
         if (federation && node.name().indexOf('/') >= 0) {
             throw new ConfigException(
-                    "'" + FEDERATION + " = true' requires that 'node_name' not contain '/' characters");
+                    "'" + MeshKeys.WAN_FEDERATION + " = true' requires that 'node_name' not contain '/' characters");
         }
-        if (federation && !settings.strings("retry_join_wan").isEmpty()) {
-            throw new ConfigException("'retry_join_wan' is incompatible with '" + FEDERATION + " = true'");
+        if (federation && !settings.get(GossipKeys.RETRY_JOIN_WAN).isEmpty()) {
+            throw new ConfigException("'retry_join_wan' is incompatible with '" + MeshKeys.WAN_FEDERATION + " = true'");
         }
-        if (settings.strings("primary_gateways").isEmpty()) {
+        if (settings.get(MeshKeys.PRIMARY_GATEWAYS).isEmpty()) {
             return;
         }
         if (!server) {
@@ -44,11 +44,11 @@ final class MeshRules {
 
     /** Runs after the other mesh rules. */
     static void checkProvider(Settings settings, NodeConfig node) throws ConfigException {
-        String provider = settings.text("connect.ca_provider", "");
+        String provider = settings.get(MeshKeys.CA_PROVIDER);
         if (!List.of("", "consul", "vault", "aws-pca").contains(provider)) {
             throw new ConfigException(provider + " is not a valid CA provider");
         }
-        Map<String, Object> vault = Settings.mapOf(settings.find("connect.ca_config"));
+        Map<String, Object> vault = settings.get(MeshKeys.CA_CONFIG);
         if (!provider.equals("vault")) {
             checkLeafTtl(vault);
             return;

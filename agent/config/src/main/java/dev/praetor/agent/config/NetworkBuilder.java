@@ -1,5 +1,9 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.IgnoredKeys;
+import dev.praetor.agent.config.key.Key;
+import dev.praetor.agent.config.key.MeshKeys;
+import dev.praetor.agent.config.key.NetworkKeys;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,8 +18,6 @@ final class NetworkBuilder {
     private final Settings settings;
     private final HostAddresses host;
     private final AddressTemplate template;
-    private final boolean dev;
-    private final boolean server;
     private final List<String> collected;
     private final List<String> warnings;
 
@@ -23,15 +25,11 @@ final class NetworkBuilder {
             Settings settings,
             HostAddresses host,
             AddressTemplate template,
-            boolean dev,
-            boolean server,
             List<String> collected,
             List<String> warnings) {
         this.settings = settings;
         this.host = host;
         this.template = template;
-        this.dev = dev;
-        this.server = server;
         this.collected = collected;
         this.warnings = warnings;
     }
@@ -40,27 +38,27 @@ final class NetworkBuilder {
         NetworkConfig.Ports ports = ports();
         String bind = bind();
         // Consul reads this key twice, so it reports an error in it twice.
-        singleAddress("advertise_addr");
-        String serfLan = singleAddress("serf_lan");
-        String serfWan = singleAddress("serf_wan");
-        String configured = singleAddress("advertise_addr");
+        singleAddress(NetworkKeys.ADVERTISE_ADDR);
+        String serfLan = singleAddress(NetworkKeys.SERF_LAN);
+        String serfWan = singleAddress(NetworkKeys.SERF_WAN);
+        String configured = singleAddress(NetworkKeys.ADVERTISE_ADDR);
         if (Ip.isAny(configured)) {
             throw new ConfigException("Advertise address cannot be 0.0.0.0, :: or [::]");
         }
-        String configuredWan = singleAddress("advertise_addr_wan");
+        String configuredWan = singleAddress(NetworkKeys.ADVERTISE_ADDR_WAN);
         if (Ip.isAny(configuredWan)) {
             throw new ConfigException("Advertise WAN address cannot be 0.0.0.0, :: or [::]");
         }
-        String lan4 = addressOfFamily("advertise_addr_ipv4", false);
-        String lan6 = addressOfFamily("advertise_addr_ipv6", true);
-        String wan4 = addressOfFamily("advertise_addr_wan_ipv4", false);
-        String wan6 = addressOfFamily("advertise_addr_wan_ipv6", true);
+        String lan4 = addressOfFamily(NetworkKeys.ADVERTISE_ADDR_IPV4, false);
+        String lan6 = addressOfFamily(NetworkKeys.ADVERTISE_ADDR_IPV6, true);
+        String wan4 = addressOfFamily(NetworkKeys.ADVERTISE_ADDR_WAN_IPV4, false);
+        String wan6 = addressOfFamily(NetworkKeys.ADVERTISE_ADDR_WAN_IPV6, true);
         String advertise = firstNonEmpty(configured, lan4, lan6);
         if (advertise.isEmpty()) {
             advertise = detectAdvertiseAddress(bind);
         }
         String advertiseWan = firstNonEmpty(configuredWan, wan4, wan6);
-        List<String> client = addressList("client_addr", List.of("127.0.0.1"));
+        List<String> client = addressList(NetworkKeys.CLIENT_ADDR, List.of(NetworkKeys.CLIENT_ADDR.defaultValue()));
         if (client.stream().anyMatch(each -> each.startsWith("unix://"))) {
             collected.add("client_addr cannot be a unix socket");
             client = List.of();
@@ -69,13 +67,13 @@ final class NetworkBuilder {
             warnings.add("client_addr is empty, client services (DNS, HTTP, HTTPS, GRPC) will not be listening for"
                     + " connections");
         }
-        List<String> dns = addressList("addresses.dns", client);
-        List<String> http = addressList("addresses.http", client);
-        List<String> https = addressList("addresses.https", client);
-        List<String> grpc = addressList("addresses.grpc", client);
-        List<String> grpcTls = addressList("addresses.grpc_tls", client);
-        for (String key : List.of("retry_join", "retry_join_wan", "primary_gateways")) {
-            settings.strings(key).forEach(each -> checkTemplate(key, each));
+        List<String> dns = addressList(NetworkKeys.ADDRESSES_DNS, client);
+        List<String> http = addressList(NetworkKeys.ADDRESSES_HTTP, client);
+        List<String> https = addressList(NetworkKeys.ADDRESSES_HTTPS, client);
+        List<String> grpc = addressList(NetworkKeys.ADDRESSES_GRPC, client);
+        List<String> grpcTls = addressList(NetworkKeys.ADDRESSES_GRPC_TLS, client);
+        for (Key<List<String>> key : GossipBuilder.JOIN_LISTS) {
+            settings.get(key).forEach(each -> checkTemplate(key, each));
         }
         return new NetworkConfig(
                 bind,
@@ -92,7 +90,7 @@ final class NetworkBuilder {
                 ports);
     }
 
-    private String addressOfFamily(String key, boolean ipv6) throws ConfigException {
+    private String addressOfFamily(Key<String> key, boolean ipv6) throws ConfigException {
         String found = singleAddress(key);
         if (!found.isEmpty() && (ipv6 ? !Ip.isVersion6(found) : !Ip.isVersion4(found))) {
             throw new ConfigException(key + (ipv6 ? " must be an ipv6 address" : " must be an ipv4 address"));
@@ -110,45 +108,43 @@ final class NetworkBuilder {
     }
 
     private NetworkConfig.Ports ports() throws ConfigException {
-        int dns = port("dns", 8600);
-        int http = port("http", 8500);
-        int https = port("https", -1);
-        int serverPort = port("server", 8300);
-        int grpc = port("grpc", dev ? 8502 : -1);
-        int grpcTls = port("grpc_tls", server ? 8503 : -1);
-        int serfLan = port("serf_lan", 8301);
-        int serfWan = port("serf_wan", 8302);
+        int dns = port(NetworkKeys.DNS_PORT);
+        int http = port(NetworkKeys.HTTP_PORT);
+        int https = port(NetworkKeys.HTTPS_PORT);
+        int serverPort = port(NetworkKeys.SERVER_PORT);
+        int grpc = port(NetworkKeys.GRPC_PORT);
+        int grpcTls = port(NetworkKeys.GRPC_TLS_PORT);
+        int serfLan = port(NetworkKeys.SERF_LAN_PORT);
+        int serfWan = port(NetworkKeys.SERF_WAN_PORT);
         if (serverPort < 0) {
             throw new ConfigException("server-port must be greater than zero");
         }
         if (serfLan < 0) {
             throw new ConfigException("serf-lan-port must be greater than zero");
         }
-        checkPortRange("proxy", 20_000, 20_255);
-        checkPortRange("sidecar", 21_000, 21_255);
-        checkPortRange("expose", 21_500, 21_755);
+        checkPortRange("proxy", IgnoredKeys.PROXY_MIN_PORT, IgnoredKeys.PROXY_MAX_PORT);
+        checkPortRange("sidecar", MeshKeys.SIDECAR_MIN_PORT, MeshKeys.SIDECAR_MAX_PORT);
+        checkPortRange("expose", MeshKeys.EXPOSE_MIN_PORT, MeshKeys.EXPOSE_MAX_PORT);
         return new NetworkConfig.Ports(http, https, grpc, grpcTls, dns, serfLan, serfWan, serverPort);
     }
 
-    private int port(String name, int defaultValue) {
-        int port = settings.integer("ports." + name, defaultValue);
+    private int port(Key<Integer> key) {
+        int port = settings.get(key);
         if (port > MAX_PORT) {
-            collected.add("ports." + name + ": invalid port: " + port);
+            collected.add(key + ": invalid port: " + port);
         }
         return port <= 0 ? -1 : port;
     }
 
-    private void checkPortRange(String name, int lowest, int highest) throws ConfigException {
-        int minimum = settings.integer("ports." + name + "_min_port", lowest);
-        int maximum = settings.integer("ports." + name + "_max_port", highest);
-        if (maximum < minimum) {
+    private void checkPortRange(String name, Key<Integer> minimum, Key<Integer> maximum) throws ConfigException {
+        if (settings.get(maximum) < settings.get(minimum)) {
             throw new ConfigException(
                     name + "_min_port must be less than " + name + "_max_port. To disable, set both to zero.");
         }
     }
 
     private String bind() throws ConfigException {
-        String configured = settings.text("bind_addr", dev ? "127.0.0.1" : "0.0.0.0");
+        String configured = settings.get(NetworkKeys.BIND_ADDR);
         String expanded;
         try {
             expanded = template.expand(configured);
@@ -180,7 +176,7 @@ final class NetworkBuilder {
         return bind.equals("::") ? host.onlyPublicIpv6() : bind;
     }
 
-    private String singleAddress(String key) {
+    private String singleAddress(Key<String> key) {
         List<String> found = addressList(key, List.of());
         if (found.size() > 1) {
             collected.add(key + ": multiple addresses found: " + String.join(" ", found));
@@ -193,7 +189,7 @@ final class NetworkBuilder {
         return found.isEmpty() ? "" : found.getFirst();
     }
 
-    private void checkTemplate(String key, String text) {
+    private void checkTemplate(Key<?> key, String text) {
         try {
             template.expand(text);
         } catch (ConfigException e) {
@@ -201,8 +197,8 @@ final class NetworkBuilder {
         }
     }
 
-    private List<String> addressList(String key, List<String> defaultValue) {
-        String configured = settings.text(key, "");
+    private List<String> addressList(Key<String> key, List<String> defaultValue) {
+        String configured = settings.get(key);
         if (!settings.has(key)) {
             return defaultValue;
         }
@@ -225,7 +221,7 @@ final class NetworkBuilder {
             }
             addresses.add(literal);
         }
-        return addresses.isEmpty() && !key.equals("client_addr") ? defaultValue : List.copyOf(addresses);
+        return addresses.isEmpty() && !key.equals(NetworkKeys.CLIENT_ADDR) ? defaultValue : List.copyOf(addresses);
     }
 
     /** Rejects listeners that share an address and port. */

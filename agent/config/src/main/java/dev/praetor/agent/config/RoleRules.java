@@ -1,8 +1,9 @@
 package dev.praetor.agent.config;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import dev.praetor.agent.config.key.EnrollmentKeys;
+import dev.praetor.agent.config.key.GossipKeys;
 import java.lang.management.ManagementFactory;
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -23,20 +24,18 @@ final class RoleRules {
     }
 
     void check(RuntimeConfig config) throws ConfigException {
-        boolean autoEncrypt = settings.flag("auto_encrypt.tls", false);
-        boolean autoConfig = settings.flag("auto_config.enabled", false);
+        boolean autoEncrypt = settings.get(EnrollmentKeys.AUTO_ENCRYPT_TLS);
+        boolean autoConfig = settings.get(EnrollmentKeys.AUTO_CONFIG_ENABLED);
         if (server && autoEncrypt) {
             throw new ConfigException("auto_encrypt.tls can only be used on a client.");
         }
-        if (!server && settings.flag("auto_encrypt.allow_tls", false)) {
+        if (!server && settings.get(EnrollmentKeys.AUTO_ENCRYPT_ALLOW_TLS)) {
             throw new ConfigException("auto_encrypt.allow_tls can only be used on a server.");
         }
         if (autoEncrypt && autoConfig) {
             throw new ConfigException("both auto_encrypt.tls and auto_config.enabled cannot be set to true.");
         }
-        if (server
-                && !settings.duration("advertise_reconnect_timeout", Duration.ZERO)
-                        .isZero()) {
+        if (server && !settings.get(GossipKeys.ADVERTISE_RECONNECT_TIMEOUT).isZero()) {
             throw new ConfigException("advertise_reconnect_timeout can only be used on a client");
         }
         checkFileLimit(config.http().maxConnectionsPerClient());
@@ -59,7 +58,7 @@ final class RoleRules {
     }
 
     private void checkAuthorizer(TlsConfig tls) throws ConfigException {
-        if (!settings.flag("auto_config.authorization.enabled", false)) {
+        if (!settings.get(EnrollmentKeys.AUTHORIZATION_ENABLED)) {
             return;
         }
         if (!server) {
@@ -79,13 +78,13 @@ final class RoleRules {
         if (server) {
             throw new ConfigException("auto_config.enabled cannot be set to true for server agents.");
         }
-        List<String> tokens = List.of(
-                settings.text("auto_config.intro_token", ""), settings.text("auto_config.intro_token_file", ""));
+        List<String> tokens =
+                List.of(settings.get(EnrollmentKeys.INTRO_TOKEN), settings.get(EnrollmentKeys.INTRO_TOKEN_FILE));
         if (tokens.stream().allMatch(String::isEmpty) && System.getenv("CONSUL_INTRO_TOKEN") == null) {
             throw new ConfigException("One of auto_config.intro_token, auto_config.intro_token_file or the"
                     + " CONSUL_INTRO_TOKEN environment variable must be set to enable auto_config");
         }
-        if (settings.strings("auto_config.server_addresses").isEmpty()) {
+        if (settings.get(EnrollmentKeys.SERVER_ADDRESSES).isEmpty()) {
             throw new ConfigException("auto_config.enabled is set without providing a list of addresses");
         }
     }

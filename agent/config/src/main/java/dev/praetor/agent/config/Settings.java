@@ -1,5 +1,8 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.Key;
+import dev.praetor.agent.config.key.Kind;
+import dev.praetor.agent.config.key.NodeKeys;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
 import java.time.Duration;
@@ -8,89 +11,71 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The merged configuration, accessed by dotted path. Each getter takes the default for an absent setting. Types were
- * validated during decoding. Immutable.
- */
+/** The merged configuration, or one repeated block in it. Types were validated during decoding. Immutable. */
 public final class Settings {
 
+    /** An empty configuration. */
+    public static final Settings DEFAULTS = new Settings(Map.of());
+
     private final Map<String, Object> tree;
+    private final boolean dev;
+    private final boolean server;
 
     Settings(Map<String, Object> tree) {
-        this.tree = tree;
+        this(tree, false);
     }
 
-    /** The value at a path; {@code null} when it is not set. */
+    Settings(Map<String, Object> tree, boolean dev) {
+        this.tree = tree;
+        this.dev = dev;
+        this.server = getOrDefault(NodeKeys.SERVER, NodeKeys.SERVER.defaultValue(dev, false));
+    }
+
+    /** Returns the value as decoded, or {@code null} if it is not set. */
     @Nullable
-    Object find(String path) {
+    Object find(Key<?> key) {
         Object node = tree;
-        for (String name : path.split("\\.", -1)) {
+        for (String name : key.relativeName().split("\\.", -1)) {
             node = node instanceof Map<?, ?> map ? map.get(name) : null;
-            if (node == null) {
-                return null;
-            }
         }
         return node;
     }
 
-    public boolean has(String path) {
-        return find(path) != null;
+    public boolean has(Key<?> key) {
+        return find(key) != null;
     }
 
-    public String text(String path, String defaultValue) {
-        return find(path) instanceof String text ? text : defaultValue;
+    /** Returns the configured value, or else the declared default. String maps are sorted. */
+    public <T> T get(Key<T> key) {
+        return getOrDefault(key, key.defaultValue(dev, server));
     }
 
-    public boolean flag(String path, boolean defaultValue) {
-        return find(path) instanceof Boolean flag ? flag : defaultValue;
+    /** Like {@link #get}, for a default that depends on other settings or on stored state. */
+    @SuppressWarnings("unchecked") // KeyGroup ties each kind to its Java type
+    public <T> T getOrDefault(Key<T> key, T defaultValue) {
+        return (T)
+                switch (find(key)) {
+                    case null -> defaultValue;
+                    case String text when key.kind() == Kind.DURATION -> duration(text);
+                    case Long number when defaultValue instanceof Integer -> Integer.valueOf(number.intValue());
+                    case Map<?, ?> map when key.kind() == Kind.MAP -> new TreeMap<>(map);
+                    case List<?> list -> List.copyOf(list);
+                    case Object value -> value;
+                };
     }
 
-    public long number(String path, long defaultValue) {
-        return find(path) instanceof Long number ? number : defaultValue;
+    /** Returns a duration as the user wrote it, or an empty string. */
+    String asWritten(Key<?> key) {
+        return find(key) instanceof String text ? text : "";
     }
 
-    public int integer(String path, int defaultValue) {
-        return (int) number(path, defaultValue);
-    }
-
-    public double decimal(String path, double defaultValue) {
-        return find(path) instanceof Double number ? number : defaultValue;
-    }
-
-    /** Returns a duration, or zero if the value is invalid, which {@link CollectedRules} reports. */
-    public Duration duration(String path, Duration defaultValue) {
-        if (!(find(path) instanceof String text)) {
-            return defaultValue;
-        }
+    /** Returns zero for an invalid duration, which {@link CollectedRules} reports. */
+    private static Duration duration(String text) {
         try {
             return GoDuration.parse(text);
         } catch (GoParseException e) {
             return Duration.ZERO;
         }
-    }
-
-    public List<String> strings(String path) {
-        return find(path) instanceof List<?> list
-                ? list.stream().map(String::valueOf).toList()
-                : List.of();
-    }
-
-    /** Returns a sorted string map. */
-    public Map<String, String> pairs(String path) {
-        Map<String, String> pairs = new TreeMap<>();
-        if (find(path) instanceof Map<?, ?> map) {
-            map.forEach((key, value) -> pairs.put(String.valueOf(key), String.valueOf(value)));
-        }
-        return pairs;
-    }
-
-    /** The objects of a list, as decoded. */
-    @SuppressWarnings("unchecked") // decoded sources have string keys
-    public List<Map<String, Object>> objects(String path) {
-        if (!(find(path) instanceof List<?> list)) {
-            return List.of();
-        }
-        return list.stream().map(each -> (Map<String, Object>) each).toList();
     }
 
     /** Returns a decoded object, or an empty map for any other value. */

@@ -1,5 +1,6 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.json.JsonTree;
@@ -36,7 +37,7 @@ public record SnapshotAgentConfig(
         LoggingConfig logging,
         SyslogSettings syslog) {
 
-    private static final String KEY = "snapshot_agent";
+    private static final String KEY = ServerKeys.SNAPSHOT_AGENT.name();
     private static final String EMBEDDED = "embedded";
     private static final Set<String> PLAN_KEYS =
             Set.of("snapshot", "backup_destinations", "local_storage", "aws_storage");
@@ -90,9 +91,9 @@ public record SnapshotAgentConfig(
     public static BackupConfig embedded(Settings settings, Map<String, String> environment) throws ConfigException {
         Function<String, BackupPlan> parser = json -> parse(json, environment);
         if (embeddedPlan(settings, environment).destinations().isEmpty()) {
-            return new BackupConfig("", settings.has(KEY), parser);
+            return new BackupConfig("", settings.has(ServerKeys.SNAPSHOT_AGENT), parser);
         }
-        Map<String, Object> shared = new TreeMap<>(Settings.mapOf(settings.find(KEY)));
+        Map<String, Object> shared = new TreeMap<>(settings.get(ServerKeys.SNAPSHOT_AGENT));
         shared.keySet().removeIf(key -> !PLAN_KEYS.contains(key.toLowerCase(Locale.ROOT)));
         return new BackupConfig(
                 new String(JsonWriter.encode(shared, Codecs.ANY), StandardCharsets.UTF_8), false, parser);
@@ -108,7 +109,7 @@ public record SnapshotAgentConfig(
 
     /** Returns the schedule in a server's own configuration. */
     static BackupPlan embeddedPlan(Settings settings, Map<String, String> environment) throws ConfigException {
-        Map<String, Object> block = Settings.mapOf(settings.find(KEY));
+        Map<String, Object> block = settings.get(ServerKeys.SNAPSHOT_AGENT);
         return isEmbedded(block) ? serverPlan(block, environment) : BackupPlan.NONE;
     }
 

@@ -1,5 +1,7 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.AuditKeys;
+import dev.praetor.agent.config.key.Kind;
 import dev.praetor.base.hcl.HclBlocks;
 import dev.praetor.model.config.EntryKind;
 import java.util.ArrayList;
@@ -90,7 +92,7 @@ final class SourceDecoder {
         Map<String, @Nullable Object> repeated = new LinkedHashMap<>();
         for (Map.Entry<?, ?> field : fields.entrySet()) {
             String name = String.valueOf(field.getKey());
-            KeyTable.Key key = table.find(section, name);
+            KeyTable.Entry key = table.find(section, name);
             if (key == null) {
                 unknown(section, path, name);
                 continue;
@@ -104,7 +106,7 @@ final class SourceDecoder {
                 repeated.put(
                         plural,
                         value(
-                                new KeyTable.Key(key.name(), Kind.OBJECTS, key.section()),
+                                new KeyTable.Entry(key.name(), Kind.OBJECTS, key.section()),
                                 raw,
                                 childPath(path, key.name())));
                 continue;
@@ -138,7 +140,7 @@ final class SourceDecoder {
         return path.isEmpty() ? name : path + "." + name;
     }
 
-    private @Nullable Object value(KeyTable.Key key, Object raw, String path) {
+    private @Nullable Object value(KeyTable.Entry key, Object raw, String path) {
         return switch (key.kind()) {
             case ANY -> freeForm(raw, path, FreeFormValues::map);
             case BOOL -> scalar(raw) instanceof Boolean flag ? flag : typeError(path, "bool", scalar(raw));
@@ -158,7 +160,7 @@ final class SourceDecoder {
     }
 
     /** Earlier releases started with anything in this block, so its invalid settings are dropped with a warning. */
-    private @Nullable Object audit(KeyTable.Key key, Object raw) {
+    private @Nullable Object audit(KeyTable.Entry key, Object raw) {
         if (!(unwrap(raw) instanceof Map<?, ?> fields)) {
             return notMap(key.name(), unwrap(raw));
         }
@@ -184,7 +186,7 @@ final class SourceDecoder {
         return unwrap(unwrap(raw));
     }
 
-    private @Nullable Object nested(KeyTable.Key key, Object raw, String path) {
+    private @Nullable Object nested(KeyTable.Entry key, Object raw, String path) {
         if (unwrap(raw) instanceof Map<?, ?> fields) {
             return object(fields, key.section(), path);
         }
@@ -200,7 +202,7 @@ final class SourceDecoder {
         return null;
     }
 
-    private @Nullable Object objects(KeyTable.Key key, Object raw, String path) {
+    private @Nullable Object objects(KeyTable.Entry key, Object raw, String path) {
         if (!(raw instanceof List<?> items)) {
             return notList(path, raw);
         }
@@ -218,9 +220,9 @@ final class SourceDecoder {
         return out;
     }
 
-    private @Nullable Object objectMap(KeyTable.Key key, Object raw, String path) {
+    private @Nullable Object objectMap(KeyTable.Entry key, Object raw, String path) {
         // Consul rejects repeated labeled blocks, but they are the natural way to write several audit sinks.
-        if (path.equals("audit.sink") && raw instanceof List<?> blocks && blocks.size() > 1) {
+        if (path.equals(AuditKeys.SINKS.name()) && raw instanceof List<?> blocks && blocks.size() > 1) {
             Map<String, Object> merged = Map.of();
             for (Object block : blocks) {
                 merged = Merge.of(merged, Settings.mapOf(block == null ? null : objectMap(key, block, path)));

@@ -1,7 +1,7 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.TelemetryKeys;
 import dev.praetor.base.go.GoQuote;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,16 +21,16 @@ final class TelemetryBuilder {
 
     TelemetryConfig build() {
         return new TelemetryConfig(
-                settings.text("telemetry.metrics_prefix", "consul"),
-                settings.flag("telemetry.disable_hostname", false),
-                settings.flag("telemetry.filter_default", true),
+                settings.get(TelemetryKeys.METRICS_PREFIX),
+                settings.get(TelemetryKeys.DISABLE_HOSTNAME),
+                settings.get(TelemetryKeys.FILTER_DEFAULT),
                 filters(),
-                settings.duration("telemetry.prometheus_retention_time", Duration.ZERO));
+                settings.get(TelemetryKeys.PROMETHEUS_RETENTION_TIME));
     }
 
     private List<String> filters() {
         List<String> filters = new ArrayList<>();
-        for (String rule : settings.strings("telemetry.prefix_filter")) {
+        for (String rule : settings.get(TelemetryKeys.PREFIX_FILTER)) {
             if (rule.isEmpty()) {
                 warnings.add("Cannot have empty filter rule in prefix_filter");
             } else if (rule.charAt(0) == '+' || rule.charAt(0) == '-') {

@@ -1,5 +1,10 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.EnrollmentKeys;
+import dev.praetor.agent.config.key.Key;
+import dev.praetor.agent.config.key.LegacyKeys;
+import dev.praetor.agent.config.key.NetworkKeys;
+import dev.praetor.agent.config.key.TlsKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -37,27 +42,27 @@ final class TlsBuilder {
 
     /** Builds the configuration and adds any errors to the collected errors. */
     TlsConfig build() {
-        version("tls.defaults", TlsVersion.TLS_1_2);
-        suites("tls.defaults", TlsVersion.TLS_1_2);
+        version(TlsKeys.DEFAULTS, TlsVersion.TLS_1_2);
+        suites(TlsKeys.DEFAULTS, TlsVersion.TLS_1_2);
         return new TlsConfig(
-                listener("internal_rpc"),
-                listener("https"),
-                listener("grpc"),
-                settings.text("server_name", ""),
-                settings.flag("enable_agent_tls_for_checks", false));
+                listener(TlsKeys.INTERNAL_RPC),
+                listener(TlsKeys.HTTPS),
+                listener(TlsKeys.GRPC),
+                settings.get(TlsKeys.SERVER_NAME),
+                settings.get(TlsKeys.ENABLE_FOR_CHECKS));
     }
 
     /** Rejects keys that are in the wrong stanza. */
     static void checkLocations(Settings settings) throws ConfigException {
-        if (settings.has("tls.grpc.verify_outgoing")) {
+        if (settings.has(TlsKeys.GRPC.verifyOutgoing)) {
             throw new ConfigException("verify_outgoing is not valid in the tls.grpc stanza");
         }
-        if (settings.has("tls.grpc.verify_server_hostname") || settings.has("tls.https.verify_server_hostname")) {
+        if (settings.has(TlsKeys.GRPC.verifyServerHostname) || settings.has(TlsKeys.HTTPS.verifyServerHostname)) {
             throw new ConfigException(
                     "verify_server_hostname is only valid in the tls.defaults and tls.internal_rpc stanzas");
         }
-        for (String section : List.of("defaults", "https", "internal_rpc")) {
-            if (settings.has("tls." + section + ".use_auto_cert")) {
+        for (TlsKeys.Listener block : List.of(TlsKeys.DEFAULTS, TlsKeys.HTTPS, TlsKeys.INTERNAL_RPC)) {
+            if (settings.has(block.useAutoCert)) {
                 throw new ConfigException("use_auto_cert is only valid in the tls.grpc stanza");
             }
         }
@@ -68,9 +73,10 @@ final class TlsBuilder {
      * open a plaintext port. A configuration from {@code init} or {@code join} cannot be that old.
      */
     static void checkGrpcPort(Settings settings, TlsConfig tls) throws ConfigException {
-        if (settings.number("ports.grpc", -1) > 0
-                && !settings.has("ports.grpc_tls")
-                && !settings.has("enrollment.directory")
+        if (settings.has(NetworkKeys.GRPC_PORT)
+                && settings.get(NetworkKeys.GRPC_PORT) > 0
+                && !settings.has(NetworkKeys.GRPC_TLS_PORT)
+                && !settings.has(EnrollmentKeys.DIRECTORY)
                 && !tls.grpc().certificateFile().isEmpty()) {
             throw new ConfigException(
                     "the `ports.grpc` listener no longer supports TLS. Use `ports.grpc_tls` instead. This message is"
@@ -79,47 +85,45 @@ final class TlsBuilder {
         }
     }
 
-    private TlsConfig.Listener listener(String name) {
-        boolean rpc = name.equals("internal_rpc");
-        boolean grpc = name.equals("grpc");
-        TlsVersion version = version("tls." + name, defaultVersion());
-        boolean hostname = rpc && flag(name, "verify_server_hostname");
+    private TlsConfig.Listener listener(TlsKeys.Listener block) {
+        boolean rpc = block.equals(TlsKeys.INTERNAL_RPC);
+        boolean grpc = block.equals(TlsKeys.GRPC);
+        TlsVersion version = version(block, defaultVersion());
+        boolean hostname = rpc && inherited(block.verifyServerHostname, TlsKeys.DEFAULTS.verifyServerHostname);
         return new TlsConfig.Listener(
-                text(name, "ca_file"),
-                text(name, "ca_path"),
-                text(name, "cert_file"),
-                text(name, "key_file"),
+                inherited(block.caFile, TlsKeys.DEFAULTS.caFile),
+                inherited(block.caPath, TlsKeys.DEFAULTS.caPath),
+                inherited(block.certFile, TlsKeys.DEFAULTS.certFile),
+                inherited(block.keyFile, TlsKeys.DEFAULTS.keyFile),
                 version,
-                suitesOf(name, version),
-                grpc && onlyDeprecatedVerifyIncoming() ? false : flag(name, "verify_incoming"),
-                !grpc && (hostname || flag(name, "verify_outgoing")),
+                suitesOf(block, version),
+                grpc && onlyDeprecatedVerifyIncoming()
+                        ? false
+                        : inherited(block.verifyIncoming, TlsKeys.DEFAULTS.verifyIncoming),
+                !grpc && (hostname || inherited(block.verifyOutgoing, TlsKeys.DEFAULTS.verifyOutgoing)),
                 hostname,
-                grpc && settings.flag("tls.grpc.use_auto_cert", false));
+                grpc && settings.get(TlsKeys.GRPC.useAutoCert));
     }
 
     /**
      * Returns whether {@code verify_incoming} is set only by its deprecated top-level key, which never applied to gRPC.
      */
     private boolean onlyDeprecatedVerifyIncoming() {
-        return settings.has("verify_incoming") && !settings.has("tls.grpc.verify_incoming");
+        return settings.has(LegacyKeys.VERIFY_INCOMING) && !settings.has(TlsKeys.GRPC.verifyIncoming);
     }
 
-    private String text(String name, String key) {
-        return settings.text("tls." + name + "." + key, settings.text("tls.defaults." + key, ""));
-    }
-
-    private boolean flag(String name, String key) {
-        return settings.flag("tls." + name + "." + key, settings.flag("tls.defaults." + key, false));
+    private <T> T inherited(Key<T> key, Key<T> fallback) {
+        return settings.getOrDefault(key, settings.get(fallback));
     }
 
     private TlsVersion defaultVersion() {
-        TlsVersion version = TlsVersion.of(settings.text("tls.defaults.tls_min_version", ""));
+        TlsVersion version = TlsVersion.of(settings.get(TlsKeys.DEFAULTS.minVersion));
         return version == null ? TlsVersion.TLS_1_2 : version;
     }
 
-    private TlsVersion version(String section, TlsVersion fallback) {
-        String key = section + ".tls_min_version";
-        String configured = settings.text(key, "");
+    private TlsVersion version(TlsKeys.Listener block, TlsVersion fallback) {
+        Key<String> key = block.minVersion;
+        String configured = settings.getOrDefault(key, "");
         if (configured.isEmpty()) {
             return fallback;
         }
@@ -132,21 +136,21 @@ final class TlsBuilder {
         return version;
     }
 
-    private List<String> suitesOf(String name, TlsVersion version) {
-        if (!settings.text("tls." + name + ".tls_cipher_suites", "").isEmpty()) {
-            return suites("tls." + name, version);
+    private List<String> suitesOf(TlsKeys.Listener block, TlsVersion version) {
+        if (!settings.get(block.cipherSuites).isEmpty()) {
+            return suites(block, version);
         }
-        String inherited = settings.text("tls.defaults.tls_cipher_suites", "");
+        String inherited = settings.get(TlsKeys.DEFAULTS.cipherSuites);
         return inherited.isEmpty() || version == TlsVersion.TLS_1_3 ? List.of() : split(inherited);
     }
 
-    private List<String> suites(String section, TlsVersion fallback) {
-        String key = section + ".tls_cipher_suites";
-        String configured = settings.text(key, "");
+    private List<String> suites(TlsKeys.Listener block, TlsVersion fallback) {
+        Key<String> key = block.cipherSuites;
+        String configured = settings.get(key);
         if (configured.isEmpty()) {
             return List.of();
         }
-        TlsVersion version = TlsVersion.of(settings.text(section + ".tls_min_version", fallback.configName()));
+        TlsVersion version = TlsVersion.of(settings.getOrDefault(block.minVersion, fallback.configName()));
         if (version == TlsVersion.TLS_1_3) {
             collected.add(key + ": TLS 1.3 cipher suites are not configurable");
             return List.of();

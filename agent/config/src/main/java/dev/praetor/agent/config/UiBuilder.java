@@ -1,5 +1,6 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.UiKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -8,30 +9,26 @@ import java.util.Map;
 final class UiBuilder {
 
     private final Settings settings;
-    private final boolean dev;
 
-    UiBuilder(Settings settings, boolean dev) {
+    UiBuilder(Settings settings) {
         this.settings = settings;
-        this.dev = dev;
     }
 
     UiConfig build() {
         return new UiConfig(
-                settings.flag("ui_config.enabled", dev),
-                settings.text("ui_config.dir", ""),
+                settings.get(UiKeys.ENABLED),
+                settings.get(UiKeys.DIR),
                 contentPath(),
-                settings.text("ui_config.metrics_provider", ""),
-                settings.strings("ui_config.metrics_provider_files"),
-                settings.text("ui_config.metrics_provider_options_json", ""),
+                settings.get(UiKeys.METRICS_PROVIDER),
+                settings.get(UiKeys.METRICS_PROVIDER_FILES),
+                settings.get(UiKeys.METRICS_PROVIDER_OPTIONS),
                 new UiConfig.MetricsProxy(
-                        settings.text("ui_config.metrics_proxy.base_url", ""),
-                        settings.strings("ui_config.metrics_proxy.path_allowlist"),
-                        headers()),
-                settings.pairs("ui_config.dashboard_url_templates"));
+                        settings.get(UiKeys.PROXY_BASE_URL), settings.get(UiKeys.PROXY_PATH_ALLOWLIST), headers()),
+                settings.get(UiKeys.DASHBOARD_URL_TEMPLATES));
     }
 
     private String contentPath() {
-        String path = settings.text("ui_config.content_path", "");
+        String path = settings.get(UiKeys.CONTENT_PATH);
         if (path.isEmpty()) {
             return UiConfig.DEFAULT_PATH;
         }
@@ -40,13 +37,10 @@ final class UiBuilder {
 
     private List<UiConfig.Header> headers() {
         List<UiConfig.Header> headers = new ArrayList<>();
-        for (Map<String, Object> each : settings.objects("ui_config.metrics_proxy.add_headers")) {
-            headers.add(new UiConfig.Header(textOf(each, "name"), textOf(each, "value")));
+        for (Map<String, Object> each : settings.get(UiKeys.PROXY_HEADERS)) {
+            Settings header = new Settings(each);
+            headers.add(new UiConfig.Header(header.get(UiKeys.HEADER_NAME), header.get(UiKeys.HEADER_VALUE)));
         }
         return headers;
-    }
-
-    private static String textOf(Map<String, Object> object, String key) {
-        return object.get(key) instanceof String text ? text : "";
     }
 }

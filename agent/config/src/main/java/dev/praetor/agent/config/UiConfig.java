@@ -1,5 +1,6 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.UiKeys;
 import java.util.List;
 import java.util.Map;
 
@@ -25,7 +26,7 @@ public record UiConfig(
         MetricsProxy metricsProxy,
         Map<String, String> dashboardUrlTemplates) {
 
-    static final String DEFAULT_PATH = "/ui/";
+    static final String DEFAULT_PATH = UiKeys.CONTENT_PATH.defaultValue();
 
     /** Returns whether a UI is served. Setting a directory is enough to enable it. */
     public boolean isServed() {

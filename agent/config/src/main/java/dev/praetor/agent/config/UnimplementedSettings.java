@@ -1,36 +1,28 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.IgnoredKeys;
+import dev.praetor.agent.config.key.Key;
 import dev.praetor.agent.discover.DiscoverSpec;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reports settings that are accepted but not implemented, as listed in {@code unbuilt-settings.txt}, so that nobody
- * relies on them. Pure.
- */
+/** Reports settings that are accepted but not implemented, so that nobody relies on them. Pure. */
 final class UnimplementedSettings {
 
     private UnimplementedSettings() {}
 
-    /** Returns one message per setting, in resource order. */
+    /** Returns one message per setting, in declaration order. */
     static List<String> warnings(Settings settings) {
         List<String> lines = new ArrayList<>();
-        for (String row : rows()) {
-            String[] words = row.split(" ", 3);
-            if (isRequested(settings, words[0], words[1])) {
-                lines.add(words[0] + " has no effect: " + words[2]);
+        for (Key<?> key : IgnoredKeys.UNIMPLEMENTED.keys()) {
+            if (!key.description().isEmpty() && isRequested(settings, key)) {
+                lines.add(key + " has no effect: " + key.description());
             }
         }
-        for (String key : List.of("retry_join", "retry_join_wan", "primary_gateways")) {
-            List<String> entries = settings.strings(key);
+        for (Key<List<String>> key : GossipBuilder.JOIN_LISTS) {
+            List<String> entries = settings.get(key);
             for (int i = 0; i < entries.size(); i++) {
                 String problem = DiscoverSpec.isSpec(entries.get(i)) ? DiscoverSpec.problem(entries.get(i)) : null;
                 if (problem != null) {
@@ -41,14 +33,17 @@ final class UnimplementedSettings {
         return lines;
     }
 
-    private static boolean isRequested(Settings settings, String key, String condition) {
+    static void warnAboutEnterprise(Settings settings, List<String> warnings) {
+        for (Key<?> key : IgnoredKeys.ENTERPRISE.keys()) {
+            if (settings.has(key)) {
+                warnings.add("\"" + key + "\" is a Consul Enterprise configuration and will have no effect");
+            }
+        }
+    }
+
+    private static boolean isRequested(Settings settings, Key<?> key) {
         Object value = settings.find(key);
-        return switch (condition) {
-            case "true" -> Boolean.TRUE.equals(value);
-            case "false" -> Boolean.FALSE.equals(value);
-            case "positive" -> value instanceof Number number && number.doubleValue() > 0;
-            default -> isSet(value);
-        };
+        return value instanceof Boolean ? !value.equals(key.defaultValue()) : isSet(value);
     }
 
     /** Returns false for an empty string or list, and for an object that contains only empty values. */
@@ -60,17 +55,5 @@ final class UnimplementedSettings {
             case Map<?, ?> map -> map.values().stream().anyMatch(UnimplementedSettings::isSet);
             default -> true;
         };
-    }
-
-    private static List<String> rows() {
-        try (InputStream in = UnimplementedSettings.class.getResourceAsStream("unbuilt-settings.txt")) {
-            if (in == null) {
-                throw new IllegalStateException("unbuilt-settings.txt is not packaged");
-            }
-            BufferedReader reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
-            return reader.lines().filter(line -> !line.startsWith("#")).toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -1,5 +1,11 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.DnsKeys;
+import dev.praetor.agent.config.key.GossipKeys;
+import dev.praetor.agent.config.key.IgnoredKeys;
+import dev.praetor.agent.config.key.Key;
+import dev.praetor.agent.config.key.NodeKeys;
+import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.base.go.GoBase64;
 import dev.praetor.base.go.GoQuote;
 import java.nio.file.Files;
@@ -27,8 +33,8 @@ final class ValidationRules {
     void check(RuntimeConfig config) throws ConfigException {
         NodeConfig node = config.node();
         NodeNameRules.warn(node, warnings);
-        checkName("datacenter", node.datacenter());
-        String directory = settings.text("data_dir", "");
+        checkName(NodeKeys.DATACENTER, node.datacenter());
+        String directory = settings.get(NodeKeys.DATA_DIR);
         if (directory.isEmpty() && !dev) {
             throw new ConfigException("data_dir cannot be empty");
         }
@@ -37,8 +43,8 @@ final class ValidationRules {
             checkDataDirectory(directory);
         }
         checkLocality();
-        if (!settings.text("segment", "").isEmpty()
-                || !settings.objects("segments").isEmpty()) {
+        if (!settings.get(IgnoredKeys.SEGMENT).isEmpty()
+                || !settings.get(IgnoredKeys.SEGMENTS).isEmpty()) {
             throw new ConfigException("Network segments are not supported in this version of Consul");
         }
         checkDns(config, node);
@@ -47,15 +53,15 @@ final class ValidationRules {
             throw new ConfigException("check_output_max_size must be positive, to discard check output use the"
                     + " discard_check_output flag");
         }
-        checkNotNegative("autopilot.max_trailing_logs", settings.number("autopilot.max_trailing_logs", 0));
-        checkName("primary_datacenter", node.primaryDatacenter());
+        checkNotNegative(ServerKeys.MAX_TRAILING_LOGS, settings.get(ServerKeys.MAX_TRAILING_LOGS));
+        checkName(NodeKeys.PRIMARY_DATACENTER, node.primaryDatacenter());
         if (config.ui().enabled() && !dev && !config.ui().directory().isEmpty()) {
             throw new ConfigException(UiRules.BOTH);
         }
-        checkNotNegative("dns_config.udp_answer_limit", config.dns().udpAnswerLimit());
-        checkNotNegative("dns_config.a_record_limit", config.dns().aRecordLimit());
+        checkNotNegative(DnsKeys.UDP_ANSWER_LIMIT, config.dns().udpAnswerLimit());
+        checkNotNegative(DnsKeys.A_RECORD_LIMIT, config.dns().aRecordLimit());
         NodeMetaRules.check(node.meta());
-        GoBase64.Decoded key = GoBase64.decode(settings.text("encrypt", ""));
+        GoBase64.Decoded key = GoBase64.decode(settings.get(GossipKeys.ENCRYPT));
         if (!key.error().isEmpty()) {
             throw new ConfigException("encrypt has invalid key: " + key.error());
         }
@@ -67,7 +73,7 @@ final class ValidationRules {
         }
     }
 
-    private static void checkName(String key, String value) throws ConfigException {
+    private static void checkName(Key<?> key, String value) throws ConfigException {
         if (value.isEmpty()) {
             throw new ConfigException(key + " cannot be empty");
         }
@@ -92,8 +98,8 @@ final class ValidationRules {
     }
 
     private void checkLocality() throws ConfigException {
-        if (settings.text("locality.region", "").isEmpty()
-                && !settings.text("locality.zone", "").isEmpty()) {
+        if (settings.get(NodeKeys.LOCALITY_REGION).isEmpty()
+                && !settings.get(NodeKeys.LOCALITY_ZONE).isEmpty()) {
             throw new ConfigException("locality is invalid: zone cannot be set without region");
         }
     }
@@ -108,18 +114,18 @@ final class ValidationRules {
         DnsBuilder.checkAltDomain(config.dns().altDomain(), node.datacenter());
     }
 
-    private static void checkNotNegative(String key, long value) throws ConfigException {
+    private static void checkNotNegative(Key<?> key, long value) throws ConfigException {
         if (value < 0) {
             throw new ConfigException(key + " cannot be " + value + ". Must be greater than or equal to zero");
         }
     }
 
     private void checkLogStore() throws ConfigException {
-        String backend = settings.text("raft_logstore.backend", "");
+        String backend = settings.get(IgnoredKeys.LOGSTORE_BACKEND);
         if (!List.of("", "default", "boltdb", "wal").contains(backend)) {
             throw new ConfigException("raft_logstore.backend must be one of 'boltdb' or 'wal'");
         }
-        long megabytes = settings.number("raft_logstore.wal.segment_size_mb", 64);
+        long megabytes = settings.get(IgnoredKeys.WAL_SEGMENT_SIZE_MB);
         if (megabytes < 1) {
             throw new ConfigException("raft_logstore.wal.segment_size_mb cannot be less than 1MB");
         }

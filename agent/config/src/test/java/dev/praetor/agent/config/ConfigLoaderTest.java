@@ -3,6 +3,7 @@ package dev.praetor.agent.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.gossip.swim.GossipTuning;
 import dev.praetor.model.operator.AutopilotConfig;
 import java.io.IOException;
@@ -172,7 +173,7 @@ class ConfigLoaderTest {
                 "this-host");
         RuntimeConfig config = ConfigLoader.load(sources, HOST);
         assertThat(config.node().name()).isEqualTo("b");
-        assertThat(config.settings().strings("retry_join")).containsExactly("flag", "j0", "j1", "j1", "h");
+        assertThat(config.settings().get(GossipKeys.RETRY_JOIN)).containsExactly("flag", "j0", "j1", "j1", "h");
         assertThat(config.node().meta()).containsOnlyKeys("x", "y");
         assertThat(config.network().ports().http()).isEqualTo(1);
         assertThat(config.services()).extracting(each -> each.get("name")).containsExactly("s0", "s1", "s0", "s1");
@@ -284,7 +285,7 @@ class ConfigLoaderTest {
     void movesDeprecatedKeysWithAWarning() throws ConfigException {
         RuntimeConfig config = dev("{\"ui_content_path\":\"/x\",\"start_join\":[\"a\"]}");
         assertThat(config.ui().contentPath()).isEqualTo("/x/");
-        assertThat(config.settings().strings("retry_join")).containsExactly("a");
+        assertThat(config.settings().get(GossipKeys.RETRY_JOIN)).containsExactly("a");
         assertThat(config.warnings())
                 .contains(
                         "The 'ui_content_path' field is deprecated. Use the 'ui_config.content_path' field instead.",

@@ -7,7 +7,6 @@ import dev.praetor.base.json.JsonTree;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -96,12 +95,5 @@ class DebugConfigTest {
                 .contains("provider=aws tag_key=hidden access_key_id=hidden secret_access_key=hidden")
                 .contains("http://joe:hidden@127.0.0.1:1/?token=hidden\\u0026a=b")
                 .contains("\"ask\",\"--password\",\"hidden\"");
-    }
-
-    @Test
-    void referencesOnlyExistingFields() {
-        // Both resources are read in full, so any invalid row fails the test.
-        Map<String, Object> none = new LinkedHashMap<>();
-        DebugFields.copy(new Settings(none), DebugTree.load("debug-config.json"));
     }
 }

@@ -2,6 +2,7 @@ package dev.praetor.agent.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.agent.config.key.Kind;
 import dev.praetor.agent.definition.ConfiguredDefinitions;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,11 +18,11 @@ class DefinitionKeysTest {
     private static final KeyTable TABLE = KeyTable.load();
 
     static Stream<String> ofServices() {
-        return TABLE.paths("service").stream();
+        return KeyPaths.paths("service").stream();
     }
 
     static Stream<String> ofChecks() {
-        return TABLE.paths("check").stream();
+        return KeyPaths.paths("check").stream();
     }
 
     @ParameterizedTest
@@ -42,7 +43,7 @@ class DefinitionKeysTest {
     private static Map<String, Object> tree(String section, String path) {
         int dot = path.indexOf('.');
         String name = (dot < 0 ? path : path.substring(0, dot)).replace("[]", "");
-        KeyTable.Key key = Objects.requireNonNull(TABLE.find(section, name));
+        KeyTable.Entry key = Objects.requireNonNull(TABLE.find(section, name));
         Object value = dot < 0 ? sample(key.kind()) : tree(key.section(), path.substring(dot + 1));
         Map<String, Object> tree = new LinkedHashMap<>();
         tree.put(

@@ -3,6 +3,7 @@ package dev.praetor.agent.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.agent.config.key.ServiceKeys;
 import dev.praetor.base.json.JsonNumber;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -33,8 +34,8 @@ class HclSourcesTest {
     }
 
     private static Object config(Map<String, Object> source) {
-        List<Map<String, Object>> services = new Settings(source).objects("services");
-        return new Settings(services.getFirst()).find("proxy.config");
+        List<Map<String, Object>> services = new Settings(source).get(ServiceKeys.SERVICES);
+        return Settings.mapOf(services.getFirst().get("proxy")).get("config");
     }
 
     @Test

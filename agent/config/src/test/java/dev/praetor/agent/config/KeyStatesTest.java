@@ -3,20 +3,33 @@ package dev.praetor.agent.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.agent.config.key.Key;
+import dev.praetor.build.GeneratedFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Every accepted key either works or causes a warning. {@code key-states.txt} must have an accurate row for each key.
  */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KeyStatesTest {
 
     /** A key and its expected handling. */
@@ -29,7 +42,7 @@ class KeyStatesTest {
 
         /** The fragment that sets the key. */
         String fragment() {
-            String sample = value.isEmpty() ? sample(Objects.requireNonNull(TABLE.path(path()))) : value;
+            String sample = value.isEmpty() ? sample(Objects.requireNonNull(KeyPaths.path(path()))) : value;
             return nested(path().replace("audit.sink.", "audit.sink.a."), sample);
         }
 
@@ -37,7 +50,7 @@ class KeyStatesTest {
             return key.replace("[]", "");
         }
 
-        private static String sample(KeyTable.Key key) {
+        private static String sample(KeyTable.Entry key) {
             return switch (key.kind()) {
                 case BOOL -> "true";
                 case INT, UINT -> "7";
@@ -58,7 +71,28 @@ class KeyStatesTest {
         }
     }
 
-    private static final KeyTable TABLE = KeyTable.load();
+    private static final Pattern CONSTANT = Pattern.compile("\\b(\\w+Keys)\\.([A-Z_0-9]+)\\b");
+
+    /** Declaring, validating or displaying a setting does not give it an effect. */
+    private static final Pattern NO_EFFECT =
+            Pattern.compile("praetor/agent/config/(key/|Debug|ConfigBuilder|\\w+Rules)");
+
+    private final Set<String> readKeys = new HashSet<>();
+
+    /** Searches the sources, because most features are in modules that depend on this one. */
+    @BeforeAll
+    void findReadKeys() throws IOException, ReflectiveOperationException {
+        for (Path file : agentSources()) {
+            String source = Files.readString(file);
+            for (MatchResult use : CONSTANT.matcher(source).results().toList()) {
+                String owner = Key.class.getPackageName() + "." + use.group(1);
+                if (source.contains("import " + owner + ";")
+                        && Class.forName(owner).getField(use.group(2)).get(null) instanceof Key<?> key) {
+                    readKeys.add(key.name());
+                }
+            }
+        }
+    }
 
     static List<Row> rows() throws IOException {
         try (InputStream in = Objects.requireNonNull(KeyStatesTest.class.getResourceAsStream("key-states.txt"));
@@ -81,7 +115,7 @@ class KeyStatesTest {
     @Test
     void coversEveryKey() throws IOException {
         assertThat(rows().stream().map(Row::key))
-                .containsExactlyInAnyOrderElementsOf(TABLE.paths("root").stream()
+                .containsExactlyInAnyOrderElementsOf(KeyPaths.paths("root").stream()
                         .filter(key -> !isDefinition(key))
                         .toList());
     }
@@ -95,7 +129,7 @@ class KeyStatesTest {
             return;
         }
         if (row.state().equals("read")) {
-            assertThat(constants(row.value())).contains(row.key());
+            assertThat(readKeys).contains(row.key());
             return;
         }
         RuntimeConfig without = ConfigFixture.dev(row.prerequisites());
@@ -137,11 +171,19 @@ class KeyStatesTest {
                 config.autoReload());
     }
 
-    /** Returns a class file as text, in which string constants appear verbatim. */
-    private static String constants(String name) throws IOException {
-        String file = "/" + name.replace('.', '/') + ".class";
-        try (InputStream in = Objects.requireNonNull(KeyStatesTest.class.getResourceAsStream(file), name)) {
-            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+    private static List<Path> agentSources() throws IOException {
+        List<Path> sources = new ArrayList<>();
+        try (Stream<Path> modules = Files.walk(GeneratedFile.root().resolve("agent"), 1)) {
+            for (Path main : modules.map(module -> module.resolve("src/main/java"))
+                    .filter(Files::isDirectory)
+                    .toList()) {
+                try (Stream<Path> files = Files.walk(main)) {
+                    files.filter(Files::isRegularFile)
+                            .filter(file -> !NO_EFFECT.matcher(file.toString()).find())
+                            .forEach(sources::add);
+                }
+            }
         }
+        return sources;
     }
 }

@@ -2,6 +2,7 @@ package dev.praetor.agent.limit;
 
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.Settings;
+import dev.praetor.agent.config.key.RpcKeys;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -17,21 +18,16 @@ public record RateLimit(double rate, long burst) {
 
     public static final RateLimit UNLIMITED = new RateLimit(Double.POSITIVE_INFINITY, 1);
 
-    private static final long DEFAULT_RPC_BURST = 1000;
-    private static final long DEFAULT_FETCH_BURST = 2;
-
     /** The limit for all RPCs that an agent sends. As in Consul, a value that is not positive means the default. */
     public static RateLimit ofRpcs(Settings settings) {
-        double rate = settings.decimal("limits.rpc_rate", 0);
-        long burst = settings.number("limits.rpc_max_burst", 0);
-        return rate > 0 ? new RateLimit(rate, burst > 0 ? burst : DEFAULT_RPC_BURST) : UNLIMITED;
+        double rate = settings.get(RpcKeys.RATE);
+        long burst = settings.get(RpcKeys.MAX_BURST);
+        return rate > 0 ? new RateLimit(rate, burst > 0 ? burst : RpcKeys.MAX_BURST.defaultValue()) : UNLIMITED;
     }
 
     /** The limit for the fetches of each cache entry. */
     public static RateLimit ofCacheFetches(Settings settings) {
-        return new RateLimit(
-                settings.decimal("cache.entry_fetch_rate", Double.POSITIVE_INFINITY),
-                settings.number("cache.entry_fetch_max_burst", DEFAULT_FETCH_BURST));
+        return new RateLimit(settings.get(RpcKeys.ENTRY_FETCH_RATE), settings.get(RpcKeys.ENTRY_FETCH_MAX_BURST));
     }
 
     /** Returns a supplier of the current limit, which reads the settings again only after a reload. Thread-safe. */

@@ -1,5 +1,7 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.agent.config.Settings;
+import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.model.central.CentralConfig;
 
 /**
@@ -11,8 +13,14 @@ import dev.praetor.model.central.CentralConfig;
  */
 public record SidecarSettings(PortRange sidecarPorts, PortRange exposePorts, boolean centralConfig) {
 
-    public static final SidecarSettings DEFAULTS =
-            new SidecarSettings(new PortRange(21_000, 21_255), new PortRange(21_500, 21_755), true);
+    public static final SidecarSettings DEFAULTS = of(Settings.DEFAULTS);
+
+    public static SidecarSettings of(Settings settings) {
+        return new SidecarSettings(
+                new PortRange(settings.get(MeshKeys.SIDECAR_MIN_PORT), settings.get(MeshKeys.SIDECAR_MAX_PORT)),
+                new PortRange(settings.get(MeshKeys.EXPOSE_MIN_PORT), settings.get(MeshKeys.EXPOSE_MAX_PORT)),
+                settings.get(MeshKeys.ENABLE_CENTRAL_SERVICE_CONFIG));
+    }
 
     /** Returns a new registration, marked as waiting if it uses central configuration. */
     LocalService initial(LocalService local) {

@@ -3,6 +3,7 @@ package dev.praetor.agent.autoconfig;
 import dev.praetor.agent.acl.AgentTokens;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.Settings;
+import dev.praetor.agent.config.key.EnrollmentKeys;
 import dev.praetor.agent.connect.MeshCertificates;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.agent.tls.AgentTls;
@@ -83,7 +84,7 @@ public final class ClientEnrollment implements AutoCloseable {
         this.config = config;
         this.tls = tls;
         this.clock = clock;
-        this.autoConfig = config.settings().flag("auto_config.enabled", false);
+        this.autoConfig = config.settings().get(EnrollmentKeys.AUTO_CONFIG_ENABLED);
         this.key = key(config, autoConfig);
         this.client = new EnrollmentClient(config, tls.internal(), EnrollmentServers.of(config, autoConfig)::resolve);
         this.file = new AutoConfigFile(autoConfig ? config.node().dataDirectory() : null);
@@ -92,11 +93,17 @@ public final class ClientEnrollment implements AutoCloseable {
     private static LeafKey key(RuntimeConfig config, boolean autoConfig) {
         Settings settings = config.settings();
         List<String> names = new ArrayList<>(List.of("localhost"));
-        names.addAll(settings.strings(autoConfig ? "auto_config.dns_sans" : "auto_encrypt.dns_san"));
+        names.addAll(
+                settings.get(autoConfig ? EnrollmentKeys.AUTO_CONFIG_DNS_SANS : EnrollmentKeys.AUTO_ENCRYPT_DNS_SAN));
         // Invalid addresses were reported when the configuration was loaded.
         List<InetAddress> addresses = Stream.concat(
                         Stream.of("127.0.0.1", "::1"),
-                        settings.strings(autoConfig ? "auto_config.ip_sans" : "auto_encrypt.ip_san").stream())
+                        settings
+                                .get(
+                                        autoConfig
+                                                ? EnrollmentKeys.AUTO_CONFIG_IP_SANS
+                                                : EnrollmentKeys.AUTO_ENCRYPT_IP_SAN)
+                                .stream())
                 .filter(address -> NetUtil.isValidIpV4Address(address) || NetUtil.isValidIpV6Address(address))
                 .map(InetAddress::ofLiteral)
                 .toList();
@@ -176,12 +183,12 @@ public final class ClientEnrollment implements AutoCloseable {
     private String introToken() throws IOException {
         String token = System.getenv().getOrDefault("CONSUL_INTRO_TOKEN", "");
         if (token.isEmpty()) {
-            token = config.settings().text("auto_config.intro_token", "");
+            token = config.settings().get(EnrollmentKeys.INTRO_TOKEN);
         }
         if (!token.isEmpty()) {
             return token;
         }
-        String path = config.settings().text("auto_config.intro_token_file", "");
+        String path = config.settings().get(EnrollmentKeys.INTRO_TOKEN_FILE);
         try {
             return Files.readString(Path.of(path));
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package dev.praetor.agent.autoconfig;
 
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.EnrollmentKeys;
 import dev.praetor.agent.discover.DiscoverSpec;
 import dev.praetor.agent.discover.Discovery;
 import dev.praetor.agent.start.StartException;
@@ -22,7 +23,7 @@ record EnrollmentServers(List<String> entries, String port, boolean keepPorts) {
     /** Reads the configured servers, and fails if there are none. */
     static EnrollmentServers of(RuntimeConfig config, boolean autoConfig) throws StartException {
         List<String> entries = autoConfig
-                ? config.settings().strings("auto_config.server_addresses")
+                ? config.settings().get(EnrollmentKeys.SERVER_ADDRESSES)
                 : config.gossip().lan().join();
         if (entries.stream().allMatch(entry -> DiscoverSpec.isSpec(entry) && DiscoverSpec.problem(entry) != null)) {
             throw new StartException((autoConfig ? "auto_config.server_addresses" : "auto_encrypt.tls: retry_join")

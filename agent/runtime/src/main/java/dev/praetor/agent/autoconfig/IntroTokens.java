@@ -1,6 +1,7 @@
 package dev.praetor.agent.autoconfig;
 
 import dev.praetor.agent.config.Settings;
+import dev.praetor.agent.config.key.EnrollmentKeys;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.auth.method.AuthMethod;
 import dev.praetor.server.auth.method.AuthMethods;
@@ -8,7 +9,6 @@ import dev.praetor.server.auth.method.ClaimAssertions;
 import dev.praetor.server.auth.method.Identity;
 import dev.praetor.server.auth.method.MethodException;
 import dev.praetor.server.auth.method.MethodTools;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,31 +31,27 @@ final class IntroTokens {
      */
     IntroTokens(Settings settings, MethodTools tools) throws MethodException {
         Map<String, @Nullable Object> config = new HashMap<>();
-        config.put(
-                "JWTValidationPubKeys", settings.strings("auto_config.authorization.static.jwt_validation_pub_keys"));
-        config.put("JWTSupportedAlgs", settings.strings("auto_config.authorization.static.jwt_supported_algs"));
-        config.put("JWKSURL", settings.text("auto_config.authorization.static.jwks_url", ""));
-        config.put("JWKSCACert", settings.text("auto_config.authorization.static.jwks_ca_cert", ""));
-        config.put("OIDCDiscoveryURL", settings.text("auto_config.authorization.static.oidc_discovery_url", ""));
-        config.put("OIDCDiscoveryCACert", settings.text("auto_config.authorization.static.oidc_discovery_ca_cert", ""));
-        config.put("BoundAudiences", settings.strings("auto_config.authorization.static.bound_audiences"));
-        config.put("BoundIssuer", settings.text("auto_config.authorization.static.bound_issuer", ""));
-        config.put("ClaimMappings", settings.pairs("auto_config.authorization.static.claim_mappings"));
-        config.put("ListClaimMappings", settings.pairs("auto_config.authorization.static.list_claim_mappings"));
+        config.put("JWTValidationPubKeys", settings.get(EnrollmentKeys.JWT_VALIDATION_PUB_KEYS));
+        config.put("JWTSupportedAlgs", settings.get(EnrollmentKeys.JWT_SUPPORTED_ALGS));
+        config.put("JWKSURL", settings.get(EnrollmentKeys.JWKS_URL));
+        config.put("JWKSCACert", settings.get(EnrollmentKeys.JWKS_CA_CERT));
+        config.put("OIDCDiscoveryURL", settings.get(EnrollmentKeys.OIDC_DISCOVERY_URL));
+        config.put("OIDCDiscoveryCACert", settings.get(EnrollmentKeys.OIDC_DISCOVERY_CA_CERT));
+        config.put("BoundAudiences", settings.get(EnrollmentKeys.BOUND_AUDIENCES));
+        config.put("BoundIssuer", settings.get(EnrollmentKeys.BOUND_ISSUER));
+        config.put("ClaimMappings", settings.get(EnrollmentKeys.CLAIM_MAPPINGS));
+        config.put("ListClaimMappings", settings.get(EnrollmentKeys.LIST_CLAIM_MAPPINGS));
         config.put(
                 "ExpirationLeeway",
-                settings.duration("auto_config.authorization.static.expiration_leeway", Duration.ZERO)
-                        .toNanos());
+                settings.get(EnrollmentKeys.EXPIRATION_LEEWAY).toNanos());
         config.put(
                 "NotBeforeLeeway",
-                settings.duration("auto_config.authorization.static.not_before_leeway", Duration.ZERO)
-                        .toNanos());
+                settings.get(EnrollmentKeys.NOT_BEFORE_LEEWAY).toNanos());
         config.put(
                 "ClockSkewLeeway",
-                settings.duration("auto_config.authorization.static.clock_skew_leeway", Duration.ZERO)
-                        .toNanos());
+                settings.get(EnrollmentKeys.CLOCK_SKEW_LEEWAY).toNanos());
         method = AuthMethods.of("jwt", config, tools);
-        assertions = settings.strings("auto_config.authorization.static.claim_assertions");
+        assertions = settings.get(EnrollmentKeys.CLAIM_ASSERTIONS);
         // Report a malformed assertion at startup instead of to the first client.
         ClaimAssertions.hold(assertions, variables("node"), method.emptyIdentity());
     }

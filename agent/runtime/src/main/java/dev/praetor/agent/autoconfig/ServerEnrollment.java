@@ -10,6 +10,7 @@ import dev.praetor.agent.autoconfig.AutoConfigResponse.Tokens;
 import dev.praetor.agent.config.AclConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.TlsConfig;
+import dev.praetor.agent.config.key.EnrollmentKeys;
 import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.go.GoAddress;
@@ -55,7 +56,7 @@ public final class ServerEnrollment implements Enrollment {
         this.lan = lan;
         this.blocking = blocking;
         try {
-            this.introTokens = config.settings().flag("auto_config.authorization.enabled", false)
+            this.introTokens = config.settings().get(EnrollmentKeys.AUTHORIZATION_ENABLED)
                     ? new IntroTokens(
                             config.settings(),
                             new MethodTools(time.clock(), time.timers(), ProxySettings.of(System.getenv())))
@@ -68,13 +69,13 @@ public final class ServerEnrollment implements Enrollment {
 
     /** Returns whether a server enrolls client agents. */
     public static boolean isEnabled(RuntimeConfig config) {
-        return config.settings().flag("auto_encrypt.allow_tls", false)
-                || config.settings().flag("auto_config.authorization.enabled", false);
+        return config.settings().get(EnrollmentKeys.AUTO_ENCRYPT_ALLOW_TLS)
+                || config.settings().get(EnrollmentKeys.AUTHORIZATION_ENABLED);
     }
 
     @Override
     public @Nullable TlsPolicy autoEncrypt() {
-        return config.settings().flag("auto_encrypt.allow_tls", false)
+        return config.settings().get(EnrollmentKeys.AUTO_ENCRYPT_ALLOW_TLS)
                 ? new TlsPolicy(tls.internalCas(), config.tls().internalRpc().verifyServerHostname())
                 : null;
     }

@@ -1,6 +1,7 @@
 package dev.praetor.agent.cluster;
 
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.agent.discover.Discovery;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.GoDuration;
@@ -42,8 +43,6 @@ public final class GatewayFederation implements Tunnel {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent");
 
-    private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(30);
-
     /** A placeholder for the address of a server that is reached by name. It is never dialed. */
     private static final InetSocketAddress NO_ADDRESS = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
 
@@ -65,9 +64,9 @@ public final class GatewayFederation implements Tunnel {
         this.primaryGateways = new PrimaryGateways(
                 config.gossip().primaryGateways(), entries -> new Discovery("WAN", timers).resolve(entries));
         Duration shorter = Collections.min(List.of(
-                config.settings().duration("primary_gateways_interval", DEFAULT_INTERVAL),
+                config.settings().get(MeshKeys.PRIMARY_GATEWAYS_INTERVAL),
                 config.gossip().wan().joinInterval()));
-        this.interval = shorter.isPositive() ? shorter : DEFAULT_INTERVAL;
+        this.interval = shorter.isPositive() ? shorter : MeshKeys.PRIMARY_GATEWAYS_INTERVAL.defaultValue();
     }
 
     /**
@@ -76,9 +75,7 @@ public final class GatewayFederation implements Tunnel {
      * @throws IOException if an address in {@code primary_gateways} is invalid
      */
     static @Nullable GatewayFederation of(RuntimeConfig config, Timers timers) throws IOException {
-        return config.settings().flag("connect.enable_mesh_gateway_wan_federation", false)
-                ? new GatewayFederation(config, timers)
-                : null;
+        return config.settings().get(MeshKeys.WAN_FEDERATION) ? new GatewayFederation(config, timers) : null;
     }
 
     /** Returns a dialer that uses gateways for other datacenters. Gossip uses it from now on. */

@@ -3,6 +3,9 @@ package dev.praetor.agent.cluster;
 import dev.praetor.agent.config.GossipConfig;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.EnrollmentKeys;
+import dev.praetor.agent.config.key.GossipKeys;
+import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.task.ParallelTasks;
@@ -91,7 +94,7 @@ public final class GossipPools implements AutoCloseable {
         PoolHub events = new PoolHub();
         PoolStage stage = new PoolStage();
         Map<String, String> lanTags =
-                config.settings().flag("read_replica", false) && !config.node().bootstrap()
+                config.settings().get(ServerKeys.READ_REPLICA) && !config.node().bootstrap()
                         ? ServerTags.asReadReplica(tags.lan())
                         : tags.lan();
         Advertisement advertisement = new Advertisement(
@@ -197,8 +200,8 @@ public final class GossipPools implements AutoCloseable {
             RuntimeConfig config, String nodeId, Metrics metrics, Timers timers, FatalErrorHandler fatal)
             throws IOException {
         String datacenter = config.node().datacenter();
-        ClientTags tags = new ClientTags(
-                datacenter, nodeId, config.settings().duration("advertise_reconnect_timeout", Duration.ZERO));
+        ClientTags tags =
+                new ClientTags(datacenter, nodeId, config.settings().get(GossipKeys.ADVERTISE_RECONNECT_TIMEOUT));
         PoolHub events = new PoolHub();
         events.add(new ClientLog());
         Pool lan = lan(config)
@@ -288,7 +291,7 @@ public final class GossipPools implements AutoCloseable {
 
     /** Returns where an enrolled agent keeps a copy of its gossip keys, or null if it keeps none. */
     public static @Nullable Path keyringCopy(RuntimeConfig config) {
-        String directory = config.settings().text("enrollment.directory", "");
+        String directory = config.settings().get(EnrollmentKeys.DIRECTORY);
         return directory.isEmpty() || !config.gossip().keyringFiles() ? null : Path.of(directory, "gossip.keyring");
     }
 

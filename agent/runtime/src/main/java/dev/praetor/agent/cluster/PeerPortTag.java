@@ -3,6 +3,9 @@ package dev.praetor.agent.cluster;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.Settings;
+import dev.praetor.agent.config.key.EnrollmentKeys;
+import dev.praetor.agent.config.key.MeshKeys;
+import dev.praetor.agent.config.key.NetworkKeys;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.Pool;
@@ -21,9 +24,9 @@ public final class PeerPortTag {
         Settings settings = config.settings();
         NetworkConfig network = config.network();
         Map<String, String> all = new TreeMap<>(tags);
-        if (settings.has("enrollment.directory")
-                && settings.flag("peering.enabled", true)
-                && !settings.has("addresses.grpc_tls")
+        if (settings.has(EnrollmentKeys.DIRECTORY)
+                && settings.get(MeshKeys.PEERING_ENABLED)
+                && !settings.has(NetworkKeys.ADDRESSES_GRPC_TLS)
                 && !network.grpcTls().isEmpty()
                 && !network.isReachable(network.grpcTls())) {
             all.put(TAG, "1");

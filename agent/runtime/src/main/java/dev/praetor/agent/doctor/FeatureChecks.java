@@ -3,6 +3,7 @@ package dev.praetor.agent.doctor;
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.cluster.PeerPortTag;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.NetworkKeys;
 import dev.praetor.agent.join.CredentialFiles;
 import dev.praetor.agent.join.EnrolledAgent;
 import dev.praetor.agent.join.MembershipJobs;
@@ -52,7 +53,7 @@ public record FeatureChecks(
         boolean open = !config.network().grpc().isEmpty()
                 || !config.network().grpcTls().isEmpty();
         List<String> problems = new ArrayList<>();
-        if (!open && !config.settings().has("ports.grpc")) {
+        if (!open && !config.settings().has(NetworkKeys.GRPC_PORT)) {
             problems.add(node + " has no gRPC port for sidecars and gateways");
         }
         if (!closedToPeers.isEmpty()) {

@@ -2,6 +2,7 @@ package dev.praetor.agent.exec;
 
 import dev.praetor.agent.config.NodeConfig;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.NodeKeys;
 import dev.praetor.agent.event.UserEvents;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.file.FileModes;
@@ -63,7 +64,7 @@ public final class RemoteExec {
      */
     public static void register(
             UserEvents events, RuntimeConfig config, Router router, Supplier<String> token, Executor threads) {
-        if (!config.settings().flag("disable_remote_exec", true)) {
+        if (!config.settings().get(NodeKeys.DISABLE_REMOTE_EXEC)) {
             events.onRemoteExec(new RemoteExec(router, config.node(), token, threads)::start);
         }
     }

@@ -1,5 +1,6 @@
 package dev.praetor.agent.join;
 
+import dev.praetor.agent.config.key.EnrollmentKeys;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
@@ -27,7 +28,6 @@ record ClusterCaManager(EnrolledAgent agent, CredentialFiles files) implements R
 
     private static final Duration STARTING_INTERVAL = Duration.ofMillis(100);
     private static final Duration INTERVAL = Duration.ofSeconds(2);
-    private static final String CERT_TTL = "enrollment.cert_ttl";
 
     @Override
     public Duration runOnce() throws IOException, InterruptedException {
@@ -43,7 +43,8 @@ record ClusterCaManager(EnrolledAgent agent, CredentialFiles files) implements R
         if (authority != null) {
             advanceRotation(consensus);
             ensureRaftSnapshot(consensus, authority);
-            Duration configured = agent.config().get().settings().duration(CERT_TTL, authority.certTtl());
+            Duration configured =
+                    agent.config().get().settings().getOrDefault(EnrollmentKeys.CERT_TTL, authority.certTtl());
             if (consensus.leadership().leading() && !configured.equals(authority.certTtl())) {
                 apply(consensus, EnrollmentCommand.configure(configured));
             }

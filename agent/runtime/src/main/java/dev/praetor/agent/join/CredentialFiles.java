@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.EnrollmentKeys;
 import dev.praetor.agent.local.PrivateFiles;
 import dev.praetor.agent.tls.TrustFile;
 import dev.praetor.base.file.DurableFile;
@@ -58,7 +59,7 @@ public record CredentialFiles(Path directory) {
 
     /** Returns the configured files, or null if the agent was set up manually. */
     public static @Nullable CredentialFiles of(RuntimeConfig config) {
-        String directory = config.settings().text("enrollment.directory", "");
+        String directory = config.settings().get(EnrollmentKeys.DIRECTORY);
         return directory.isEmpty() ? null : new CredentialFiles(Path.of(directory));
     }
 

@@ -3,6 +3,7 @@ package dev.praetor.agent.start;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.TlsConfig;
+import dev.praetor.agent.config.key.EnrollmentKeys;
 import dev.praetor.base.Build;
 import dev.praetor.base.Version;
 
@@ -44,8 +45,8 @@ public final class Banner {
         line(
                 out,
                 "Auto-Encrypt-TLS",
-                Boolean.toString(config.settings().flag("auto_encrypt.tls", false)
-                        || config.settings().flag("auto_encrypt.allow_tls", false)));
+                Boolean.toString(config.settings().get(EnrollmentKeys.AUTO_ENCRYPT_TLS)
+                        || config.settings().get(EnrollmentKeys.AUTO_ENCRYPT_ALLOW_TLS)));
         line(out, "ACL Enabled", Boolean.toString(config.acl().enabled()));
         if (server) {
             line(out, "Reporting Enabled", "false");

@@ -3,6 +3,9 @@ package dev.praetor.agent.start;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.Settings;
+import dev.praetor.agent.config.key.AclKeys;
+import dev.praetor.agent.config.key.GossipKeys;
+import dev.praetor.agent.config.key.NodeKeys;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.GoBase64;
 import dev.praetor.base.go.GoHostPort;
@@ -32,17 +35,17 @@ public final class StartRules {
     /** Like {@link #check}, without the machine-dependent checks. */
     static void checkSettings(RuntimeConfig config) throws StartException {
         Settings settings = config.settings();
-        String encrypt = settings.text("encrypt", "");
+        String encrypt = settings.get(GossipKeys.ENCRYPT);
         if (!encrypt.isEmpty() && !KEY_SIZES.contains(GoBase64.decode(encrypt).bytes().length)) {
             throw new StartException("Failed to configure keyring: key size must be 16, 24 or 32 bytes");
         }
         String errorPrefix = "Failed to start Consul " + config.node().role() + ": ";
-        checkProtocol(errorPrefix, settings.integer("protocol", 2));
-        checkPolicy(errorPrefix, "default", settings.text("acl.default_policy", "allow"), List.of("allow", "deny"));
+        checkProtocol(errorPrefix, settings.get(NodeKeys.PROTOCOL));
+        checkPolicy(errorPrefix, "default", settings.get(AclKeys.DEFAULT_POLICY), List.of("allow", "deny"));
         checkPolicy(
                 errorPrefix,
                 "down",
-                settings.text("acl.down_policy", "extend-cache"),
+                settings.get(AclKeys.DOWN_POLICY),
                 List.of("allow", "deny", "extend-cache", "async-cache"));
     }
 

@@ -1,6 +1,7 @@
 package dev.praetor.agent.telemetry;
 
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.TelemetryKeys;
 import dev.praetor.agent.telemetry.HostSample.Reading;
 import dev.praetor.base.metrics.Label;
 import dev.praetor.base.metrics.Metrics;
@@ -41,7 +42,7 @@ public final class HostTelemetry {
 
     /** Starts sampling if the configuration enables it, until the timers are closed. */
     public static void register(RuntimeConfig config, Metrics metrics, Timers timers, Executor threads) {
-        if (!config.settings().flag("telemetry.enable_host_metrics", false)) {
+        if (!config.settings().get(TelemetryKeys.ENABLE_HOST_METRICS)) {
             return;
         }
         HostTelemetry host = new HostTelemetry(config.node().dataDirectory(), timers, threads);

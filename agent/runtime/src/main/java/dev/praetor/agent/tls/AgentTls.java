@@ -2,6 +2,7 @@ package dev.praetor.agent.tls;
 
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.TlsConfig;
+import dev.praetor.agent.config.key.EnrollmentKeys;
 import dev.praetor.base.tls.CaCertificates;
 import dev.praetor.base.tls.Identity;
 import dev.praetor.base.tls.PemText;
@@ -207,7 +208,7 @@ public final class AgentTls {
     }
 
     private static @Nullable ClusterTrust readTrust(RuntimeConfig config) throws TlsException {
-        String directory = config.settings().text("enrollment.directory", "");
+        String directory = config.settings().get(EnrollmentKeys.DIRECTORY);
         try {
             return directory.isEmpty() ? null : new TrustFile(Path.of(directory)).read();
         } catch (IOException e) {
@@ -217,8 +218,8 @@ public final class AgentTls {
 
     /** Returns whether the agent gets its certificate from the servers. */
     public static boolean enrolls(RuntimeConfig config) {
-        return config.settings().flag("auto_encrypt.tls", false)
-                || config.settings().flag("auto_config.enabled", false);
+        return config.settings().get(EnrollmentKeys.AUTO_ENCRYPT_TLS)
+                || config.settings().get(EnrollmentKeys.AUTO_CONFIG_ENABLED);
     }
 
     private static Loaded build(Configured configured, AutoTls auto) throws TlsException {
@@ -251,7 +252,7 @@ public final class AgentTls {
                         grpc.expiries(config.grpc()),
                         https.expiries(config.https()))
                 .flatMap(List::stream)
-                .map(expiry -> expiry.renewedIn(runtimeConfig.settings().text("enrollment.directory", "")))
+                .map(expiry -> expiry.renewedIn(runtimeConfig.settings().get(EnrollmentKeys.DIRECTORY)))
                 .distinct()
                 .toList();
         return new Loaded(

@@ -2,6 +2,7 @@ package dev.praetor.agent.xds;
 
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.agent.connect.MeshCertificates;
 import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.JsonLists;
@@ -152,7 +153,7 @@ public final class AgentMesh {
         AdsServer started = ads;
         if (started == null) {
             started = new AdsServer(environment(server), AdsServer.newPool(), this::updatesPerSecond, metrics);
-            if (server != null && config.settings().flag("performance.enable_xds_load_balancing", true)) {
+            if (server != null && config.settings().get(MeshKeys.ENABLE_XDS_LOAD_BALANCING)) {
                 started.balance(() -> Fleet.of(server));
             }
             ads = started;
@@ -162,7 +163,7 @@ public final class AgentMesh {
 
     /** Unlike in Consul, there is no limit by default, because an update costs far less. */
     private double updatesPerSecond() {
-        return current.get().settings().decimal("xds.update_max_per_second", 0);
+        return current.get().settings().get(MeshKeys.XDS_UPDATE_MAX_PER_SECOND);
     }
 
     private Environment environment(@Nullable ServerNode server) {

@@ -3,6 +3,15 @@ package dev.praetor.cli.command.join;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.Settings;
+import dev.praetor.agent.config.key.AclKeys;
+import dev.praetor.agent.config.key.DnsKeys;
+import dev.praetor.agent.config.key.EnrollmentKeys;
+import dev.praetor.agent.config.key.GossipKeys;
+import dev.praetor.agent.config.key.Key;
+import dev.praetor.agent.config.key.NetworkKeys;
+import dev.praetor.agent.config.key.NodeKeys;
+import dev.praetor.agent.config.key.ServerKeys;
+import dev.praetor.agent.config.key.TlsKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,30 +23,31 @@ final class ClusterSettings {
     private static final int HTTPS_PORT = 8501;
 
     /** Settings that {@code init} and {@code join} provide themselves, or that would replace what they provide. */
-    private static final List<String> RESERVED = List.of(
-            "encrypt",
-            "enrollment.directory",
-            "acl.tokens.agent",
-            "acl.tokens.initial_management",
-            "tls.defaults.ca_file",
-            "tls.defaults.ca_path",
-            "tls.defaults.cert_file",
-            "tls.defaults.key_file",
-            "tls.internal_rpc.ca_file",
-            "tls.internal_rpc.ca_path",
-            "tls.internal_rpc.cert_file",
-            "tls.internal_rpc.key_file");
+    private static final List<Key<String>> RESERVED = List.of(
+            GossipKeys.ENCRYPT,
+            EnrollmentKeys.DIRECTORY,
+            AclKeys.AGENT_TOKEN,
+            AclKeys.INITIAL_MANAGEMENT_TOKEN,
+            TlsKeys.DEFAULTS.caFile,
+            TlsKeys.DEFAULTS.caPath,
+            TlsKeys.DEFAULTS.certFile,
+            TlsKeys.DEFAULTS.keyFile,
+            TlsKeys.INTERNAL_RPC.caFile,
+            TlsKeys.INTERNAL_RPC.caPath,
+            TlsKeys.INTERNAL_RPC.certFile,
+            TlsKeys.INTERNAL_RPC.keyFile);
 
-    private static final List<String> MUST_BE_ON = List.of(
-            "acl.enabled",
-            "encrypt_verify_incoming",
-            "encrypt_verify_outgoing",
-            "tls.defaults.verify_outgoing",
-            "tls.internal_rpc.verify_incoming",
-            "tls.internal_rpc.verify_outgoing",
-            "tls.internal_rpc.verify_server_hostname");
+    private static final List<Key<Boolean>> MUST_BE_ON = List.of(
+            AclKeys.ENABLED,
+            GossipKeys.ENCRYPT_VERIFY_INCOMING,
+            GossipKeys.ENCRYPT_VERIFY_OUTGOING,
+            TlsKeys.DEFAULTS.verifyOutgoing,
+            TlsKeys.INTERNAL_RPC.verifyIncoming,
+            TlsKeys.INTERNAL_RPC.verifyOutgoing,
+            TlsKeys.INTERNAL_RPC.verifyServerHostname);
 
-    private static final List<String> MUST_BE_OFF = List.of("bootstrap", "auto_encrypt.tls", "auto_config.enabled");
+    private static final List<Key<Boolean>> MUST_BE_OFF =
+            List.of(ServerKeys.BOOTSTRAP, EnrollmentKeys.AUTO_ENCRYPT_TLS, EnrollmentKeys.AUTO_CONFIG_ENABLED);
 
     private ClusterSettings() {}
 
@@ -47,19 +57,21 @@ final class ClusterSettings {
         List<String> conflicts = new ArrayList<>();
         RESERVED.stream().filter(settings::has).forEach(key -> conflicts.add(key + " must not be set"));
         MUST_BE_ON.stream()
-                .filter(key -> !settings.flag(key, true))
+                .filter(key -> !settings.getOrDefault(key, true))
                 .forEach(key -> conflicts.add(key + " must not be false"));
-        MUST_BE_OFF.stream()
-                .filter(key -> settings.flag(key, false))
-                .forEach(key -> conflicts.add(key + " must not be true"));
+        MUST_BE_OFF.stream().filter(key -> settings.get(key)).forEach(key -> conflicts.add(key + " must not be true"));
         if (existing.node().bootstrapExpect() != 0) {
             conflicts.add("bootstrap_expect must not be set");
         }
-        require(conflicts, "server", String.valueOf(existing.node().server()), String.valueOf(server));
-        require(conflicts, "acl.default_policy", settings.text("acl.default_policy", "deny"), "deny");
-        require(conflicts, "datacenter", existing.node().datacenter(), datacenter);
-        require(conflicts, "primary_datacenter", settings.text("primary_datacenter", datacenter), datacenter);
-        require(conflicts, "domain", domain(existing), domain);
+        require(conflicts, NodeKeys.SERVER, String.valueOf(existing.node().server()), String.valueOf(server));
+        require(conflicts, AclKeys.DEFAULT_POLICY, settings.getOrDefault(AclKeys.DEFAULT_POLICY, "deny"), "deny");
+        require(conflicts, NodeKeys.DATACENTER, existing.node().datacenter(), datacenter);
+        require(
+                conflicts,
+                NodeKeys.PRIMARY_DATACENTER,
+                settings.getOrDefault(NodeKeys.PRIMARY_DATACENTER, datacenter),
+                datacenter);
+        require(conflicts, DnsKeys.DOMAIN, domain(existing), domain);
         if (httpsPort(existing) <= 0) {
             conflicts.add("ports.https is " + httpsPort(existing) + " but must be a port");
         }
@@ -76,19 +88,19 @@ final class ClusterSettings {
     private static void addJoinRouteConflicts(RuntimeConfig existing, List<String> conflicts) {
         Settings settings = existing.settings();
         if (existing.tls().https().verifyIncoming()) {
-            String key = settings.has("tls.https.verify_incoming") ? "tls.https" : "tls.defaults";
+            String key = settings.has(TlsKeys.HTTPS.verifyIncoming) ? "tls.https" : "tls.defaults";
             conflicts.add(key + ".verify_incoming must not be true, because joining machines have no certificate yet");
         }
-        if (settings.has("tls.https.cert_file")) {
+        if (settings.has(TlsKeys.HTTPS.certFile)) {
             conflicts.add("tls.https.cert_file must not be set, because joining machines trust only the cluster CA");
         }
         NetworkConfig network = existing.network();
-        if (settings.has("addresses.https") && !network.isReachable(network.https())) {
+        if (settings.has(NetworkKeys.ADDRESSES_HTTPS) && !network.isReachable(network.https())) {
             conflicts.add("addresses.https must include " + network.advertise() + ", so that other machines can join");
         }
     }
 
-    private static void require(List<String> conflicts, String key, String actual, String expected) {
+    private static void require(List<String> conflicts, Key<?> key, String actual, String expected) {
         if (!actual.equals(expected)) {
             conflicts.add(key + " is " + actual + " but must be " + expected);
         }
@@ -118,7 +130,8 @@ final class ClusterSettings {
     static Map<String, Object> render(
             RuntimeConfig existing, ConfigDirectory directory, String gossipKey, List<String> retryJoin) {
         Settings settings = existing.settings();
-        Map<String, Object> root = new TreeMap<>(directory.flagSettings());
+        Map<String, Object> root = new TreeMap<>();
+        directory.flagSettings().forEach((key, value) -> root.put(key.name(), value));
         root.put("server", existing.node().server());
         root.put("datacenter", existing.node().datacenter());
         root.put("encrypt", gossipKey);
@@ -127,7 +140,7 @@ final class ClusterSettings {
                 Map.of("directory", directory.credentials().directory().toString()));
         root.put(
                 "acl",
-                settings.has("acl.enable_token_persistence")
+                settings.has(AclKeys.ENABLE_TOKEN_PERSISTENCE)
                         ? Map.of("enabled", true, "default_policy", "deny")
                         : Map.of("enabled", true, "default_policy", "deny", "enable_token_persistence", true));
         String certificate = directory.credentials().certificateFile().toString();
@@ -156,7 +169,7 @@ final class ClusterSettings {
         if (!domain(existing).equals("consul")) {
             root.put("domain", domain(existing));
         }
-        if (settings.text("data_dir", "").equals(directory.defaultDataDirectory())) {
+        if (settings.get(NodeKeys.DATA_DIR).equals(directory.defaultDataDirectory())) {
             root.put("data_dir", directory.defaultDataDirectory());
         }
         GrpcSettings grpc = GrpcSettings.missingFrom(existing, GrpcSettings.hasDefaultHttp(existing));
@@ -165,8 +178,9 @@ final class ClusterSettings {
         if (httpsPort(existing) == HTTPS_PORT) {
             ports.put("https", (long) HTTPS_PORT);
         }
-        if (!settings.has("addresses.https")) {
-            String bind = directory.flagSettings().getOrDefault("bind_addr", settings.text("bind_addr", "0.0.0.0"));
+        if (!settings.has(NetworkKeys.ADDRESSES_HTTPS)) {
+            String bind =
+                    directory.flagSettings().getOrDefault(NetworkKeys.BIND_ADDR, settings.get(NetworkKeys.BIND_ADDR));
             addresses.put("https", bind.equals("[::]") ? "::" : bind);
         }
         root.put("ports", ports);

@@ -8,6 +8,7 @@ import dev.praetor.agent.config.ConfigLoader;
 import dev.praetor.agent.config.ConfigSources;
 import dev.praetor.agent.config.HostAddresses;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.Key;
 import dev.praetor.agent.join.CredentialFiles;
 import dev.praetor.agent.local.PrivateFiles;
 import dev.praetor.agent.start.HostName;
@@ -35,7 +36,7 @@ import java.util.stream.Stream;
  * @param path absolute; it need not exist
  * @param flagSettings the settings from the command line, by key
  */
-record ConfigDirectory(Path path, Map<String, String> flagSettings) {
+record ConfigDirectory(Path path, Map<Key<String>, String> flagSettings) {
 
     /** Writes the agent's credentials. */
     interface CredentialWriter {
@@ -89,7 +90,7 @@ record ConfigDirectory(Path path, Map<String, String> flagSettings) {
     /** The flags are loaded as defaults, so that a file that would override them later is noticed now. */
     RuntimeConfig load(Map<String, Object> defaults) throws SetupException {
         Map<String, Object> settings = new TreeMap<>(defaults);
-        settings.putAll(flagSettings);
+        flagSettings.forEach((key, value) -> settings.put(key.name(), value));
         List<String> paths = Files.exists(path) ? List.of(path.toString()) : List.of();
         ConfigSources sources =
                 new ConfigSources(false, Map.of(), Map.of(), paths, "", List.of(), List.of(), HostName.ofThisMachine());
@@ -103,7 +104,7 @@ record ConfigDirectory(Path path, Map<String, String> flagSettings) {
     private void check(RuntimeConfig config, boolean server, String datacenter, String domain) throws SetupException {
         List<String> conflicts = new ArrayList<>(ClusterSettings.conflicts(config, server, datacenter, domain));
         flagSettings.forEach((key, value) -> {
-            String configured = config.settings().text(key, value);
+            String configured = config.settings().getOrDefault(key, value);
             if (!configured.equals(value)) {
                 conflicts.add(key + " is " + configured + " in a file, but " + value + " on the command line");
             }

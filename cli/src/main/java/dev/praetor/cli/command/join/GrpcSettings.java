@@ -3,6 +3,7 @@ package dev.praetor.cli.command.join;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.Settings;
+import dev.praetor.agent.config.key.NetworkKeys;
 import dev.praetor.base.go.GoAddress;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,7 +16,6 @@ import java.util.TreeMap;
  */
 record GrpcSettings(Map<String, Object> ports, Map<String, Object> addresses) {
 
-    private static final int HTTP_PORT = 8500;
     private static final long GRPC_PORT = 8502;
 
     /** @param plaintext whether to open the port for sidecars */
@@ -23,23 +23,23 @@ record GrpcSettings(Map<String, Object> ports, Map<String, Object> addresses) {
         Settings settings = config.settings();
         NetworkConfig network = config.network();
         Map<String, Object> ports = new TreeMap<>();
-        if (plaintext && !settings.has("ports.grpc") && !usesGrpcPort(network.ports())) {
+        if (plaintext && !settings.has(NetworkKeys.GRPC_PORT) && !usesGrpcPort(network.ports())) {
             ports.put("grpc", GRPC_PORT);
-            if (config.node().server() && !settings.has("ports.grpc_tls")) {
+            if (config.node().server() && !settings.has(NetworkKeys.GRPC_TLS_PORT)) {
                 // Earlier releases reject ports.grpc without it.
                 ports.put("grpc_tls", (long) network.ports().grpcTls());
             }
         }
         if (!config.node().server()
                 || network.grpcTls().isEmpty()
-                || settings.has("addresses.grpc_tls")
+                || settings.has(NetworkKeys.ADDRESSES_GRPC_TLS)
                 || network.isReachable(network.grpcTls())) {
             return new GrpcSettings(ports, Map.of());
         }
         // Uses the settings as written, because they may be templates.
         String addresses = GoAddress.of(network.bind()).isAnyLocalAddress()
                 ? network.bind()
-                : settings.text("client_addr", "127.0.0.1") + " " + settings.text("bind_addr", "");
+                : settings.get(NetworkKeys.CLIENT_ADDR) + " " + settings.get(NetworkKeys.BIND_ADDR);
         return new GrpcSettings(ports, Map.of("grpc_tls", addresses));
     }
 
@@ -50,6 +50,7 @@ record GrpcSettings(Map<String, Object> ports, Map<String, Object> addresses) {
     /** An agent whose HTTP listener was moved or closed may share its machine with others, or forbid plaintext. */
     static boolean hasDefaultHttp(RuntimeConfig config) {
         NetworkConfig network = config.network();
-        return network.ports().http() == HTTP_PORT && network.http().containsAll(network.client());
+        return network.ports().http() == NetworkKeys.HTTP_PORT.defaultValue()
+                && network.http().containsAll(network.client());
     }
 }

@@ -1,6 +1,7 @@
 package dev.praetor.cli.command.join;
 
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.EnrollmentKeys;
 import dev.praetor.agent.join.CredentialFiles;
 import dev.praetor.agent.join.MembershipFiles;
 import dev.praetor.base.pki.KeySpec;
@@ -46,7 +47,7 @@ public final class InitCommand implements Command {
         ClusterAuthority authority = NodeCertificates.newAuthority(
                 config.node().datacenter(),
                 ClusterSettings.domain(config),
-                config.settings().duration("enrollment.cert_ttl", ClusterAuthority.DEFAULT_CERT_TTL),
+                config.settings().get(EnrollmentKeys.CERT_TTL),
                 now);
         EnrolledNode node = new EnrolledNode(
                 config.node().name(),

@@ -1,11 +1,15 @@
 package dev.praetor.cli.command.join;
 
+import dev.praetor.agent.config.key.Key;
+import dev.praetor.agent.config.key.NetworkKeys;
+import dev.praetor.agent.config.key.NodeKeys;
 import dev.praetor.cli.command.AgentCommand;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,7 +25,7 @@ final class SetupFlags {
     }
 
     /** A flag of {@code agent} whose value is saved in {@code cluster.json}. */
-    private record Saved(String flag, String key, Setting<String> value) {}
+    private record Saved(String flag, Key<String> key, Setting<String> value) {}
 
     private final FlagSet flags = new FlagSet();
     private final Setting<String> directory = flags.string(
@@ -29,18 +33,18 @@ final class SetupFlags {
     private final Setting<Boolean> run =
             flags.bool("run", "Runs the agent afterwards. If the directory is already set up, only runs the agent.");
     private final List<Saved> saved = List.of(
-            saved("advertise", "advertise_addr", "Address to advertise to other cluster members."),
-            saved("bind", "bind_addr", "Bind address for cluster traffic and HTTPS."),
-            saved("client", "client_addr", "Bind address for HTTP, gRPC and DNS. Defaults to 127.0.0.1."),
+            saved("advertise", NetworkKeys.ADVERTISE_ADDR, "Address to advertise to other cluster members."),
+            saved("bind", NetworkKeys.BIND_ADDR, "Bind address for cluster traffic and HTTPS."),
+            saved("client", NetworkKeys.CLIENT_ADDR, "Bind address for HTTP, gRPC and DNS. Defaults to 127.0.0.1."),
             saved(
                     "data-dir",
-                    "data_dir",
+                    NodeKeys.DATA_DIR,
                     "Defaults to /var/lib/praetor for /etc/praetor, and otherwise to data in the configuration"
                             + " directory."),
-            saved("datacenter", "datacenter", "Name of the datacenter."),
-            saved("node", "node_name", "Node name. Defaults to the host name."));
+            saved("datacenter", NodeKeys.DATACENTER, "Name of the datacenter."),
+            saved("node", NodeKeys.NODE_NAME, "Node name. Defaults to the host name."));
 
-    private Saved saved(String flag, String key, String usage) {
+    private Saved saved(String flag, Key<String> key, String usage) {
         return new Saved(flag, key, flags.value(flag, usage));
     }
 
@@ -50,7 +54,7 @@ final class SetupFlags {
 
     /** Sets up the directory, runs the agent if requested, and returns the exit code. */
     int execute(Terminal terminal, Setup setup) {
-        Map<String, String> settings = new TreeMap<>();
+        Map<Key<String>, String> settings = new TreeMap<>(Comparator.comparing(Key::name));
         List<String> agentArguments = new ArrayList<>(List.of("-config-dir=" + directory.get()));
         for (Saved each : saved) {
             if (each.value().isGiven()) {

@@ -10,6 +10,7 @@ import dev.praetor.agent.config.ConfigLoader;
 import dev.praetor.agent.config.ConfigSources;
 import dev.praetor.agent.config.HostAddresses;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.join.CredentialFiles;
 import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.pki.KeySpec;
@@ -89,7 +90,7 @@ class SetupCommandsTest {
         assertThat(config.tls().internalRpc().verifyIncoming()
                         && config.tls().internalRpc().verifyServerHostname())
                 .isTrue();
-        assertThat(Base64.getDecoder().decode(config.settings().text("encrypt", "")))
+        assertThat(Base64.getDecoder().decode(config.settings().get(GossipKeys.ENCRYPT)))
                 .hasSize(32);
         assertThat(CredentialFiles.of(config)
                         .readCredentials()

@@ -2,6 +2,7 @@ package dev.praetor.agent.http.page;
 
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.UiConfig;
+import dev.praetor.agent.config.key.MeshKeys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ final class ConsulSettings {
         values.put("ContentPath", ui.address());
         values.put("ACLsEnabled", agent.acl().enabled());
         values.put("HCPEnabled", false);
-        values.put("PeeringEnabled", agent.settings().flag("peering.enabled", true));
+        values.put("PeeringEnabled", agent.settings().get(MeshKeys.PEERING_ENABLED));
         values.put("LocalDatacenter", agent.node().datacenter());
         values.put("PrimaryDatacenter", agent.node().primaryDatacenter());
         values.put("UIConfig", ofUi(ui));

@@ -1,6 +1,7 @@
 package dev.praetor.agent.http.handler.leaf;
 
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.model.intention.Intention;
 
 /**
@@ -12,7 +13,7 @@ public record IntentionDefault(boolean allow, String reason) {
 
     /** Uses {@code default_intention_policy}, or else the ACL default policy. */
     public static IntentionDefault of(RuntimeConfig config) {
-        String policy = config.settings().text("default_intention_policy", "");
+        String policy = config.settings().get(MeshKeys.DEFAULT_INTENTION_POLICY);
         return policy.isEmpty()
                 ? new IntentionDefault(
                         !config.acl().enabled() || config.acl().allowByDefault(), "Default behavior configured by ACLs")

@@ -1,7 +1,7 @@
-package dev.praetor.agent.config;
+package dev.praetor.agent.config.key;
 
 /** The kinds of values that a configuration key may have. */
-enum Kind {
+public enum Kind {
     BOOL,
     STRING,
     INT,

@@ -1,0 +1,57 @@
+package dev.praetor.agent.config.key;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Lists the declared settings. */
+public final class AllKeys {
+
+    /** The settings that have an effect, in the order of the reference. */
+    static final List<KeyGroup> SUPPORTED = List.of(
+            NodeKeys.KEYS,
+            ServiceKeys.KEYS,
+            NetworkKeys.KEYS,
+            GossipKeys.KEYS,
+            ServerKeys.KEYS,
+            RpcKeys.KEYS,
+            HttpKeys.KEYS,
+            DnsKeys.KEYS,
+            AclKeys.KEYS,
+            TlsKeys.KEYS,
+            EnrollmentKeys.KEYS,
+            MeshKeys.KEYS,
+            UiKeys.KEYS,
+            LogKeys.KEYS,
+            AuditKeys.KEYS,
+            TelemetryKeys.KEYS);
+
+    static final List<KeyGroup> UNSUPPORTED = List.of(
+            IgnoredKeys.REJECTED,
+            IgnoredKeys.UNIMPLEMENTED,
+            IgnoredKeys.ENTERPRISE,
+            LegacyKeys.OBSOLETE,
+            IgnoredKeys.INTERNAL,
+            IgnoredKeys.UNUSED);
+
+    private AllKeys() {}
+
+    /** Returns a new list of all settings, without deprecated names. */
+    public static List<Key<?>> current() {
+        List<Key<?>> keys = keysOf(SUPPORTED);
+        keys.addAll(keysOf(UNSUPPORTED));
+        return keys;
+    }
+
+    /** Returns the deprecated names of current settings. */
+    public static List<Key<?>> renamed() {
+        return keysOf(List.of(LegacyKeys.RENAMED, LegacyKeys.RENAMED_UI));
+    }
+
+    private static List<Key<?>> keysOf(List<KeyGroup> groups) {
+        List<Key<?>> keys = new ArrayList<>();
+        for (KeyGroup group : groups) {
+            keys.addAll(group.keys());
+        }
+        return keys;
+    }
+}

@@ -1,0 +1,58 @@
+package dev.praetor.agent.config.key;
+
+import static java.time.Duration.ofSeconds;
+
+import java.time.Duration;
+
+/** Settings for RPC, gRPC, rate limits and the agent cache. */
+public final class RpcKeys {
+
+    static final KeyGroup KEYS = new KeyGroup("RPC and caching");
+    private static final KeyGroup RELOADABLE = KEYS.reloadable();
+
+    public static final Key<Double> RATE = RELOADABLE
+            .decimal("limits.rpc_rate", -1, "RPCRateLimit")
+            .doc("RPCs per second that this agent may [send](#rate-limits). 0 or less means no limit.");
+    public static final Key<Long> MAX_BURST =
+            RELOADABLE.number("limits.rpc_max_burst", 1000, "RPCMaxBurst").doc("Burst size for `limits.rpc_rate`.");
+    public static final Key<Duration> CLIENT_TIMEOUT = RELOADABLE
+            .duration("limits.rpc_client_timeout", ofSeconds(60), "RPCClientTimeout")
+            .doc("Timeout for RPCs to servers.");
+    public static final Key<Duration> HANDSHAKE_TIMEOUT = RELOADABLE
+            .duration("limits.rpc_handshake_timeout", ofSeconds(5), "RPCHandshakeTimeout")
+            .doc("Time for a connection to the server port to select its protocol.");
+    public static final Key<Integer> MAX_CONNS_PER_CLIENT = RELOADABLE
+            .integer("limits.rpc_max_conns_per_client", 100, "RPCMaxConnsPerClient")
+            .doc("Connections to the server port per address. 0 means no limit.");
+    public static final Key<String> REQUEST_LIMITS_MODE = RELOADABLE
+            .text("limits.request_limits.mode", "disabled")
+            .doc("Server rate limiting: `disabled`, `permissive` (reports only) or `enforcing`.");
+    public static final Key<Double> READ_RATE = RELOADABLE
+            .decimal("limits.request_limits.read_rate", -1, "RequestLimitsReadRate")
+            .doc("Reads per second per server. A negative rate means no limit.");
+    public static final Key<Double> WRITE_RATE = RELOADABLE
+            .decimal("limits.request_limits.write_rate", -1, "RequestLimitsWriteRate")
+            .doc("Writes per second per server. A negative rate means no limit.");
+    public static final Key<Duration> HOLD_TIMEOUT = KEYS.duration(
+                    "performance.rpc_hold_timeout", ofSeconds(7), "RPCHoldTimeout")
+            .doc("Time for which a request waits for a leader.");
+    public static final Key<Duration> GRPC_KEEPALIVE_INTERVAL = KEYS.duration(
+                    "performance.grpc_keepalive_interval", ofSeconds(30), "GRPCKeepaliveInterval")
+            .doc("Interval between pings on the gRPC ports. At least 1s.");
+    public static final Key<Duration> GRPC_KEEPALIVE_TIMEOUT = KEYS.duration(
+                    "performance.grpc_keepalive_timeout", ofSeconds(20), "GRPCKeepaliveTimeout")
+            .doc("Time to wait for the response to a ping. At least 1s.");
+    public static final Key<Boolean> ENABLE_STREAMING =
+            KEYS.flag("rpc.enable_streaming", true).doc("Lets client agents stream service health from this server.");
+    public static final Key<Boolean> USE_STREAMING_BACKEND = KEYS.flag(
+                    "use_streaming_backend", true, "UseStreamingBackend")
+            .doc("Serves blocking health queries from streams.");
+    public static final Key<Double> ENTRY_FETCH_RATE = RELOADABLE
+            .decimal("cache.entry_fetch_rate", Double.POSITIVE_INFINITY, "Cache.EntryFetchRate")
+            .doc("[Fetches](#rate-limits) per second for each entry in the agent cache.");
+    public static final Key<Long> ENTRY_FETCH_MAX_BURST = RELOADABLE
+            .number("cache.entry_fetch_max_burst", 2, "Cache.EntryFetchMaxBurst")
+            .doc("Burst size for `cache.entry_fetch_rate`.");
+
+    private RpcKeys() {}
+}
