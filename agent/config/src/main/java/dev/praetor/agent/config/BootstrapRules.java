@@ -7,9 +7,6 @@ import java.util.List;
 /** Validates {@code bootstrap} and {@code bootstrap_expect} (config.md 10.1 and 10.3). */
 record BootstrapRules(Settings settings, boolean dev, boolean server) {
 
-    private static final String SEE =
-            " See https://developer.hashicorp.com/docs/internals/consensus.html#deployment-table";
-
     void check(NodeConfig node, List<String> warnings) throws ConfigException {
         int expect = node.bootstrapExpect();
         if (expect < 0) {
@@ -37,10 +34,10 @@ record BootstrapRules(Settings settings, boolean dev, boolean server) {
             warnings.add("bootstrap = true: do not enable unless necessary");
         }
         if (expect == 2) {
-            warnings.add("bootstrap_expect = 2: A cluster with 2 servers will provide no failure tolerance." + SEE);
+            warnings.add("bootstrap_expect = 2: quorum is lost if either server fails. Run 3 or 5 servers.");
         } else if (expect > 2 && expect % 2 == 0) {
-            warnings.add("bootstrap_expect is even number: A cluster with an even number of servers does not achieve"
-                    + " optimum fault tolerance." + SEE);
+            warnings.add("bootstrap_expect is even number: " + expect + " servers survive no more failures than "
+                    + (expect - 1) + ". Run an odd number of servers.");
         }
         if (expect > 0) {
             warnings.add("bootstrap_expect > 0: expecting " + expect + " servers");

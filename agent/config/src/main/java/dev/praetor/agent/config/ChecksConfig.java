@@ -5,11 +5,10 @@ import java.time.Duration;
 /**
  * Health check settings (config.md section 5).
  *
- * @param updateInterval how long to defer syncing a change that affects only the output; default 5 min
- * @param outputMaxSize the output limit in bytes; default 4096
- * @param discardOutput default false
- * @param scripts whether script checks are enabled; default false
- * @param localScripts whether script checks from config files are enabled; default false
+ * @param updateInterval how long to defer syncing a change that affects only the output
+ * @param outputMaxSize the output limit in bytes
+ * @param scripts whether script checks are enabled
+ * @param localScripts whether script checks from config files are enabled
  * @param deregisterIntervalMinimum default 1 min
  * @param reapInterval default 30 s
  */

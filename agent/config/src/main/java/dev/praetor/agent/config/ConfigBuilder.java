@@ -151,15 +151,15 @@ final class ConfigBuilder {
         if (config.checkRules().scripts()
                 && !config.acl().enabled()
                 && config.http().allowWriteFrom().isEmpty()) {
-            warnings.add("using enable-script-checks without ACLs and without allow_write_http_from is DANGEROUS, use"
-                    + " enable-local-script-checks instead, see"
-                    + " https://www.hashicorp.com/blog/protecting-consul-from-rce-risk-in-specific-configurations/");
+            warnings.add("using enable-script-checks without ACLs and without allow_write_http_from is DANGEROUS:"
+                    + " anyone who can reach the HTTP API can run commands on this machine. Enable ACLs, or switch to"
+                    + " enable_local_script_checks.");
         }
         if (settings.get(EnrollmentKeys.AUTO_ENCRYPT_ALLOW_TLS)
                 && !config.tls().internalRpc().verifyIncoming()) {
-            warnings.add("if auto_encrypt.allow_tls is turned on, tls.internal_rpc.verify_incoming should be enabled"
-                    + " (either explicitly or via tls.defaults.verify_incoming). It is necessary to turn it off during"
-                    + " a migration to TLS, but it should definitely be turned on afterwards.");
+            warnings.add("if auto_encrypt.allow_tls is turned on, set tls.internal_rpc.verify_incoming = true"
+                    + " once every client agent has a certificate. Until then, this server accepts RPC connections"
+                    + " without one.");
         }
     }
 

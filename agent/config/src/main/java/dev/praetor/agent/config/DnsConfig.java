@@ -8,24 +8,24 @@ import java.util.Map;
  * DNS settings (config.md section 3). The listen addresses are in {@link NetworkConfig#dns()}. Everything except the
  * domains is reloadable.
  *
- * @param domain with or without a trailing dot; default {@code consul.}
+ * @param domain with or without a trailing dot
  * @param altDomain an alternate domain, or empty
  * @param recursors upstream servers for other domains, as {@code host}, {@code host:port} or {@code [v6]:port}; the
  *     default port is 53, and host names are not resolved here
  * @param recursorStrategy the order in which recursors are tried
- * @param recursorTimeout the timeout per recursor; default 2 s; a negative value fails every query
- * @param allowStale whether any server may respond; default true
- * @param maxStale the maximum age of a stale result; default 10 years
- * @param nodeTtl the TTL of node records, truncated to seconds; default 0
+ * @param recursorTimeout the timeout per recursor; a negative value fails every query
+ * @param allowStale whether any server may respond
+ * @param maxStale the maximum age of a stale result
+ * @param nodeTtl the TTL of node records, truncated to seconds
  * @param serviceTtls TTLs by service name, or by prefix followed by {@code *}; the longest prefix wins
- * @param onlyPassing whether to also exclude instances in the warning state; default false
+ * @param onlyPassing whether to also exclude instances in the warning state
  * @param aRecordLimit the maximum number of addresses per response; 0 for no limit; never negative
- * @param udpAnswerLimit the number of records kept in a truncated UDP response; default 3; never negative
- * @param enableTruncate whether truncated responses set the TC flag; default false
- * @param disableCompression whether to disable name compression; default false
+ * @param udpAnswerLimit the number of records kept in a truncated UDP response; never negative
+ * @param enableTruncate whether truncated responses set the TC flag
+ * @param disableCompression whether to disable name compression
  * @param soa the SOA timers
- * @param nodeMetaTxt whether to add node metadata as TXT records; default true
- * @param useCache whether to use the agent cache; default false
+ * @param nodeMetaTxt whether to add node metadata as TXT records
+ * @param useCache whether to use the agent cache
  * @param cacheMaxAge the maximum age of cached results; 0 for no limit
  */
 public record DnsConfig(
@@ -57,13 +57,6 @@ public record DnsConfig(
         RANDOM
     }
 
-    /**
-     * The SOA timers in seconds, as unsigned 32-bit values.
-     *
-     * @param refresh default 3600
-     * @param retry default 600
-     * @param expire default 86400
-     * @param minimumTtl default 0
-     */
+    /** The SOA timers in seconds, as unsigned 32-bit values. */
     public record Soa(long refresh, long retry, long expire, long minimumTtl) {}
 }

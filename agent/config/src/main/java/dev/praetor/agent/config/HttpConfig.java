@@ -16,12 +16,10 @@ import java.util.Map;
  * @param useCache whether {@code ?cached} is allowed
  * @param discoveryMaxStale the maximum age of stale results; 0 to disable
  * @param queryTimes the wait times of blocking queries
- * @param kvMaxValueSize in bytes; default 512 KiB
- * @param txnMaxRequestLength in bytes; default 512 KiB
- * @param maxConnectionsPerClient default 200; 0 for no limit
- * @param httpsHandshakeTimeout default 5 s
- * @param unprintableFilter whether to reject paths with unprintable characters; default true
- * @param translateWanAddresses default false
+ * @param kvMaxValueSize in bytes
+ * @param txnMaxRequestLength in bytes
+ * @param maxConnectionsPerClient 0 for no limit
+ * @param unprintableFilter whether to reject paths with unprintable characters
  * @param enableDebug whether the profiling endpoints are enabled; by default only in dev mode
  */
 public record HttpConfig(

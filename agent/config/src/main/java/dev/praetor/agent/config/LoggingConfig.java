@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * Logging and PID file settings (config.md section 6).
  *
- * @param level validated at startup; default INFO, DEBUG in dev mode
+ * @param level validated at startup
  * @param json whether to log JSON objects
  * @param file an additional log file, or a directory with a trailing slash; empty for none
  * @param rotateBytes 0 for no size limit

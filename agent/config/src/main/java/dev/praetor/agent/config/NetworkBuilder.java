@@ -64,8 +64,8 @@ final class NetworkBuilder {
             client = List.of();
         }
         if (client.isEmpty() && collected.isEmpty()) {
-            warnings.add("client_addr is empty, client services (DNS, HTTP, HTTPS, GRPC) will not be listening for"
-                    + " connections");
+            warnings.add(
+                    "client_addr is empty, so HTTP, DNS and gRPC are disabled unless the addresses block sets them");
         }
         List<String> dns = addressList(NetworkKeys.ADDRESSES_DNS, client);
         List<String> http = addressList(NetworkKeys.ADDRESSES_HTTP, client);

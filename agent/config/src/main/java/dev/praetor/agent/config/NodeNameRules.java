@@ -11,17 +11,16 @@ final class NodeNameRules {
 
     static void warn(NodeConfig node, List<String> warnings) {
         if (node.datacenter().indexOf('_') >= 0) {
-            warnings.add("Datacenter : \"" + node.datacenter() + "\" will not be PKI X.509 compatible due to invalid"
-                    + " characters. Valid characters include lowercase"
-                    + " alphanumeric characters with dashes in between.");
+            warnings.add("Datacenter : \"" + node.datacenter() + "\" will not be PKI X.509 compatible."
+                    + " Replace its underscores with hyphens.");
         }
         String name = node.name();
         if (name.length() > MAX_LABEL_LENGTH) {
-            warnings.add("Node name \"" + name + "\" will not be discoverable via DNS due to it being too long. Valid"
-                    + " lengths are between 1 and 63 bytes.");
+            warnings.add("Node name \"" + name + "\" will not be discoverable via DNS. Shorten it to "
+                    + MAX_LABEL_LENGTH + " bytes.");
         } else if (!name.matches("[A-Za-z0-9-]*")) {
-            warnings.add("Node name \"" + name + "\" will not be discoverable via DNS due to invalid characters. Valid"
-                    + " characters include all alpha-numerics and dashes.");
+            warnings.add("Node name \"" + name + "\" will not be discoverable via DNS."
+                    + " Use only letters, digits and hyphens.");
         }
     }
 }

@@ -6,9 +6,9 @@ import java.util.List;
 /**
  * Telemetry settings (config.md section 6, metrics.md section 1).
  *
- * @param prefix the metric name prefix; default {@code consul}
+ * @param prefix the metric name prefix
  * @param disableHostname whether to omit the host name from gauges
- * @param filterDefault whether to emit metrics that match no filter; default true
+ * @param filterDefault whether to emit metrics that match no filter
  * @param prefixFilter {@code +prefix} or {@code -prefix}
  * @param prometheusRetention 0 disables the Prometheus format
  */

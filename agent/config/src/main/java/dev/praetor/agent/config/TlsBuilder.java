@@ -79,8 +79,8 @@ final class TlsBuilder {
                 && !settings.has(EnrollmentKeys.DIRECTORY)
                 && !tls.grpc().certificateFile().isEmpty()) {
             throw new ConfigException(
-                    "the `ports.grpc` listener no longer supports TLS. Use `ports.grpc_tls` instead. This message is"
-                            + " appearing because GRPC is configured to use TLS, but `ports.grpc_tls` is not defined",
+                    "the `ports.grpc` listener no longer supports TLS. Use `ports.grpc_tls` instead. A certificate"
+                            + " applies to gRPC, but `ports.grpc` would serve plaintext.",
                     "To keep a plaintext gRPC port, set ports.grpc_tls too: to another port, or to -1 to disable it.");
         }
     }

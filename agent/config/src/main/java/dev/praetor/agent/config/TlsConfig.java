@@ -21,7 +21,6 @@ public record TlsConfig(Listener internalRpc, Listener https, Listener grpc, Str
      * @param caPath a directory of such files, or empty
      * @param certificateFile a PEM file with the certificate chain, or empty
      * @param keyFile a PEM file with the private key, or empty
-     * @param minimumVersion default TLS 1.2
      * @param cipherSuites TLS 1.2 cipher suite names; empty for the defaults
      * @param verifyIncoming whether clients must present a certificate from a trusted CA
      * @param verifyOutgoing whether servers must present a certificate from a trusted CA

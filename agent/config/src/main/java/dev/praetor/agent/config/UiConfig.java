@@ -7,9 +7,9 @@ import java.util.Map;
 /**
  * Web UI settings (config.md section 3).
  *
- * @param enabled whether to serve the built-in UI; default false, true in dev mode
+ * @param enabled whether to serve the built-in UI
  * @param directory a directory to serve instead of the built-in UI, or empty
- * @param contentPath the URL path, with leading and trailing slashes; default {@code /ui/}
+ * @param contentPath the URL path, with leading and trailing slashes
  * @param metricsProvider the UI's metrics provider, or empty
  * @param metricsProviderFiles scripts that the UI loads for the provider
  * @param metricsProviderOptions a JSON object, or empty

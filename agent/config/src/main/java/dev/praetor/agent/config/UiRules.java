@@ -12,11 +12,8 @@ import java.util.regex.Pattern;
 /** Validates the web UI settings, with Consul's messages and in Consul's order (config.md 10.1). Pure. */
 final class UiRules {
 
-    static final String BOTH =
-            "Both the ui_config.enabled and ui_config.dir (or -ui and -ui-dir) were specified, please provide only"
-                    + " one.\n"
-                    + "If trying to use your own web UI resources, use ui_config.dir or the -ui-dir flag.\n"
-                    + "The web UI is included in the binary so use ui_config.enabled or the -ui flag to enable it";
+    static final String BOTH = "Both the ui_config.enabled and ui_config.dir (or -ui and -ui-dir) were specified."
+            + " Keep ui_config.enabled for the built-in web UI, or ui_config.dir for a custom one.";
 
     private static final Pattern NAME = Pattern.compile("[a-z0-9_-]*");
 

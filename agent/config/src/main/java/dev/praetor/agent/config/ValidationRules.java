@@ -50,8 +50,8 @@ final class ValidationRules {
         checkDns(config, node);
         new BootstrapRules(settings, dev, server).check(node, warnings);
         if (config.checkRules().outputMaxSize() < 1) {
-            throw new ConfigException("check_output_max_size must be positive, to discard check output use the"
-                    + " discard_check_output flag");
+            throw new ConfigException(
+                    "check_output_max_size must be positive. To store no output, set" + " discard_check_output = true");
         }
         checkNotNegative(ServerKeys.MAX_TRAILING_LOGS, settings.get(ServerKeys.MAX_TRAILING_LOGS));
         checkName(NodeKeys.PRIMARY_DATACENTER, node.primaryDatacenter());

@@ -246,8 +246,8 @@ class ConfigLoaderTest {
                 "{\"segment\":\"a\"}|Network segments are not supported in this version of Consul",
                 "{\"ports\":{\"server\":-1}}|server-port must be greater than zero",
                 "{\"ports\":{\"http\":8600}}|HTTP address 127.0.0.1:8600 already configured for DNS",
-                "{\"check_output_max_size\":0}|check_output_max_size must be positive, to discard check output use the"
-                        + " discard_check_output flag",
+                "{\"check_output_max_size\":0}|check_output_max_size must be positive. To store no output, set"
+                        + " discard_check_output = true",
                 "{\"locality\":{\"zone\":\"z\"}}|locality is invalid: zone cannot be set without region",
                 "{\"ui_config\":{\"content_path\":\"/a b/\"}}|ui-content-path can only contain alphanumeric, -, _, or"
                         + " /. received: \"/a b/\"",

@@ -62,12 +62,27 @@ class ValidationResultsTest {
             error = e.text();
         }
         Object expected = verdict.get("refused");
-        assertThat(error)
+        assertThat(withoutAdvice(error, expected))
                 .as("%s", verdict.get("config"))
                 .isEqualTo(expected == null ? null : expected.toString().replace("{file}", file.toString()));
         if (verdict.get("warnings") instanceof List<?> all) {
-            assertThat(warnings).as("%s", verdict.get("config")).isEqualTo(all);
+            assertThat(warnings)
+                    .as("%s", verdict.get("config"))
+                    .zipSatisfy(
+                            all,
+                            (actual, recorded) ->
+                                    assertThat(withoutAdvice(actual, recorded)).isEqualTo(recorded));
         }
+    }
+
+    /** A recorded message ends with an ellipsis where Praetor gives its own advice. */
+    private static @Nullable String withoutAdvice(@Nullable String actual, @Nullable Object recorded) {
+        return actual != null
+                        && recorded instanceof String text
+                        && text.endsWith("…")
+                        && actual.startsWith(text.substring(0, text.length() - 1))
+                ? text
+                : actual;
     }
 
     private static @Nullable Object numbers(@Nullable Object tree) {
