@@ -6,8 +6,6 @@ import dev.praetor.agent.acl.InProcessPermissions;
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.acl.RecoveryToken;
 import dev.praetor.agent.config.RuntimeConfig;
-import dev.praetor.agent.http.AclGuard;
-import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.telemetry.AclTelemetry;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Reply;
@@ -22,19 +20,12 @@ import dev.praetor.protocol.auth.TokenResolver;
 record AccessControl(RuntimeConfig config, AgentTokens tokens, RecoveryToken recovery, AclObserver observer) {
 
     /** Loads the configured tokens. */
-    static AccessControl of(RuntimeConfig config, Metrics metrics) {
+    static AccessControl install(RuntimeConfig config, Metrics metrics, Lifecycle lifecycle) {
         AgentTokens tokens = new AgentTokens(config.node().dataDirectory());
         tokens.load(config.acl());
+        lifecycle.onReload(changed -> tokens.load(changed.acl()));
         return new AccessControl(
                 config, tokens, new RecoveryToken(tokens, config.node().name()), new AclTelemetry(metrics));
-    }
-
-    /**
-     * Returns the guard for the agent's own endpoints. Tokens that cannot be resolved locally wait for the core to
-     * start.
-     */
-    AclGuard guard(CommonParameters parameters, DeferredComponent<Core> core) {
-        return new AclGuard(permissions(core), parameters::token, config.node().name());
     }
 
     /**

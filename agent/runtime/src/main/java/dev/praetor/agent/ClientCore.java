@@ -1,6 +1,5 @@
 package dev.praetor.agent;
 
-import dev.praetor.agent.acl.AclObserver;
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.cluster.GossipPools;
 import dev.praetor.agent.config.RuntimeConfig;
@@ -12,7 +11,6 @@ import dev.praetor.agent.stream.StreamedHealth;
 import dev.praetor.agent.telemetry.GrpcTelemetry;
 import dev.praetor.agent.xds.AgentMesh;
 import dev.praetor.base.go.GoAddress;
-import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.metrics.Sample;
 import dev.praetor.base.time.Time;
 import dev.praetor.base.time.Timers;
@@ -42,80 +40,45 @@ import dev.praetor.server.route.ServerClient;
 import dev.praetor.server.snapshot.SnapshotClient;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The core of a client agent, which forwards all RPCs to the servers of its datacenter. */
-final class ClientCore implements Core {
+record ClientCore(
+        Loops loops,
+        ConnectionPool connectionPool,
+        LeaderHold hold,
+        ServerRebalancer rebalancer,
+        Router router,
+        ConsulPeering peering,
+        @Nullable StreamedHealth streamed,
+        SnapshotService snapshots,
+        LocalPermissions permissions)
+        implements Core {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
     private static final Logger clientLog = LoggerFactory.getLogger("agent.client");
 
-    private final Loops loops;
-    private final ConnectionPool connectionPool;
-    private final LeaderHold hold;
-    private final ServerRebalancer rebalancer;
-    private final Router router;
-    private final ConsulPeering peering;
-    private final @Nullable StreamedHealth streamed;
-    private final SnapshotService snapshots;
-    private final LocalPermissions permissions;
-
-    private ClientCore(
-            Loops loops,
-            ConnectionPool connectionPool,
-            LeaderHold hold,
-            ServerRebalancer rebalancer,
-            Router router,
-            ConsulPeering peering,
-            @Nullable StreamedHealth streamed,
-            SnapshotService snapshots,
-            LocalPermissions permissions) {
-        this.loops = loops;
-        this.connectionPool = connectionPool;
-        this.hold = hold;
-        this.rebalancer = rebalancer;
-        this.router = router;
-        this.peering = peering;
-        this.streamed = streamed;
-        this.snapshots = snapshots;
-        this.permissions = permissions;
-    }
-
-    /**
-     * Starts forwarding RPCs.
-     *
-     * @param current the current configuration, replaced on reload
-     * @param observer receives token resolution events
-     * @param security the TLS configuration for connections to servers
-     * @param threads runs each task on its own thread; tasks may block for a long time
-     */
-    static ClientCore start(
-            RuntimeConfig config,
-            Supplier<RuntimeConfig> current,
-            GossipPools gossip,
-            TransportSecurity security,
-            Metrics metrics,
-            AclObserver observer,
-            Time time,
-            Executor threads) {
+    /** Starts forwarding RPCs. */
+    static ClientCore start(AgentContext agent, GossipPools gossip) {
+        RuntimeConfig config = agent.config;
+        TransportSecurity security = agent.tls.internal();
+        Time time = agent.host.time();
         Loops loops = Loops.create(Runtime.getRuntime().availableProcessors());
         Dialer dialer =
                 new Dialer(loops, security, GoAddress.of(config.network().bind()));
         ConnectionPool connectionPool = new ConnectionPool(dialer, PoolSettings.CLIENT);
         Random random = new Random();
         Timers timers = time.timers();
-        Sample failures = metrics.counter("client.rpc.failed");
+        Sample failures = agent.metrics.counter("client.rpc.failed");
         ServerSelector servers =
                 new ServerSelector(gossip.servers(), server -> !security.usesTls(server), random, failures::increment);
         CallTimes times = new CallTimes(
-                () -> current.get().consensus().rpcClientTimeout(),
+                () -> agent.current().consensus().rpcClientTimeout(),
                 config.consensus().rpcHoldTimeout(),
                 config.http().queryTimes());
-        LeaderHold hold = LeaderHold.ofClient(times.hold(), timers, threads, random);
+        LeaderHold hold = LeaderHold.ofClient(times.hold(), timers, agent.blocking, random);
         ServerRebalancer rebalancer =
                 new ServerRebalancer(() -> List.of(servers), new PeerClient(connectionPool), timers, random);
         rebalancer.start();
@@ -123,8 +86,8 @@ final class ClientCore implements Core {
         ServerClient direct = new ServerClient(connectionPool, servers);
         ConsulPeering peering = new ConsulPeering(
                 new ClientRouter(direct, hold, times), gossip.servers()::areConsul, dialer, servers, times, timers);
-        Router router =
-                new ThrottledRouter(peering, RateLimit.following(current, RateLimit::ofRpcs), metrics, time.clock());
+        Router router = new ThrottledRouter(
+                peering, RateLimit.following(agent::current, RateLimit::ofRpcs), agent.metrics, time.clock());
         StreamedHealth streamed = config.settings().get(RpcKeys.USE_STREAMING_BACKEND)
                 ? new StreamedHealth(
                         router,
@@ -134,7 +97,7 @@ final class ClientCore implements Core {
                         config.http().queryTimes(),
                         timers,
                         random,
-                        GrpcTelemetry.ofClient(metrics))
+                        GrpcTelemetry.ofClient(agent.metrics))
                 : null;
         return new ClientCore(
                 loops,
@@ -144,28 +107,13 @@ final class ClientCore implements Core {
                 streamed == null ? router : streamed,
                 peering,
                 streamed,
-                new SnapshotClient(servers, new SnapshotDialer(dialer)::open, threads),
+                new SnapshotClient(servers, new SnapshotDialer(dialer)::open, agent.blocking),
                 new RemoteTokenResolver(
                         config.acl().remote(),
-                        new AclCalls(new FailFastRouter(direct, times), datacenter, datacenter, threads),
+                        new AclCalls(new FailFastRouter(direct, times), datacenter, datacenter, agent.blocking),
                         () -> AclLookup.EMPTY,
-                        observer,
+                        agent.access.observer(),
                         time.clock())::of);
-    }
-
-    @Override
-    public Router router() {
-        return router;
-    }
-
-    @Override
-    public SnapshotService snapshots() {
-        return snapshots;
-    }
-
-    @Override
-    public LocalPermissions permissions() {
-        return permissions;
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.praetor.base.reply.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,13 @@ final class DeferredComponent<T> {
     @Nullable
     T ifCreated() {
         return created;
+    }
+
+    void ifCreated(Consumer<T> action) {
+        T present = created;
+        if (present != null) {
+            action.accept(present);
+        }
     }
 
     /** Returns the component, which must have started. */

@@ -1,7 +1,13 @@
 package dev.praetor.agent;
 
+import dev.praetor.agent.Lifecycle.Start;
+import dev.praetor.agent.Lifecycle.Stop;
+import dev.praetor.agent.cache.AgentCache;
+import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.NetworkConfig;
+import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.dns.DnsSettings;
+import dev.praetor.agent.dns.DnsSettingsFactory;
 import dev.praetor.agent.dns.edge.DnsServer;
 import dev.praetor.agent.http.BindErrors;
 import dev.praetor.agent.start.StartException;
@@ -15,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The DNS listeners: UDP and TCP on every configured address (cli.md section 1.6). Used only by the agent's owner. */
-final class DnsPort implements AutoCloseable {
+final class DnsPort {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
     private static final Logger dnsLog = LoggerFactory.getLogger("agent.dns");
@@ -23,12 +29,40 @@ final class DnsPort implements AutoCloseable {
     private final DnsServer server;
     private final List<InetSocketAddress> bound = new ArrayList<>();
 
-    DnsPort(DnsServer server) {
+    private DnsPort(DnsServer server) {
         this.server = server;
     }
 
+    static DnsServer install(AgentContext agent, DnsSettings initial, AgentCache cache) {
+        String node = agent.config.node().name();
+        DnsServer server =
+                new DnsServer(initial, agent.router, agent.tokens::ofDns, cache, agent.metrics, node, agent.clock);
+        DnsPort port = new DnsPort(server);
+        agent.lifecycle.onStart(Start.LISTEN, () -> port.open(agent.config.network()));
+        agent.lifecycle.onValidatedReload(changed -> {
+            DnsSettings settings = settings(agent.config, changed, "Failed reloading dns config : ");
+            return () -> server.configure(settings);
+        });
+        agent.lifecycle.onStop(Stop.SERVICES, port::close);
+        return server;
+    }
+
+    /** Blocks while resolving recursor host names. The domains and the datacenter are not reloadable. */
+    static DnsSettings settings(RuntimeConfig startup, RuntimeConfig changed, String errorPrefix)
+            throws StartException {
+        try {
+            return DnsSettingsFactory.from(
+                    changed.dns(),
+                    startup.dns(),
+                    startup.node().datacenter(),
+                    changed.http().translateWanAddresses());
+        } catch (ConfigException e) {
+            throw new StartException(errorPrefix + e.text());
+        }
+    }
+
     /** Binds the configured addresses and reports all failures in one exception. */
-    void open(NetworkConfig network) throws StartException {
+    private void open(NetworkConfig network) throws StartException {
         List<String> errors = new ArrayList<>();
         for (String host : network.dns()) {
             InetSocketAddress address =
@@ -66,13 +100,7 @@ final class DnsPort implements AutoCloseable {
         }
     }
 
-    /** Applies new settings to subsequent queries. */
-    void configure(DnsSettings settings) {
-        server.configure(settings);
-    }
-
-    @Override
-    public void close() {
+    private void close() {
         for (InetSocketAddress address : bound) {
             for (String network : List.of("udp", "tcp")) {
                 dnsLog.atInfo()

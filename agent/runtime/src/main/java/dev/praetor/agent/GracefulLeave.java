@@ -1,22 +1,19 @@
 package dev.praetor.agent;
 
+import dev.praetor.agent.http.handler.agent.Leave;
 import dev.praetor.agent.local.Done;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.Member;
 import dev.praetor.gossip.Pool;
-import dev.praetor.gossip.cluster.Pools;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * briefly to be removed from the Raft configuration. Runs once, however often it is requested. A failed step is logged
  * and does not stop the rest. Thread-safe.
  */
-final class GracefulLeave {
+final class GracefulLeave implements Leave.Action {
 
     /** The timeout for the leadership transfer. */
     private static final Duration TRANSFER = Duration.ofSeconds(5);
@@ -36,40 +33,32 @@ final class GracefulLeave {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-    private final String role;
+    private final AgentContext agent;
+    private final LocalComponents local;
     private final Logger log;
-    private final Supplier<Pools> pools;
-    private final Supplier<@Nullable Consensus> consensus;
-    private final String nodeId;
-    private final Duration drain;
-    private final Timers timers;
     private final List<PendingReply<Done>> waiting = new ArrayList<>();
     private boolean started;
     private boolean done;
 
-    /**
-     * @param role {@code server} or {@code client}, for log messages
-     * @param pools must be available when the leave begins
-     * @param consensus supplies {@code null} while the server is starting, and on client agents
-     */
-    GracefulLeave(
-            String role,
-            Supplier<Pools> pools,
-            Supplier<@Nullable Consensus> consensus,
-            String nodeId,
-            Duration drain,
-            Timers timers) {
-        this.role = role;
-        this.log = LoggerFactory.getLogger("agent." + role);
-        this.pools = pools;
-        this.consensus = consensus;
-        this.nodeId = nodeId;
-        this.drain = drain;
-        this.timers = timers;
+    GracefulLeave(AgentContext agent, LocalComponents local) {
+        this.agent = agent;
+        this.local = local;
+        this.log = LoggerFactory.getLogger("agent." + agent.config.node().role());
+    }
+
+    @Override
+    public Reply<Done> leave() {
+        return agent.gossip.get().then(_ -> begin());
+    }
+
+    @Override
+    public void left() {
+        agent.host.left().run();
     }
 
     /** Starts the leave if it has not started yet. The reply completes when the agent may shut down. */
-    Reply<Done> begin() {
+    private Reply<Done> begin() {
+        local.leave();
         PendingReply<Done> reply = new PendingReply<>();
         boolean first;
         synchronized (this) {
@@ -81,14 +70,14 @@ final class GracefulLeave {
             started = true;
         }
         if (first) {
-            log.info("{} starting leave", role);
+            log.info("{} starting leave", agent.config.node().role());
             transfer();
         }
         return reply;
     }
 
     private void transfer() {
-        Consensus member = consensus.get();
+        Consensus member = agent.consensus();
         if (member == null || !member.leadership().leading() || !hasOtherVoters(member)) {
             leaveWan();
             return;
@@ -99,11 +88,11 @@ final class GracefulLeave {
 
     private boolean hasOtherVoters(Consensus member) {
         return member.members().stream()
-                .anyMatch(other -> other.voter() && !other.id().equals(nodeId));
+                .anyMatch(other -> other.voter() && !other.id().equals(agent.nodeId));
     }
 
     private void leaveWan() {
-        Pool wan = pools.get().wan();
+        Pool wan = agent.pools().wan();
         if (wan == null) {
             leaveLan();
             return;
@@ -112,7 +101,7 @@ final class GracefulLeave {
     }
 
     private void leaveLan() {
-        step(pools.get().lan().leave(), Duration.ZERO, "failed to leave LAN Serf cluster", this::drain);
+        step(agent.pools().lan().leave(), Duration.ZERO, "failed to leave LAN Serf cluster", this::drain);
     }
 
     /**
@@ -133,7 +122,7 @@ final class GracefulLeave {
             }
         });
         if (timeout.isPositive()) {
-            timers.schedule(timeout, () -> {
+            agent.timers.schedule(timeout, () -> {
                 if (finished.compareAndSet(false, true)) {
                     log.atError().addKeyValue("error", "timeout").log(failure);
                     next.run();
@@ -143,14 +132,15 @@ final class GracefulLeave {
     }
 
     private void drain() {
+        Duration drain = agent.config.node().server() ? agent.config.consensus().leaveDrainTime() : Duration.ZERO;
         if (drain.isPositive()) {
             log.atInfo().addKeyValue("drain_time", GoDuration.format(drain)).log("Waiting to drain RPC traffic");
         }
-        timers.schedule(drain, () -> awaitRemoval(REMOVAL));
+        agent.timers.schedule(drain, () -> awaitRemoval(REMOVAL));
     }
 
     private void awaitRemoval(Duration remaining) {
-        Consensus member = consensus.get();
+        Consensus member = agent.consensus();
         if (member == null || !awaitsRemoval(member)) {
             finish();
             return;
@@ -160,7 +150,7 @@ final class GracefulLeave {
             finish();
             return;
         }
-        timers.schedule(POLL_INTERVAL, () -> awaitRemoval(remaining.minus(POLL_INTERVAL)));
+        agent.timers.schedule(POLL_INTERVAL, () -> awaitRemoval(remaining.minus(POLL_INTERVAL)));
     }
 
     /** Returns whether this server is still a Raft peer and another server can remove it. */
@@ -169,7 +159,7 @@ final class GracefulLeave {
         List<Member> members = member.members();
         return !leadership.leading()
                 && members.size() > 1
-                && members.stream().anyMatch(each -> each.id().equals(nodeId));
+                && members.stream().anyMatch(each -> each.id().equals(agent.nodeId));
     }
 
     private void finish() {

@@ -1,24 +1,26 @@
 package dev.praetor.agent;
 
+import dev.praetor.agent.Lifecycle.Start;
+import dev.praetor.agent.Lifecycle.Stop;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.key.RpcKeys;
+import dev.praetor.agent.dns.edge.DnsServer;
+import dev.praetor.agent.grpc.DnsQuery;
 import dev.praetor.agent.grpc.GrpcServer;
 import dev.praetor.agent.grpc.PeerAcceptor;
 import dev.praetor.agent.http.BindErrors;
-import dev.praetor.agent.http.UnixSocketFile;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.agent.telemetry.GrpcTelemetry;
+import dev.praetor.agent.xds.AgentMesh;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.GoHostPort;
-import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.tls.ServerTls;
 import dev.praetor.grpc.Methods;
 import dev.praetor.grpc.http2.GrpcLimits;
 import dev.praetor.grpc.http2.GrpcPort;
 import dev.praetor.grpc.peering.PeerPort;
 import dev.praetor.rpc.ChannelTakeover;
-import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -33,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * Opens and logs the gRPC listeners: {@code ports.grpc} for plaintext and {@code ports.grpc_tls} for TLS (config.md
  * section 2). A disabled port costs nothing, and an unused port only its listener. Used only by the agent's owner.
  */
-final class GrpcPorts implements AutoCloseable {
+final class GrpcPorts {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
     private static final String UNIX = "unix://";
@@ -44,54 +46,49 @@ final class GrpcPorts implements AutoCloseable {
      */
     private static final int CONNECTIONS_PER_CLIENT = 512;
 
-    private final EventLoopGroup loops;
+    private final AgentContext agent;
     private final RuntimeConfig config;
-    private final Supplier<ServerTls> tls;
+    private final HttpListeners http;
     private final Supplier<Methods> methods;
-    private final Metrics metrics;
-    private final Supplier<@Nullable PeerPort> peers;
     private @Nullable ChannelTakeover peerService;
     private @Nullable GrpcServer server;
     private @Nullable ChannelTakeover service;
 
-    /**
-     * @param loops the event loops of the HTTP API, which must be closed after this object
-     * @param methods supplies the methods to serve; called once, on the first connection
-     */
-    GrpcPorts(
-            EventLoopGroup loops,
-            RuntimeConfig config,
-            Supplier<ServerTls> tls,
-            Supplier<Methods> methods,
-            Supplier<@Nullable PeerPort> peers,
-            Metrics metrics) {
-        this.peers = peers;
-        this.metrics = metrics;
-        this.loops = loops;
-        this.config = config;
-        this.tls = tls;
+    private GrpcPorts(AgentContext agent, HttpListeners http, Supplier<Methods> methods) {
+        this.agent = agent;
+        this.config = agent.config;
+        this.http = http;
         this.methods = methods;
     }
 
-    void open() throws StartException {
+    /** The ports share the event loops of the HTTP API, and create their methods on the first connection. */
+    static void install(AgentContext agent, HttpListeners http, DnsServer dns, AgentMesh mesh) {
+        Supplier<Methods> methods =
+                () -> agent.core.created().publicMethods(new DnsQuery(dns, agent.tokens::ofGrpcDns), mesh);
+        GrpcPorts ports = new GrpcPorts(agent, http, methods);
+        agent.lifecycle.onStart(Start.CORE, ports::open);
+        agent.lifecycle.onStop(Stop.SERVICES, ports::close);
+    }
+
+    private void open() throws StartException {
         NetworkConfig network = config.network();
         open(network.grpc(), network.ports().grpc(), "grpc", null);
-        open(network.grpcTls(), network.ports().grpcTls(), "grpc_tls", tls);
+        open(network.grpcTls(), network.ports().grpcTls(), "grpc_tls", agent.tls::grpc);
     }
 
     private void open(List<String> addresses, int port, String name, @Nullable Supplier<ServerTls> security)
             throws StartException {
         for (String address : addresses) {
             if (server == null) {
-                server =
-                        new GrpcServer(loops, this::service, () -> config.http().httpsHandshakeTimeout());
+                server = new GrpcServer(
+                        http.loops(), this::service, () -> config.http().httpsHandshakeTimeout());
                 server.acceptPeers(this::peerAcceptor);
             }
             boolean unix = address.startsWith(UNIX);
             String displayAddress = unix ? address.substring(UNIX.length()) : GoHostPort.join(address, port);
             try {
                 if (unix) {
-                    server.bind(Path.of(displayAddress), owner(), security);
+                    server.bind(Path.of(displayAddress), http.socketOwner(), security);
                 } else {
                     server.bind(new InetSocketAddress(GoAddress.of(address), port), security);
                 }
@@ -109,24 +106,17 @@ final class GrpcPorts implements AutoCloseable {
         }
     }
 
-    private UnixSocketFile owner() {
-        return new UnixSocketFile(
-                config.unixSockets().user(),
-                config.unixSockets().group(),
-                config.unixSockets().mode());
-    }
-
     private synchronized ChannelTakeover service() {
         ChannelTakeover created = service;
         if (created == null) {
-            created = new GrpcPort(methods.get(), limits(), GrpcTelemetry.ofPublicPorts(metrics));
+            created = new GrpcPort(methods.get(), limits(), GrpcTelemetry.ofPublicPorts(agent.metrics));
             service = created;
         }
         return created;
     }
 
     private @Nullable PeerAcceptor peerAcceptor() {
-        PeerPort port = peers.get();
+        PeerPort port = agent.core.created().peerPort();
         return port == null ? null : new PeerAcceptor(port, () -> peerService(port));
     }
 
@@ -154,8 +144,7 @@ final class GrpcPorts implements AutoCloseable {
                 .withMemory(defaults.memory() / 2);
     }
 
-    @Override
-    public void close() {
+    private void close() {
         if (server != null) {
             server.close();
         }

@@ -1,14 +1,20 @@
 package dev.praetor.agent;
 
+import dev.praetor.agent.Lifecycle.Start;
+import dev.praetor.agent.Lifecycle.Stop;
+import dev.praetor.agent.audit.AuditLog;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.http.BindErrors;
 import dev.praetor.agent.http.HttpServer;
+import dev.praetor.agent.http.LiveSettings;
 import dev.praetor.agent.http.UnixSocketFile;
 import dev.praetor.agent.start.StartException;
+import dev.praetor.agent.telemetry.HttpTelemetry;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.GoHostPort;
 import dev.praetor.base.tls.ServerTls;
+import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -35,7 +41,7 @@ final class HttpListeners {
     private final List<InetSocketAddress> httpsAddresses = new ArrayList<>();
     private final List<Listener> opened = new ArrayList<>();
 
-    HttpListeners(HttpServer server, RuntimeConfig config, Supplier<ServerTls> tls) {
+    private HttpListeners(HttpServer server, RuntimeConfig config, Supplier<ServerTls> tls) {
         this.server = server;
         this.owner = new UnixSocketFile(
                 config.unixSockets().user(),
@@ -44,7 +50,30 @@ final class HttpListeners {
         this.tls = tls;
     }
 
-    void open(NetworkConfig network) throws StartException {
+    /** Creates the HTTP server and its audit log. All routes must have been registered. */
+    static HttpListeners install(AgentContext agent, LiveSettings settings) {
+        AuditLog audit = new AuditLog(agent.permissions, agent.tokens::ofRequests, agent.metrics, agent.clock);
+        agent.lifecycle.onStart(Start.LISTEN, () -> audit.open(agent.config.settings()));
+        agent.lifecycle.onStop(Stop.AUDIT, audit::close);
+        HttpServer server =
+                new HttpServer(agent.routes, settings, new HttpTelemetry(agent.metrics), audit, agent.clock);
+        HttpListeners listeners = new HttpListeners(server, agent.config, agent.tls::https);
+        agent.lifecycle.onStart(Start.LISTEN, () -> listeners.open(agent.config.network()));
+        agent.lifecycle.onStop(Stop.LISTEN, server::stopListening);
+        agent.lifecycle.onStop(Stop.ANNOUNCE, listeners::logStopping);
+        agent.lifecycle.onStop(Stop.TRANSPORTS, server::close);
+        return listeners;
+    }
+
+    EventLoopGroup loops() {
+        return server.loops();
+    }
+
+    UnixSocketFile socketOwner() {
+        return owner;
+    }
+
+    private void open(NetworkConfig network) throws StartException {
         for (String address : network.http()) {
             open(address, network.ports().http(), "http", null, httpAddresses);
         }
@@ -93,7 +122,7 @@ final class HttpListeners {
     }
 
     /** Logs that the listeners are stopping. The HTTP server closes them. */
-    void logStopping() {
+    private void logStopping() {
         opened.forEach(each -> logListener(each, "Stopping server"));
         if (!opened.isEmpty()) {
             log.info("Waiting for endpoints to shut down");

@@ -1,5 +1,6 @@
 package dev.praetor.agent;
 
+import dev.praetor.agent.Lifecycle.Stop;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.Settings;
 import dev.praetor.agent.config.TelemetryConfig;
@@ -18,15 +19,19 @@ final class MetricsFactory {
 
     private MetricsFactory() {}
 
-    static Metrics from(RuntimeConfig config, Time time) {
+    static Metrics install(RuntimeConfig config, Time time, Lifecycle lifecycle) {
         TelemetryConfig telemetry = config.telemetry();
         MetricNames names = new MetricNames(
                 telemetry.prefix(),
                 telemetry.disableHostname() ? "" : HostName.ofThisMachine(),
                 telemetry.prefixFilter(),
                 telemetry.filterDefault());
-        return new Metrics(
+        Metrics metrics = new Metrics(
                 names, telemetry.prometheusRetention(), sinks(config.settings()), time.clock(), time.timers());
+        lifecycle.onReload(changed -> metrics.filter(
+                changed.telemetry().prefixFilter(), changed.telemetry().filterDefault()));
+        lifecycle.onStop(Stop.RUNTIME, metrics::close);
+        return metrics;
     }
 
     private static List<MetricSink> sinks(Settings settings) {

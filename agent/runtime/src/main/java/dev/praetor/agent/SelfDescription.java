@@ -6,8 +6,12 @@ import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.TlsConfig;
 import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.http.handler.agent.AgentDescription;
+import dev.praetor.agent.http.handler.agent.AgentRoutes;
+import dev.praetor.agent.http.handler.agent.Leave;
 import dev.praetor.agent.http.handler.agent.LocalStats;
+import dev.praetor.agent.join.CredentialFiles;
 import dev.praetor.agent.local.NodeIdentity;
+import dev.praetor.agent.tls.CertificateExpiryMonitor;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Leadership;
@@ -20,9 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Executor;
-import java.util.function.IntSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Describes this agent for {@code agent/self}. Thread-safe. */
@@ -31,79 +32,70 @@ final class SelfDescription implements AgentDescription {
     /** A configuration and its cached JSON encoding. */
     private record EncodedConfig(RuntimeConfig config, byte[] json) {}
 
-    private final RuntimeConfig config;
-    private volatile NodeIdentity node;
-    private final Supplier<RuntimeConfig> current;
-    private volatile @Nullable EncodedConfig cachedConfig;
+    private final AgentContext agent;
     private final LocalStats local;
-    private final Supplier<SortedMap<String, String>> certificates;
-    private final Supplier<@Nullable Consensus> consensus;
-    private final Supplier<Pools> pools;
-    private final IntSupplier knownServers;
-    private final Executor blocking;
+    private final CertificateExpiryMonitor certificates;
+    private volatile @Nullable EncodedConfig cachedConfig;
 
-    SelfDescription(
-            RuntimeConfig config,
-            NodeIdentity node,
-            Supplier<RuntimeConfig> current,
-            LocalStats local,
-            Supplier<SortedMap<String, String>> certificates,
-            Supplier<@Nullable Consensus> consensus,
-            Supplier<Pools> pools,
-            IntSupplier knownServers,
-            Executor blocking) {
-        this.config = config;
-        this.node = node;
-        this.current = current;
+    SelfDescription(AgentContext agent, LocalStats local, CertificateExpiryMonitor certificates) {
+        this.agent = agent;
         this.local = local;
         this.certificates = certificates;
-        this.consensus = consensus;
-        this.pools = pools;
-        this.knownServers = knownServers;
-        this.blocking = blocking;
+    }
+
+    /** Registers the endpoints for the agent itself. */
+    void register(ApiModule http, LocalComponents components, Leave.Action leave) {
+        AgentRoutes.registerSelf(
+                agent.routes,
+                components.api(http.api().parameters(), http.guard()),
+                this,
+                agent.gossip::get,
+                CredentialFiles.of(agent.config) == null ? null : http.api().router(),
+                agent.tokens,
+                agent.metrics,
+                agent.host.logs(),
+                agent.blocking,
+                leave,
+                agent.host.reload());
     }
 
     @Override
     public NodeIdentity node() {
-        return node;
-    }
-
-    void node(NodeIdentity changed) {
-        node = changed;
+        return agent.node();
     }
 
     @Override
     public String primaryDatacenter() {
-        return config.node().primaryDatacenter();
+        return agent.config.node().primaryDatacenter();
     }
 
     @Override
     public boolean server() {
-        return config.node().server();
+        return agent.config.node().server();
     }
 
     @Override
     public Pools pools() {
-        return pools.get();
+        return agent.pools();
     }
 
     @Override
     public @Nullable Coord coordinate() {
-        return config.settings().get(GossipKeys.DISABLE_COORDINATES)
+        return agent.config.settings().get(GossipKeys.DISABLE_COORDINATES)
                 ? null
-                : pools.get().lan().coordinate();
+                : agent.pools().lan().coordinate();
     }
 
     /** Encodes the configuration on the first request after it changes. This is too slow for an event loop. */
     @Override
     public Reply<byte[]> debugConfig() {
-        RuntimeConfig now = current.get();
+        RuntimeConfig now = agent.current();
         EncodedConfig last = cachedConfig;
         if (last != null && last.config().equals(now)) {
             return Reply.of(last.json());
         }
-        return Reply.by(blocking, () -> {
-            EncodedConfig created = new EncodedConfig(now, DebugConfig.of(now, node.id()));
+        return Reply.by(agent.blocking, () -> {
+            EncodedConfig created = new EncodedConfig(now, DebugConfig.of(now, agent.nodeId));
             cachedConfig = created;
             return created.json();
         });
@@ -112,31 +104,33 @@ final class SelfDescription implements AgentDescription {
     @Override
     public SortedMap<String, SortedMap<String, String>> stats() {
         SortedMap<String, SortedMap<String, String>> sections = new TreeMap<>(local.sections());
-        Consensus log = consensus.get();
-        sections.put("serf_lan", new TreeMap<>(pools.get().lan().stats()));
-        Pool wan = pools.get().wan();
+        Consensus log = agent.consensus();
+        sections.put("serf_lan", new TreeMap<>(agent.pools().lan().stats()));
+        Pool wan = agent.pools().wan();
         if (wan != null) {
             sections.put("serf_wan", new TreeMap<>(wan.stats()));
         }
-        SortedMap<String, String> certificateStats = certificates.get();
+        SortedMap<String, String> certificateStats = certificates.stats();
         if (!certificateStats.isEmpty()) {
             sections.put("tls", certificateStats);
         }
         SortedMap<String, String> consul = new TreeMap<>();
-        consul.put("acl", config.acl().enabled() ? "enabled" : "disabled");
+        consul.put("acl", agent.config.acl().enabled() ? "enabled" : "disabled");
         sections.put("consul", consul);
         if (!server()) {
-            consul.put("known_servers", Integer.toString(knownServers.getAsInt()));
+            consul.put(
+                    "known_servers",
+                    Integer.toString(agent.gossip.created().servers().alive().size()));
             consul.put("server", "false");
             return sections;
         }
-        consul.put("bootstrap", Boolean.toString(config.node().bootstrap()));
+        consul.put("bootstrap", Boolean.toString(agent.config.node().bootstrap()));
         consul.put("known_datacenters", Long.toString(datacenters(wan)));
         consul.put("server", "true");
         consul.put("leader", Boolean.toString(log != null && log.leadership().leading()));
         consul.put("leader_addr", log == null ? "" : leaderAddress(log.leadership(), log.members()));
         if (log != null) {
-            sections.put("raft", raft(log.stats(), log.members(), node.id()));
+            sections.put("raft", raft(log.stats(), log.members(), agent.nodeId));
         }
         return sections;
     }
@@ -203,11 +197,11 @@ final class SelfDescription implements AgentDescription {
 
     @Override
     public Map.Entry<Integer, Integer> grpcPorts() {
-        NetworkConfig.Ports ports = config.network().ports();
+        NetworkConfig.Ports ports = agent.config.network().ports();
         // Without a certificate the TLS port rejects every connection, and `connect envoy` must not choose it.
-        TlsConfig.Listener tls = current.get().tls().grpc();
-        boolean usable =
-                tls.hasCertificate() || (tls.useAutoCert() && !config.node().server());
+        TlsConfig.Listener tls = agent.current().tls().grpc();
+        boolean usable = tls.hasCertificate()
+                || (tls.useAutoCert() && !agent.config.node().server());
         return Map.entry(ports.grpc(), usable ? ports.grpcTls() : -1);
     }
 }

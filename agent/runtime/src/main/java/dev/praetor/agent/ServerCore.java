@@ -25,7 +25,6 @@ import dev.praetor.agent.telemetry.LogTelemetry;
 import dev.praetor.agent.telemetry.MeteredServer;
 import dev.praetor.agent.telemetry.RpcTelemetry;
 import dev.praetor.agent.telemetry.ServerTelemetry;
-import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.agent.xds.AgentMesh;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.consensus.Consensus;
@@ -47,7 +46,6 @@ import dev.praetor.server.route.MsgpackRouter;
 import dev.praetor.state.connect.ListCaRoots;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,52 +65,45 @@ record ServerCore(
     /**
      * Starts a server. Blocks while reading the Raft log.
      *
-     * @param current the current configuration, replaced on reload
-     * @param tls the TLS configuration for incoming and outgoing connections
      * @throws UncheckedIOException with Consul's message, if the port cannot be bound
      */
-    static ServerCore start(
-            RuntimeConfig config,
-            Supplier<RuntimeConfig> current,
-            String nodeId,
-            GossipPools gossip,
-            AgentTls tls,
-            Metrics metrics,
-            AccessControl access,
-            HostContext host) {
+    static ServerCore start(AgentContext agent, GossipPools gossip) {
+        RuntimeConfig config = agent.config;
+        Metrics metrics = agent.metrics;
         boolean enrollmentEnabled = ServerEnrollment.isEnabled(config);
         Enrollment enrollment = enrollmentEnabled
-                ? new ServerEnrollment(config, tls, gossip.pools().lan(), host.time(), host.blocking())
+                ? new ServerEnrollment(config, agent.tls, gossip.pools().lan(), agent.host.time(), agent.blocking)
                 : Enrollment.NONE;
         GatewayFederation federation = gossip.federation();
-        ServerNetwork network = host.environment().hasServerPorts()
+        ServerNetwork network = agent.host.environment().hasServerPorts()
                 ? new ServerNetwork(
                         config,
                         gossip.servers(),
-                        () -> limits(current.get().consensus()),
-                        tls.internal(),
+                        () -> limits(agent.current().consensus()),
+                        agent.tls.internal(),
                         new RpcTelemetry(metrics),
                         metrics,
                         federation,
-                        host.blocking())
+                        agent.blocking)
                 : null;
         ServerNode node;
         try {
-            node = host.environment()
+            node = agent.host
+                    .environment()
                     .start(
                             ServerSettingsFactory.from(
                                     config,
-                                    nodeId,
-                                    current,
-                                    access::wrapResolver,
-                                    access.tokens()::ofReplication,
+                                    agent.nodeId,
+                                    agent::current,
+                                    agent.access::wrapResolver,
+                                    agent.tokens::ofReplication,
                                     enrollment),
-                            host.time(),
+                            agent.host.time(),
                             gossip.pools(),
                             new LogTelemetry(metrics),
                             new LeaderTelemetry(metrics),
                             network == null ? null : network.links(),
-                            host.fatal());
+                            agent.host.fatal());
         } catch (RuntimeException failure) {
             if (network != null) {
                 network.close();
@@ -120,34 +111,30 @@ record ServerCore(
             throw failure;
         }
         if (enrollmentEnabled) {
-            tls.trustMesh(() ->
+            agent.tls.trustMesh(() ->
                     new ListCaRoots().run(node.consensus().snapshot()).value().all());
         }
         if (federation != null) {
             federation.readStatesFrom(node.consensus()::snapshot);
         }
         RpcRateLimiter limiter = new RpcRateLimiter(
-                () -> current.get().requestLimits(),
+                () -> agent.current().requestLimits(),
                 () -> node.consensus().leadership().leading(),
                 metrics,
-                host.time().clock());
+                agent.clock);
         Router limited = new LimitedRouter(routerOf(config, node), limiter);
         Router router = new ThrottledRouter(
                 new MeteredServer(limited, metrics),
-                RateLimit.following(current, RateLimit::ofRpcs),
+                RateLimit.following(agent::current, RateLimit::ofRpcs),
                 metrics,
-                host.time().clock());
-        ServerCore core = new ServerCore(
-                node,
-                network,
-                router,
-                limiter,
-                new PeerPort(node, limited, host.time().clock(), host.time().timers()));
+                agent.clock);
+        ServerCore core =
+                new ServerCore(node, network, router, limiter, new PeerPort(node, limited, agent.clock, agent.timers));
         node.peering().attach(config.settings().get(MeshKeys.PEERING_ENABLED), LeaderStreams::new);
         node.consensus().onLeadership(new LeadershipTelemetry(metrics));
         if (config.node().devMode()) {
             // An in-memory log is never shared with another process.
-            gossip.advertiseCluster(nodeId);
+            gossip.advertiseCluster(agent.nodeId);
         }
         node.consensus().onCluster(gossip::advertiseCluster);
         new ServerTelemetry(metrics, config.node().datacenter(), gossip.pools().lan(), node);

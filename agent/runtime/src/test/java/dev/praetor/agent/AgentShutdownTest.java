@@ -1,6 +1,8 @@
 package dev.praetor.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.base.log.LogFormat;
@@ -64,6 +66,17 @@ class AgentShutdownTest {
         for (Thread thread : remaining) {
             assertThat(thread.join(Duration.ofSeconds(10))).as(thread.getName()).isTrue();
         }
+    }
+
+    /** The invalid service is found after the HTTP port has opened, while the server is still starting. */
+    @Test
+    void releasesPortsAndThreadsWhenStartupFails() throws Exception {
+        RuntimeConfig invalid = AgentTest.config(Ports.free(), "{\"service\":{\"port\":80}}");
+        Set<Thread> before = threads();
+        for (int round = 0; round < 5; round++) {
+            assertThatThrownBy(() -> start(invalid)).hasMessageContaining("Service name missing");
+        }
+        await().pollInSameThread().untilAsserted(() -> assertThat(threads()).isSubsetOf(before));
     }
 
     /** At that point an election, registrations and the first full sync are still in progress. */

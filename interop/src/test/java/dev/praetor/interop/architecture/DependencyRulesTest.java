@@ -1,8 +1,14 @@
 package dev.praetor.interop.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -11,6 +17,17 @@ import com.tngtech.archunit.lang.ArchRule;
 /** Checks that modules depend only on lower layers, and that packages have no cycles. */
 @AnalyzeClasses(packages = "dev.praetor", importOptions = ImportOption.DoNotIncludeTests.class)
 final class DependencyRulesTest {
+
+    private static final DescribedPredicate<JavaClass> GRPC_TRANSPORT = resideInAnyPackage(
+            "dev.praetor.grpc", "dev.praetor.grpc.http2", "dev.praetor.grpc.proto", "dev.praetor.grpc.health");
+
+    @ArchTest
+    static final ArchRule apisDoNotDependOnTheServer = noClasses()
+            .that()
+            .resideInAnyPackage("dev.praetor.agent.http..", "dev.praetor.agent.dns..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("dev.praetor.server..", "dev.praetor.mesh..", "dev.praetor.consensus..");
 
     @ArchTest
     static final ArchRule dependenciesPointDown = layeredArchitecture()
@@ -28,7 +45,9 @@ final class DependencyRulesTest {
             .layer("envoy")
             .definedBy("dev.praetor.envoy..")
             .layer("grpc")
-            .definedBy("dev.praetor.grpc..")
+            .definedBy(resideInAPackage("dev.praetor.grpc..").and(not(GRPC_TRANSPORT)))
+            .layer("transport")
+            .definedBy(GRPC_TRANSPORT)
             .layer("check")
             .definedBy("dev.praetor.check..")
             .layer("server")
@@ -64,22 +83,26 @@ final class DependencyRulesTest {
             .whereLayer("consensus")
             .mayOnlyAccessLayers("rpc", "state", "model", "base")
             .whereLayer("server")
-            .mayOnlyAccessLayers("consensus", "gossip", "rpc", "protocol", "state", "model", "base")
+            .mayOnlyAccessLayers("check", "consensus", "gossip", "rpc", "protocol", "state", "model", "base")
+            .whereLayer("transport")
+            .mayOnlyAccessLayers("rpc", "protocol", "model", "base")
             .whereLayer("check")
-            .mayOnlyAccessLayers("grpc", "rpc", "protocol", "model", "base")
+            .mayOnlyAccessLayers("transport", "rpc", "protocol", "model", "base")
             .whereLayer("grpc")
-            .mayOnlyAccessLayers("server", "rpc", "protocol", "state", "model", "base")
+            .mayOnlyAccessLayers("transport", "server", "rpc", "protocol", "state", "model", "base")
             .whereLayer("protocol")
             .mayOnlyAccessLayers("model", "base")
             .whereLayer("envoy")
             .mayOnlyAccessLayers("model", "base")
             .whereLayer("mesh")
-            .mayOnlyAccessLayers("envoy", "grpc", "server", "consensus", "rpc", "protocol", "state", "model", "base")
+            .mayOnlyAccessLayers(
+                    "envoy", "grpc", "transport", "server", "consensus", "rpc", "protocol", "state", "model", "base")
             .whereLayer("agent")
             .mayOnlyAccessLayers(
                     "mesh",
                     "envoy",
                     "grpc",
+                    "transport",
                     "server",
                     "check",
                     "consensus",
@@ -95,6 +118,7 @@ final class DependencyRulesTest {
                     "mesh",
                     "envoy",
                     "grpc",
+                    "transport",
                     "server",
                     "check",
                     "consensus",
@@ -111,6 +135,7 @@ final class DependencyRulesTest {
                     "mesh",
                     "envoy",
                     "grpc",
+                    "transport",
                     "server",
                     "check",
                     "consensus",
@@ -123,8 +148,11 @@ final class DependencyRulesTest {
             .mayOnlyAccessLayers("client");
 
     @ArchTest
-    static final ArchRule modulesHaveNoCycles =
-            slices().matching("dev.praetor.(*)..").should().beFreeOfCycles();
+    static final ArchRule modulesHaveNoCycles = slices().matching("dev.praetor.(*)..")
+            .should()
+            .beFreeOfCycles()
+            // The transport shares this prefix with the services, but is a lower module.
+            .ignoreDependency(resideInAPackage("dev.praetor.check.."), GRPC_TRANSPORT);
 
     @ArchTest
     static final ArchRule packagesHaveNoCycles = slices().matching("dev.praetor.(**)")

@@ -1,0 +1,102 @@
+package dev.praetor.agent;
+
+import dev.praetor.agent.Lifecycle.Stop;
+import dev.praetor.agent.acl.AgentTokens;
+import dev.praetor.agent.acl.LocalPermissions;
+import dev.praetor.agent.cluster.GossipPools;
+import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.http.Routes;
+import dev.praetor.agent.local.LocalState;
+import dev.praetor.agent.local.NodeIdentity;
+import dev.praetor.agent.telemetry.MeteredRouter;
+import dev.praetor.agent.tls.AgentTls;
+import dev.praetor.base.Version;
+import dev.praetor.base.metrics.Metrics;
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.OwnedTimers;
+import dev.praetor.consensus.Consensus;
+import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.protocol.Router;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** The services that all features of an agent share. Thread-safe, except for {@link #lifecycle} and {@link #routes}. */
+final class AgentContext {
+
+    /** The startup configuration; see {@link #current()} for reloadable settings. */
+    final RuntimeConfig config;
+
+    final String nodeId;
+    final AgentTls tls;
+    final HostContext host;
+    final Lifecycle lifecycle;
+    final Clock clock;
+    final OwnedTimers timers;
+    final ExecutorService blocking;
+    final Metrics metrics;
+    final AccessControl access;
+    final AgentTokens tokens;
+    final LocalPermissions permissions;
+    final Router router;
+    final Routes routes = new Routes();
+    final LocalState localState = new LocalState();
+    final DeferredComponent<GossipPools> gossip = new DeferredComponent<>();
+    final DeferredComponent<Core> core = new DeferredComponent<>();
+    private final AtomicReference<RuntimeConfig> current;
+
+    AgentContext(RuntimeConfig config, String nodeId, AgentTls tls, HostContext host, Lifecycle lifecycle) {
+        this.config = config;
+        this.nodeId = nodeId;
+        this.tls = tls;
+        this.host = host;
+        this.lifecycle = lifecycle;
+        current = new AtomicReference<>(config);
+        lifecycle.onReload(current::set);
+        clock = host.time().clock();
+        timers = host.time().timers();
+        blocking = host.blocking();
+        metrics = MetricsFactory.install(config, host.time(), lifecycle);
+        lifecycle.onStop(Stop.RUNTIME, timers::close);
+        lifecycle.onStop(Stop.RUNTIME, blocking::shutdownNow);
+        access = AccessControl.install(config, metrics, lifecycle);
+        tokens = access.tokens();
+        permissions = access.permissions(core);
+        router =
+                new MeteredRouter(new DeferredCore(core), metrics, config.node().name());
+    }
+
+    RuntimeConfig current() {
+        return Objects.requireNonNull(current.get());
+    }
+
+    /** Returns the node's catalog identity. Only its metadata is reloadable. */
+    NodeIdentity node() {
+        Map<String, String> metadata = new TreeMap<>(current().node().meta());
+        metadata.put("consul-network-segment", "");
+        metadata.put("consul-version", Version.RELEASE);
+        return new NodeIdentity(
+                nodeId,
+                config.node().name(),
+                config.node().datacenter(),
+                config.network().advertise(),
+                config.node().taggedAddresses(),
+                metadata,
+                config.node().locality());
+    }
+
+    /** Returns the gossip pools, which open before the core starts. */
+    Pools pools() {
+        return gossip.created().pools();
+    }
+
+    /** Returns {@code null} while the server is starting, and on client agents. */
+    @Nullable
+    Consensus consensus() {
+        Core created = core.ifCreated();
+        return created == null ? null : created.consensus();
+    }
+}

@@ -1,0 +1,119 @@
+package dev.praetor.agent;
+
+import dev.praetor.agent.Lifecycle.Start;
+import dev.praetor.agent.Lifecycle.Stop;
+import dev.praetor.agent.check.ScriptPermission;
+import dev.praetor.agent.cluster.ServerArrivals;
+import dev.praetor.agent.config.ChecksConfig;
+import dev.praetor.agent.config.key.GossipKeys;
+import dev.praetor.agent.definition.ConfiguredDefinitionException;
+import dev.praetor.agent.http.Api;
+import dev.praetor.agent.http.handler.agent.AgentRoutes;
+import dev.praetor.agent.http.handler.coordinate.CoordinateEndpoints;
+import dev.praetor.agent.local.DefinitionStore;
+import dev.praetor.agent.local.FileStore;
+import dev.praetor.agent.local.SidecarSettings;
+import dev.praetor.agent.start.StartException;
+import dev.praetor.agent.sync.CoordinateSender;
+import dev.praetor.agent.sync.RemovalListener;
+import dev.praetor.agent.sync.SyncSettings;
+import dev.praetor.base.time.TestSpeedup;
+import dev.praetor.check.CheckSettings;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+
+/** Runs the node's services and checks, and syncs them and the node's coordinate to the catalog. */
+final class LocalModule {
+
+    private LocalModule() {}
+
+    static LocalComponents install(AgentContext agent, ApiModule http) {
+        LocalComponents local = create(agent);
+        agent.tokens.onChange(local::tokensChanged);
+        AgentRoutes.registerLocal(agent.routes, local.api(http.api().parameters(), http.guard()));
+        agent.lifecycle.onStart(
+                Start.DEFINITIONS, () -> define(() -> local.configure(agent.config.services(), agent.config.checks())));
+        agent.lifecycle.onStart(Start.SYNC, () -> {
+            agent.pools().lanEvents().add(new ServerArrivals(local::serverFound));
+            agent.pools().lanEvents().add(new RemovalListener(agent.node().name(), local::onRemovalGossip));
+            local.start();
+        });
+        agent.lifecycle.commitReloadWith(changed -> {
+            ChecksConfig rules = changed.checkRules();
+            ScriptPermission scripts = new ScriptPermission(rules.scripts(), rules.localScripts());
+            define(() -> local.reconfigure(changed.services(), changed.checks(), scripts));
+            return () -> {
+                local.node(agent.node());
+                local.discardOutput(rules.discardOutput());
+            };
+        });
+        agent.lifecycle.onStop(Stop.JOBS, local::close);
+        installCoordinates(agent, http.api());
+        return local;
+    }
+
+    private static LocalComponents create(AgentContext agent) {
+        ChecksConfig checks = agent.config.checkRules();
+        return new LocalComponents(
+                agent.node(),
+                agent.localState,
+                new CheckSettings(
+                        checks.scripts(),
+                        checks.localScripts(),
+                        checks.outputMaxSize(),
+                        checks.discardOutput(),
+                        TestSpeedup.shorten(checks.deregisterIntervalMinimum()),
+                        TestSpeedup.shorten(checks.reapInterval()),
+                        agent.tls::checks),
+                new SyncSettings(
+                        SyncSettings.DEFAULTS.interval(), SyncSettings.DEFAULTS.retry(), checks.updateInterval()),
+                SidecarSettings.of(agent.config.settings()),
+                openStore(agent),
+                agent.router,
+                agent.tokens,
+                agent.access.observer(),
+                agent.timers,
+                agent.clock,
+                agent.blocking,
+                new SecureRandom(),
+                () -> agent.pools().lan().members().size());
+    }
+
+    private static DefinitionStore openStore(AgentContext agent) {
+        Path directory = agent.config.node().dataDirectory();
+        if (directory == null) {
+            return DefinitionStore.NONE;
+        }
+        FileStore store = new FileStore(directory);
+        agent.lifecycle.onStop(Stop.TRANSPORTS, store::close);
+        return store;
+    }
+
+    private static void define(Runnable registration) throws StartException {
+        try {
+            registration.run();
+        } catch (ConfiguredDefinitionException e) {
+            throw new StartException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static void installCoordinates(AgentContext agent, Api api) {
+        boolean enabled = !agent.config.settings().get(GossipKeys.DISABLE_COORDINATES);
+        if (enabled) {
+            CoordinateEndpoints.register(agent.routes, api);
+        } else {
+            CoordinateEndpoints.registerDisabled(agent.routes);
+        }
+        if (enabled) {
+            CoordinateSender sender = new CoordinateSender(
+                    agent.node(),
+                    () -> agent.pools().lan().coordinate(),
+                    agent.router,
+                    agent.tokens::ofAgent,
+                    agent.timers,
+                    new SecureRandom());
+            agent.lifecycle.onStart(Start.SYNC, sender::start);
+            agent.lifecycle.onStop(Stop.JOBS, sender::close);
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package dev.praetor.agent;
+
+import dev.praetor.agent.Lifecycle.Stop;
+import dev.praetor.agent.connect.MeshCertificates;
+import dev.praetor.agent.http.handler.leaf.AgentConnectEndpoints;
+import dev.praetor.agent.http.handler.leaf.IntentionDefault;
+import dev.praetor.agent.http.handler.praetor.ExplainConnection;
+import dev.praetor.agent.join.GrpcAddressEndpoint;
+import dev.praetor.agent.xds.AgentMesh;
+import dev.praetor.base.time.Time;
+import dev.praetor.mesh.explain.ConnectionReader;
+import java.time.Instant;
+
+/** The agent's part of the service mesh: leaf certificates, proxy configuration and their endpoints. */
+record MeshModule(MeshCertificates certificates, AgentMesh proxies) {
+
+    static MeshModule install(AgentContext agent, ApiModule http) {
+        Time time = agent.host.time();
+        MeshCertificates certificates = new MeshCertificates(
+                agent.router,
+                agent.permissions,
+                agent.config.node().datacenter(),
+                agent.config.http().queryTimes(),
+                time,
+                agent.blocking,
+                agent.metrics);
+        agent.lifecycle.onStop(Stop.JOBS, certificates::close);
+        AgentMesh proxies = new AgentMesh(
+                agent::current, agent.localState, agent.router, agent.permissions, certificates, time, agent.metrics);
+
+        IntentionDefault intentions = IntentionDefault.of(agent.config);
+        AgentConnectEndpoints.register(agent.routes, http.api(), http.guard(), certificates::read, intentions);
+        proxies.register(agent.routes, http.guard());
+        new GrpcAddressEndpoint(agent.config, agent.tls, agent::pools).register(agent.routes, http.guard());
+        ExplainConnection.Explainer explainer = (caller, datacenter, options, source, destination, statuses) ->
+                new ConnectionReader(http.api().router(), caller, datacenter, options, intentions.allow())
+                        .explain(source, destination, statuses, Instant.ofEpochMilli(agent.clock.wallMillis()));
+        new ExplainConnection(http.api(), proxies::statuses, explainer).register(agent.routes, http.guard());
+        return new MeshModule(certificates, proxies);
+    }
+}
