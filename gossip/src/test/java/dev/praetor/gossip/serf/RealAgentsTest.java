@@ -39,6 +39,7 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ThrowingRunnable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -179,6 +180,7 @@ final class RealAgentsTest {
                 .orElse(null);
     }
 
+    @Tag("consul")
     @Test
     void consulServerAcceptsOurClient() throws Exception {
         RealAgent server = new RealAgent("127.0.0.81", List.of("-dev"));
@@ -209,6 +211,7 @@ final class RealAgentsTest {
                 .contains("22222222-2222-4222-8222-222222222222"));
     }
 
+    @Tag("consul")
     @Test
     void bothSidesDetectACrash() throws Exception {
         RealAgent server = new RealAgent("127.0.0.83", List.of("-dev"));
@@ -225,6 +228,7 @@ final class RealAgentsTest {
         until(() -> assertThat(status(restarted, "peer")).isEqualTo(MemberStatus.FAILED));
     }
 
+    @Tag("consul")
     @Test
     void consulClientAcceptsOurServer() throws Exception {
         Pool ours = open("127.0.0.85", server(), null);
@@ -243,6 +247,7 @@ final class RealAgentsTest {
      * A Consul server ignores updates from a member whose tags say it is not a server, so a member must leave to stop
      * being seen as a server.
      */
+    @Tag("consul")
     @Test
     void consulServerSeesUsLeaveAndRejoinWanPool() throws Exception {
         RealAgent server = new RealAgent("127.0.0.91", List.of("-dev"));
@@ -260,6 +265,7 @@ final class RealAgentsTest {
         until(() -> assertThat(status(ours, "praetor")).isEqualTo(MemberStatus.ALIVE));
     }
 
+    @Tag("consul")
     @Test
     void keyringOperationsWorkWithConsulServer() throws Exception {
         RealAgent server = new RealAgent("127.0.0.87", List.of("-dev", "-encrypt=" + KEY));

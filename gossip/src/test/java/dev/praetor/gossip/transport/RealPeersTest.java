@@ -32,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -175,6 +176,7 @@ final class RealPeersTest {
         return members;
     }
 
+    @Tag("consul")
     @Test
     void consulAcceptsOurNode() throws Exception {
         int port = freePort("127.0.0.77");
@@ -184,6 +186,7 @@ final class RealPeersTest {
         assertStaysAliveThenLeaves(ours, "peer", members);
     }
 
+    @Tag("consul")
     @Test
     void consulAcceptsOurNodeWithEncryption() throws Exception {
         int port = freePort("127.0.0.79");

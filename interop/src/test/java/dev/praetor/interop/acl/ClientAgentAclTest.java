@@ -37,11 +37,13 @@ final class ClientAgentAclTest {
         assertTokensApply(null, null);
     }
 
+    @Tag("consul")
     @Test
     void consulServerTokensApplyOnPraetorClient() throws IOException {
         assertTokensApply(RealConsul.require(), null);
     }
 
+    @Tag("consul")
     @Test
     void praetorServerTokensApplyOnConsulClient() throws IOException {
         assertTokensApply(null, RealConsul.require());

@@ -51,6 +51,7 @@ class DnsPermissionsTest {
         return rows(null);
     }
 
+    @Tag("consul")
     @TestFactory
     Stream<DynamicTest> accessLevelsMatchConsul() throws IOException {
         return rows(RealConsul.require());

@@ -77,6 +77,7 @@ class EndpointPermissionsTest {
         return rows(null);
     }
 
+    @Tag("consul")
     @TestFactory
     Stream<DynamicTest> accessLevelsMatchConsul() {
         return rows(RealConsul.require());

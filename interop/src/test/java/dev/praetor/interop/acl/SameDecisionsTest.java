@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code -Dpraetor.seed=N} selects other policies.
  */
 @Tag("slow")
+@Tag("consul")
 final class SameDecisionsTest {
 
     private static final int TOKENS = 40;

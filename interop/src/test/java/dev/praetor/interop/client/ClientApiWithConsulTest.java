@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs {@link ClientApiContract} against a real Consul. */
 @Tag("slow")
+@Tag("consul")
 final class ClientApiWithConsulTest extends ClientApiContract {
     @Override
     String executable() {

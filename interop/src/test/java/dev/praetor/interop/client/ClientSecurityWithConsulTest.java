@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Runs {@link ClientSecurityContract} against a real Consul. */
 @Tag("slow")
+@Tag("consul")
 final class ClientSecurityWithConsulTest extends ClientSecurityContract {
     @Override
     String executable() {

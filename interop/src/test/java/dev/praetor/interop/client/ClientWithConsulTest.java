@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Runs the Java client contract against a real Consul. */
 @Tag("slow")
+@Tag("consul")
 final class ClientWithConsulTest extends ClientContract {
 
     @Override

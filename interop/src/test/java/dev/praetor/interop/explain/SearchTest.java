@@ -71,6 +71,7 @@ final class SearchTest {
                 .doesNotContain("app/colour");
     }
 
+    @Tag("consul")
     @Test
     void reportsThatConsulServersCannotSearch() throws IOException {
         RealConsul consul = RealConsul.require();

@@ -38,6 +38,7 @@ final class BuiltInProxyTest {
         proxies.forEach(Process::destroyForcibly);
     }
 
+    @Tag("consul")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void enforcesIntentionsAndKeepsConnectionsAcrossARootRotation(boolean consulUpstream) throws Exception {

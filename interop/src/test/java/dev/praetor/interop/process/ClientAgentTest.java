@@ -75,6 +75,7 @@ final class ClientAgentTest {
         }
     }
 
+    @Tag("consul")
     @Test
     void worksWithAConsulServer() throws IOException {
         RealConsul consul = RealConsul.require();

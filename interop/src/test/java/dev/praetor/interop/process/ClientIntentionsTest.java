@@ -54,6 +54,7 @@ final class ClientIntentionsTest {
         assertThat(body).as(path).contains("\"SourceName\"");
     }
 
+    @Tag("consul")
     @ParameterizedTest
     @EnumSource
     void clientsWriteAndReadThroughAServer(Pair pair) throws IOException {

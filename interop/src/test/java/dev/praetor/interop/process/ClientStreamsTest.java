@@ -107,6 +107,7 @@ final class ClientStreamsTest {
         assertThat(response.headers().firstValue("X-Consul-Query-Backend")).hasValue("streaming");
     }
 
+    @Tag("consul")
     @ParameterizedTest
     @EnumSource
     void healthReadsMatchTheServerAsInstancesChange(Pair pair) throws IOException {
@@ -159,6 +160,7 @@ final class ClientStreamsTest {
         assertThat(instances(client.get(WEB + "?cached"))).isEqualTo(List.of());
     }
 
+    @Tag("consul")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void streamFailsOverWhenItsServerIsKilled(boolean ours) throws IOException {
@@ -201,6 +203,7 @@ final class ClientStreamsTest {
         client.put("/v1/agent/service/register", "{\"ID\": \"" + id + "\", \"Name\": \"web\"}");
     }
 
+    @Tag("consul")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void permissionChangesApplyImmediately(boolean ours) throws IOException {
@@ -229,6 +232,7 @@ final class ClientStreamsTest {
         assertThat(client.get(path).body()).contains("outside");
     }
 
+    @Tag("consul")
     @Test
     void fallsBackToBlockingQueriesWithoutStreaming() throws IOException {
         TestAgent server = TestAgent.start(

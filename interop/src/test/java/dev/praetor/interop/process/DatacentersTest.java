@@ -61,6 +61,7 @@ final class DatacentersTest {
         }
     }
 
+    @Tag("consul")
     @Test
     void federatesWithAConsulDatacenter() {
         RealConsul consul = RealConsul.require();
@@ -97,6 +98,7 @@ final class DatacentersTest {
                 .contains("\"Datacenter\":\"" + name + "\"", "\"Failovers\":1");
     }
 
+    @Tag("consul")
     @Test
     void consulClientAgentsWatchRemoteServices() {
         RealConsul consul = RealConsul.require();

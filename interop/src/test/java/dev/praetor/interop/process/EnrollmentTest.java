@@ -52,6 +52,7 @@ final class EnrollmentTest {
     @TempDir
     private Path directory;
 
+    @Tag("consul")
     @ParameterizedTest
     @CsvSource({"praetor,praetor", "consul,praetor", "praetor,consul"})
     void autoEncryptIssuesACertificateAndReplacesItAfterARootRotation(String serverKind, String clientKind)
@@ -82,6 +83,7 @@ final class EnrollmentTest {
         }
     }
 
+    @Tag("consul")
     @ParameterizedTest
     @CsvSource({"praetor,praetor", "consul,praetor", "praetor,consul"})
     void autoConfigSuppliesEverythingAndSurvivesARestart(String serverKind, String clientKind) throws Exception {

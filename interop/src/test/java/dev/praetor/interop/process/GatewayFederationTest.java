@@ -66,12 +66,14 @@ final class GatewayFederationTest {
         assertFederated("moved");
     }
 
+    @Tag("consul")
     @Test
     void joinsAConsulPrimary() throws Exception {
         RealConsul consul = RealConsul.require();
         federate(flags -> TestAgent.start(consul, directory, flags), this::praetor, "localhost:" + ports.getFirst());
     }
 
+    @Tag("consul")
     @Test
     void acceptsAConsulSecondary() throws Exception {
         RealConsul consul = RealConsul.require();

@@ -53,6 +53,7 @@ final class PeeringTest {
         running.reversed().forEach(TestAgent::close);
     }
 
+    @Tag("consul")
     @ParameterizedTest
     @EnumSource
     void exportsReachThePeerUntilThePeeringIsDeleted(Other other) throws IOException {
@@ -100,6 +101,7 @@ final class PeeringTest {
                 .doesNotContain(token, decoded.replaceAll("(?s).*\"EstablishmentSecret\":\"([^\"]+)\".*", "$1"));
     }
 
+    @Tag("consul")
     @Test
     void consulClientAgentsManagePeerings() throws IOException {
         RealConsul consul = RealConsul.require();
@@ -137,6 +139,7 @@ final class PeeringTest {
     }
 
     /** The dialer's snapshot moves to a new cluster, which continues the stream. */
+    @Tag("consul")
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, false"})
     void aPeeringSurvivesARestore(boolean fromConsul, boolean toConsul) throws IOException, InterruptedException {

@@ -214,6 +214,7 @@ final class RemovalTest {
         assertThat(server.get("/v1/catalog/nodes").body()).doesNotContain("\"outside\"");
     }
 
+    @Tag("consul")
     @Test
     void consulAgentRequiresManualDeregistration() throws IOException {
         RealConsul consul = RealConsul.require();
@@ -232,6 +233,7 @@ final class RemovalTest {
         }
     }
 
+    @Tag("consul")
     @Test
     void consulServersRejectTheRequest() throws IOException {
         RealConsul consul = RealConsul.require();

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code CONSUL_BINARY}. The 1.21.4 snapshot is skipped for a Consul older than 1.21.
  */
 @Tag("slow")
+@Tag("consul")
 final class RestoredByConsulTest {
 
     @TempDir

@@ -125,6 +125,7 @@ final class ScheduledSnapshotsTest {
         return TestAgent.launch(Executable.path(), directory, all);
     }
 
+    @Tag("consul")
     @Test
     void scheduledSnapshotRestoresIntoConsul() throws IOException {
         RealConsul executable = RealConsul.require();

@@ -51,11 +51,13 @@ final class FederationTrafficTest {
         assertConnected("moved");
     }
 
+    @Tag("consul")
     @Test
     void withAConsulPrimary() throws IOException {
         federate(TestMesh.consul(), Executable.path());
     }
 
+    @Tag("consul")
     @Test
     void withAConsulSecondary() throws IOException {
         federate(Executable.path(), TestMesh.consul());

@@ -38,18 +38,21 @@ final class PeeringTrafficTest {
         carryTraffic(server(Executable.path(), "west"), server(Executable.path(), "east"));
     }
 
+    @Tag("consul")
     @Test
     void fromPraetorToConsul() throws IOException {
         String consul = TestMesh.consul();
         carryTraffic(server(Executable.path(), "west"), server(consul, "east"));
     }
 
+    @Tag("consul")
     @Test
     void fromConsulToPraetor() throws IOException {
         carryTraffic(server(TestMesh.consul(), "west"), server(Executable.path(), "east"));
     }
 
     /** The state of a migration that starts with the client agents. */
+    @Tag("consul")
     @Test
     void betweenPraetorClientAgentsOfConsulServers() throws IOException {
         Node importer = clientOfConsul("west");

@@ -42,6 +42,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * agent that Praetor's port forwards to that server. Skipped with a message unless {@code CONSUL_BINARY} is set.
  */
 @Timeout(120)
+@Tag("consul")
 class RealConsulTest {
 
     private static final Duration LONG = Duration.ofSeconds(20);
