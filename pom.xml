@@ -583,7 +583,7 @@
           <executions>
             <execution>
               <!-- Modules with a Javadoc jar bind this execution to a phase before package. -->
-              <id>licence-of-documentation</id>
+              <id>license-of-documentation</id>
               <phase>none</phase>
               <goals>
                 <goal>copy-resources</goal>

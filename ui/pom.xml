@@ -16,6 +16,10 @@
         <directory>dist</directory>
         <targetPath>dev/praetor/ui</targetPath>
       </resource>
+      <resource>
+        <directory>../build/distribution/src/main/notices/licenses/preact</directory>
+        <targetPath>META-INF/licenses/preact</targetPath>
+      </resource>
     </resources>
   </build>
   <profiles>

@@ -57,11 +57,15 @@
                     <include>praetor</include>
                     <include>LICENSE</include>
                     <include>NOTICE</include>
-                    <include>README.md</include>
-                    <include>CONTRIBUTING.md</include>
+                    <include>*.md</include>
                     <include>docs/**</include>
                     <include>spec/**</include>
+                    <include>examples/**</include>
+                    <include>bench/README.md</include>
                   </includes>
+                  <excludes>
+                    <exclude>**/target/**</exclude>
+                  </excludes>
                 </resource>
                 <resource>
                   <directory>src/main/launcher</directory>
@@ -138,9 +142,21 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <excludeGroupIds>dev.praetor</excludeGroupIds>
-              <includes>META-INF/LICENSE*,META-INF/NOTICE*,META-INF/license/**,LICENSE*,NOTICE*</includes>
+              <includes>META-INF/*LICENSE*,META-INF/NOTICE*,META-INF/license/**,LICENSE*,NOTICE*</includes>
               <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
-              <outputDirectory>${project.build.directory}/praetor/licences</outputDirectory>
+              <outputDirectory>${project.build.directory}/praetor/licenses</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>third-party-list</id>
+            <phase>${distribution.licenses.phase}</phase>
+            <goals>
+              <goal>list</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <excludeGroupIds>dev.praetor</excludeGroupIds>
+              <outputFile>${project.build.directory}/dependencies.txt</outputFile>
             </configuration>
           </execution>
         </executions>
@@ -149,6 +165,21 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
+          <execution>
+            <id>notices</id>
+            <phase>${distribution.archive.phase}</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>sh</executable>
+              <arguments>
+                <argument>src/main/build/notices.sh</argument>
+                <argument>${project.build.directory}</argument>
+                <argument>${project.version}</argument>
+              </arguments>
+            </configuration>
+          </execution>
           <execution>
             <id>finish</id>
             <phase>package</phase>

@@ -88,7 +88,7 @@
         <artifactId>maven-resources-plugin</artifactId>
         <executions>
           <execution>
-            <id>licence-of-documentation</id>
+            <id>license-of-documentation</id>
             <phase>prepare-package</phase>
           </execution>
         </executions>

@@ -14,7 +14,7 @@ for jar in "$home"/lib/*.jar; do
         *) rm "$jar" ;;
     esac
 done
-[ ! -d "$home/licences" ] || find "$home/licences" -type d -empty -delete
+[ ! -d "$home/licenses" ] || find "$home/licenses" -type d -empty -delete
 # Sources from an archive have no commit, even when they were unpacked inside another repository.
 root=$(dirname "$0")/../../../../..
 commit=unknown

@@ -30,10 +30,19 @@ cp -a "$bundle" "$root/usr/lib/praetor"
 chmod -R u+w "$root/usr/lib/praetor"
 find "$root/usr/lib/praetor" -type f -name '*.so' -exec chmod 644 {} +
 ln -s ../lib/praetor/praetor "$root/usr/bin/praetor"
-mkdir -p "$root/usr/share/doc"
-mv "$root/usr/lib/praetor/docs" "$root/usr/share/doc/praetor"
-cat "$sources/copyright" "$bundle/THIRD-PARTY.md" >"$root/usr/share/doc/praetor/copyright"
-fill changelog | gzip -9n >"$root/usr/share/doc/praetor/changelog.gz"
+# The manual keeps the archive's layout, so that its relative links work.
+manual=$root/usr/share/doc/praetor
+mkdir -p "$manual"
+for file in "$root"/usr/lib/praetor/*; do
+    case ${file##*/} in
+        LICENSE | NOTICE | THIRD-PARTY.md) ln -s "../../../lib/praetor/${file##*/}" "$manual" ;;
+        *.md | bench | docs | examples | spec) mv "$file" "$manual" ;;
+    esac
+done
+# Prometheus and Grafana configurations refer to this path.
+cp -a "$manual/docs/monitoring" "$manual"
+cat "$sources/copyright" "$bundle/THIRD-PARTY.md" >"$manual/copyright"
+fill changelog | gzip -9n >"$manual/changelog.gz"
 rm -f "$root/usr/lib/praetor/praetor.service"
 put 644 praetor.service usr/lib/systemd/system/praetor.service
 put 644 praetor.hcl usr/share/praetor/praetor.hcl

@@ -37,7 +37,7 @@ copy() {
 # shellcheck disable=SC2046
 copy "$system" runtime lib/native $(cd "$bundle" && find lib -name '*.jar' ! -name 'praetor-*')
 # shellcheck disable=SC2046
-copy "$program" praetor $(cd "$bundle" && find lib -maxdepth 1 -type f \( -name 'praetor-*' -o ! -name '*.jar' \)) LICENSE NOTICE THIRD-PARTY.md licences
+copy "$program" praetor $(cd "$bundle" && find lib -maxdepth 1 -type f \( -name 'praetor-*' -o ! -name '*.jar' \)) LICENSE NOTICE THIRD-PARTY.md sbom.cdx.json licenses
 ln -s ../lib/praetor/praetor "$program/usr/bin/praetor"
 ln -s praetor "$program/usr/bin/consul"
 install -m 755 "$here/../image/entrypoint.sh" "$program/usr/local/bin/docker-entrypoint.sh"

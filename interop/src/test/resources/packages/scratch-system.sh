@@ -19,7 +19,7 @@ scratch_system() {
 
 # Builds praetor_VERSION_all.deb with the project's script. Its launcher does nothing, which saves packing a Java runtime and creating the startup cache.
 build_package() {
-    mkdir -p bundle/runtime bundle/lib/native bundle/docs
+    mkdir -p bundle/runtime bundle/lib/native bundle/docs/monitoring
     echo GLIBC_2.17 >bundle/runtime/libjava.so
     cp "$checkout/build/distribution/src/main/notices/THIRD-PARTY.md" bundle
     printf '#!/bin/sh\n' >bundle/praetor

@@ -73,7 +73,9 @@ final class StartTest {
         run(directory, "tar", "xzf", archive.toString(), "--strip-components=1");
         assertThat(directory.resolve("cache/jdk")).isEmptyFile();
         assertThat(directory.resolve("LICENSE")).exists();
-        assertThat(directory.resolve("THIRD-PARTY.md")).exists();
+        assertThat(directory.resolve("THIRD-PARTY.md")).content().contains("pkg:npm/preact@");
+        assertThat(directory.resolve("sbom.cdx.json")).content().contains("pkg:maven/io.netty/netty-common@");
+        assertThat(directory.resolve("licenses/preact/LICENSE")).isNotEmptyFile();
         assertThat(run(directory, "./praetor", "version")).startsWith("Consul v");
     }
 
