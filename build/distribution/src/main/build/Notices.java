@@ -35,8 +35,8 @@ final class Notices {
 
         String json(String type) {
             return """
-                    {"type": "%s", "name": "%s", "version": "%s", "purl": "%s", "licenses": [{"license": {"id": "%s"}}]}\
-                    """.formatted(type, name, version, url, license);
+                {"type": "%s", "name": "%s", "version": "%s", "purl": "%s", "licenses": [{"license": {"id": "%s"}}]}\
+                """.formatted(type, name, version, url, license);
         }
     }
 
@@ -95,15 +95,15 @@ final class Notices {
         Component praetor = new Component("praetor", version, "pkg:maven/dev.praetor/praetor@" + version, "Apache-2.0");
         String libraries = components.stream().map(each -> each.json("library")).collect(Collectors.joining(",\n    "));
         Files.writeString(directory.resolve("sbom.cdx.json"), """
-                {
-                  "bomFormat": "CycloneDX",
-                  "specVersion": "1.6",
-                  "version": 1,
-                  "metadata": {"component": %s},
-                  "components": [
-                    %s
-                  ]
-                }
-                """.formatted(praetor.json("application"), libraries));
+            {
+              "bomFormat": "CycloneDX",
+              "specVersion": "1.6",
+              "version": 1,
+              "metadata": {"component": %s},
+              "components": [
+                %s
+              ]
+            }
+            """.formatted(praetor.json("application"), libraries));
     }
 }

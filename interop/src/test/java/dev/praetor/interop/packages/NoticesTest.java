@@ -50,15 +50,18 @@ final class NoticesTest {
     private ExternalProgram.Result generate(String artifact, String npmPackage) throws IOException {
         Files.writeString(directory.resolve("list"), "   " + artifact + ":1.2:compile -- module example\n");
         Files.writeString(directory.resolve("lock"), """
-                {"packages": {"": {}, "node_modules/vite": {"dev": true}, "node_modules/%s": {"version": "3.4"}}}
-                """.formatted(npmPackage));
+            {"packages": {"": {}, "node_modules/vite": {"dev": true}, "node_modules/%s": {"version": "3.4"}}}
+            """.formatted(npmPackage));
         Path sources = Executable.root().resolve("build/distribution/src/main");
         List<String> command = List.of(
                 System.getProperty("java.home") + "/bin/java",
                 "-XX:TieredStopAtLevel=1",
                 sources.resolve("build/Notices.java").toString(),
                 sources.resolve("notices/THIRD-PARTY.md").toString(),
-                "list", "lock", "1.0.0", ".");
+                "list",
+                "lock",
+                "1.0.0",
+                ".");
         return ExternalProgram.runToExit(
                 Duration.ofMinutes(5), directory, Map.of("CLASSPATH", System.getProperty("java.class.path")), command);
     }
