@@ -20,7 +20,7 @@ import java.util.Map;
  * @param serviceTtls TTLs by service name, or by prefix followed by {@code *}; the longest prefix wins
  * @param onlyPassing whether to also exclude instances in the warning state
  * @param aRecordLimit the maximum number of addresses per response; 0 for no limit; never negative
- * @param udpAnswerLimit the number of records kept in a truncated UDP response; never negative
+ * @param udpAnswerLimit the number of answers in a 512-byte UDP response; never negative
  * @param enableTruncate whether truncated responses set the TC flag
  * @param disableCompression whether to disable name compression
  * @param soa the SOA timers

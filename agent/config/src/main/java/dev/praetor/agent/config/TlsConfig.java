@@ -9,7 +9,7 @@ import java.util.List;
  * @param internalRpc incoming and outgoing RPC, and checks if {@code forChecks} is set
  * @param https the HTTPS listener
  * @param grpc the gRPC listeners
- * @param serverName this node's TLS server name; empty for the node name
+ * @param serverName the TLS server name for outgoing RPC; empty for the server's address
  * @param forChecks {@code enable_agent_tls_for_checks}: checks use the certificate and CAs of {@code internalRpc}
  */
 public record TlsConfig(Listener internalRpc, Listener https, Listener grpc, String serverName, boolean forChecks) {

@@ -23,8 +23,8 @@ public final class AuditKeys {
             .doc("Age at which the file is rotated. 0 means no limit.");
     public static final Key<Long> ROTATE_BYTES =
             KEYS.number("audit.sink[].rotate_bytes", 0).doc("Size at which the file is rotated. 0 means no limit.");
-    public static final Key<Long> ROTATE_MAX_FILES =
-            KEYS.number("audit.sink[].rotate_max_files", 0).doc("Rotated files to keep. 0 keeps all.");
+    public static final Key<Long> ROTATE_MAX_FILES = KEYS.number("audit.sink[].rotate_max_files", 0)
+            .doc("Files to keep, including the current one. 0 keeps all.");
     public static final Key<String> TYPE =
             KEYS.text("audit.sink[].type", "file").doc("Must be `file`.");
     public static final Key<String> FORMAT =

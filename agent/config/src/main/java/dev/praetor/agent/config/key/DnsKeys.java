@@ -44,7 +44,7 @@ public final class DnsKeys {
             .doc("Addresses per response. 0 means no limit.");
     public static final Key<Integer> UDP_ANSWER_LIMIT = RELOADABLE
             .integer("dns_config.udp_answer_limit", 3, "DNSUDPAnswerLimit")
-            .doc("Records to keep in a truncated UDP response.");
+            .doc("Answers per UDP response, unless EDNS allows more than 512 bytes.");
     public static final Key<Boolean> ENABLE_TRUNCATE = RELOADABLE
             .flag("dns_config.enable_truncate", false, "DNSEnableTruncate")
             .doc("Sets the TC flag on truncated responses.");

@@ -78,7 +78,7 @@ public final class ServerKeys {
             .doc("Size limit of the journal. At least 64 KiB.");
     public static final Key<List<String>> HISTORY_EXCLUDE_PREFIXES = KEYS.strings(
                     "history.exclude_prefixes", HISTORY.excludePrefixes())
-            .doc("KV prefixes to exclude from the journal.");
+            .doc("KV prefixes to exclude from the journal. Replaces the default list.");
     public static final Key<Map<String, Object>> SNAPSHOT_AGENT =
             KEYS.object("snapshot_agent", Kind.ANY).doc("Configures [scheduled snapshots](../backups.md).");
 

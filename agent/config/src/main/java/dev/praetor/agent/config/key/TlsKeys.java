@@ -8,7 +8,7 @@ public final class TlsKeys {
 
     public static final Key<String> SERVER_NAME = RELOADABLE
             .text("server_name", "", "ServerName", "TLS.ServerName")
-            .doc("Name of this node in TLS. Defaults to the node name.");
+            .doc("TLS server name for outgoing RPC, unless `verify_server_hostname` is set.");
     public static final Key<Boolean> ENABLE_FOR_CHECKS = RELOADABLE
             .flag("enable_agent_tls_for_checks", false, "EnableAgentTLSForChecks", "TLS.EnableAgentTLSForChecks")
             .doc("Makes health checks use the certificate and CAs of `tls.internal_rpc`.");
