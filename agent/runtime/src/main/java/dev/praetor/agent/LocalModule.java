@@ -99,11 +99,7 @@ final class LocalModule {
 
     private static void installCoordinates(AgentContext agent, Api api) {
         boolean enabled = !agent.config.settings().get(GossipKeys.DISABLE_COORDINATES);
-        if (enabled) {
-            CoordinateEndpoints.register(agent.routes, api);
-        } else {
-            CoordinateEndpoints.registerDisabled(agent.routes);
-        }
+        CoordinateEndpoints.register(agent.routes, api, enabled);
         if (enabled) {
             CoordinateSender sender = new CoordinateSender(
                     agent.node(),

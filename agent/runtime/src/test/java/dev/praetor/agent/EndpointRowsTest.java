@@ -6,12 +6,18 @@ import dev.praetor.agent.config.ConfigLoader;
 import dev.praetor.agent.config.ConfigSources;
 import dev.praetor.agent.config.HostAddresses;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.http.Endpoint;
+import dev.praetor.agent.http.Routes;
+import dev.praetor.agent.openapi.EndpointTables;
+import dev.praetor.agent.openapi.OpenApi;
 import dev.praetor.base.log.LogSystem;
+import dev.praetor.build.GeneratedFile;
 import dev.praetor.build.Ports;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,10 +39,25 @@ class EndpointRowsTest {
 
     @Test
     void everyEndpointHasARowAndEveryRowAnEndpoint() throws Exception {
+        assertThat(routes().names()).containsExactlyInAnyOrderElementsOf(endpoints());
+    }
+
+    @Test
+    void openApiDescriptionAndReferenceAreUpToDate() throws Exception {
+        List<Endpoint> declared = routes().endpoints().stream()
+                .sorted(Comparator.comparing(Endpoint::path))
+                .toList();
+        GeneratedFile.check(
+                "agent/http/src/main/resources/dev/praetor/agent/http/handler/praetor/openapi.json",
+                OpenApi.describe(declared));
+        GeneratedFile.check("docs/reference/endpoints.md", EndpointTables.markdown(declared));
+    }
+
+    private Routes routes() throws Exception {
         HostContext host =
                 HostContext.system(() -> {}, () -> {}, () -> {}, (message, cause) -> {}, LogSystem.current());
         try (Agent agent = Agent.start(client(), "11111111-2222-3333-4444-555555555555", host)) {
-            assertThat(agent.routes().names()).containsExactlyInAnyOrderElementsOf(endpoints());
+            return agent.routes();
         }
     }
 

@@ -1,6 +1,10 @@
 package dev.praetor.agent.http;
 
+import dev.praetor.base.reply.Reply;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +44,39 @@ record Route(
             boolean streamsBody,
             boolean isSlow) {
         this(pattern, methods, handler, bodyLimit, scope, streamsBody, isSlow, null);
+    }
+
+    /** Adds the method of another endpoint with this pattern. Endpoints with the same method must share a handler. */
+    Route merge(Route other) {
+        String method = other.methods.getFirst();
+        Map<String, Handler> handlers = new LinkedHashMap<>();
+        for (String each : methods) {
+            handlers.put(each, handler instanceof ByMethod merged ? merged.get(each) : handler);
+        }
+        Handler replaced = handlers.put(method, other.handler);
+        if (!isApi() || (replaced != null && !replaced.equals(other.handler))) {
+            throw new IllegalArgumentException(method + " " + pattern + " is registered twice");
+        }
+        return new Route(
+                pattern,
+                List.copyOf(handlers.keySet()),
+                new ByMethod(handlers),
+                Math.max(bodyLimit, other.bodyLimit),
+                scope,
+                streamsBody || other.streamsBody,
+                isSlow || other.isSlow,
+                suffix);
+    }
+
+    private record ByMethod(Map<String, Handler> handlers) implements Handler {
+        Handler get(String method) {
+            return Objects.requireNonNull(handlers.get(method), method);
+        }
+
+        @Override
+        public Reply<Response> handle(Request request) {
+            return get(request.method()).handle(request);
+        }
     }
 
     boolean isPrefix() {

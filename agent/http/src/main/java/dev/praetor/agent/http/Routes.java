@@ -11,64 +11,44 @@ import org.jspecify.annotations.Nullable;
  * The route table. Filled at agent startup and read-only afterwards.
  *
  * <p>A pattern is an exact path, or a prefix if it ends with a slash. An exact match wins over any prefix, and the
- * longest prefix wins over shorter ones.
+ * longest prefix wins over shorter ones. The Allow header lists methods in the order of their declarations.
  */
 public final class Routes {
     private final Map<String, Route> byPattern = new HashMap<>();
     private final List<Route> actions = new ArrayList<>();
+    private final List<Endpoint> endpoints = new ArrayList<>();
     private int longestPrefix;
     private @Nullable String home;
 
-    /**
-     * Registers an endpoint with the server's default body limit.
-     *
-     * @param methods the allowed methods in the order of the Allow header, without OPTIONS
-     */
-    public Routes route(String pattern, List<String> methods, Handler handler) {
-        return add(new Route(pattern, methods, handler, Route.NO_LIMIT, EncodedResponse.Scope.ENDPOINT, false, false));
+    public Endpoint.Builder get(String path, String summary) {
+        return new Endpoint.Builder(this, "GET", path, summary);
     }
 
-    /**
-     * Registers an action on a named object at {@code <pattern><name><suffix>}. Register the route without a suffix
-     * first.
-     *
-     * @param pattern a prefix
-     * @param suffix a suffix such as {@code /execute}; empty for the object itself
-     */
-    public Routes objectAction(String pattern, String suffix, List<String> methods, Handler handler) {
-        Route route = new Route(
-                pattern, methods, handler, Route.NO_LIMIT, EncodedResponse.Scope.ENDPOINT, false, false, suffix);
-        if (suffix.isEmpty()) {
-            return add(route);
+    public Endpoint.Builder put(String path, String summary) {
+        return new Endpoint.Builder(this, "PUT", path, summary);
+    }
+
+    public Endpoint.Builder post(String path, String summary) {
+        return new Endpoint.Builder(this, "POST", path, summary);
+    }
+
+    public Endpoint.Builder delete(String path, String summary) {
+        return new Endpoint.Builder(this, "DELETE", path, summary);
+    }
+
+    /** Returns the declared endpoints, without debug and web UI paths. */
+    public List<Endpoint> endpoints() {
+        return List.copyOf(endpoints);
+    }
+
+    void add(Endpoint endpoint, Route route) {
+        if (route.suffix() != null && !route.suffix().isEmpty()) {
+            actions.add(route);
+        } else {
+            Route earlier = byPattern.remove(route.pattern());
+            add(earlier == null ? route : earlier.merge(route));
         }
-        actions.add(route);
-        return this;
-    }
-
-    /** Registers an endpoint that builds results of unbounded size. It runs on a worker instead of an event loop. */
-    public Routes listing(String pattern, List<String> methods, Handler handler) {
-        return add(new Route(pattern, methods, handler, Route.NO_LIMIT, EncodedResponse.Scope.ENDPOINT, false, true));
-    }
-
-    /** Registers an endpoint that runs on a worker and rejects oversized bodies itself. */
-    public Routes listing(String pattern, List<String> methods, long bodyLimit, Handler handler) {
-        return add(new Route(pattern, methods, handler, bodyLimit, EncodedResponse.Scope.ENDPOINT, false, true));
-    }
-
-    /**
-     * Registers an endpoint that rejects oversized bodies itself. As soon as a body is known to exceed the limit, the
-     * handler is called with an empty body and must check {@link Request#bodyLength()}.
-     */
-    public Routes route(String pattern, List<String> methods, long bodyLimit, Handler handler) {
-        return add(new Route(pattern, methods, handler, bodyLimit, EncodedResponse.Scope.ENDPOINT, false, false));
-    }
-
-    /**
-     * Registers an endpoint that streams a request body of any size. The handler is called after the head is parsed,
-     * and must read {@link Request#bodyStream()} on a thread that may block.
-     */
-    public Routes streamed(String pattern, List<String> methods, Handler handler) {
-        return add(new Route(pattern, methods, handler, Route.NO_LIMIT, EncodedResponse.Scope.ENDPOINT, true, false));
+        endpoints.add(endpoint);
     }
 
     /** Registers a debug endpoint, which accepts every method and gets none of the API headers. */

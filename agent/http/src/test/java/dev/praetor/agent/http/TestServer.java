@@ -50,26 +50,25 @@ final class TestServer implements AutoCloseable {
     TestServer(HttpSettings settings, int loops, BodyMemory memory) {
         live = new LiveSettings(settings);
         Routes routes = new Routes();
-        routes.route("/v1/echo/", List.of("GET", "PUT", "DELETE"), TestServer::echo);
-        routes.route("/v1/small/", List.of("PUT"), SMALL_BODY, TestServer::rejectLarge);
-        routes.route(
-                "/v1/exact",
-                List.of("GET"),
-                request -> Reply.of(Response.json("\"exact\"".getBytes(StandardCharsets.UTF_8))));
-        routes.route(
-                "/v1/both", List.of("GET"), request -> Reply.of(Response.json("1".getBytes(StandardCharsets.UTF_8))));
-        routes.route(
-                "/v1/both/", List.of("GET"), request -> Reply.of(Response.json("2".getBytes(StandardCharsets.UTF_8))));
-        routes.route("/v1/call", List.of("GET"), request -> {
+        routes.get("/v1/echo/", "").handler(TestServer::echo);
+        routes.put("/v1/echo/", "").handler(TestServer::echo);
+        routes.delete("/v1/echo/", "").handler(TestServer::echo);
+        routes.put("/v1/small/", "").bodyLimit(SMALL_BODY).handler(TestServer::rejectLarge);
+        routes.get("/v1/exact", "")
+                .handler(request -> Reply.of(Response.json("\"exact\"".getBytes(StandardCharsets.UTF_8))));
+        routes.get("/v1/both", "").handler(request -> Reply.of(Response.json("1".getBytes(StandardCharsets.UTF_8))));
+        routes.get("/v1/both/", "").handler(request -> Reply.of(Response.json("2".getBytes(StandardCharsets.UTF_8))));
+        routes.get("/v1/call", "").handler(request -> {
             calls.add(request.parameters().text("name"));
             onCall.run();
             return Reply.of(Responses.TRUE);
         });
-        routes.route("/v1/wait", List.of("GET", "PUT"), this::park);
-        routes.route("/v1/large", List.of("GET"), TestServer::large);
-        routes.route("/v1/stream", List.of("GET"), this::stream);
-        routes.streamed("/v1/upload/", List.of("PUT"), this::upload);
-        routes.route("/v1/fails", List.of("GET"), request -> {
+        routes.get("/v1/wait", "").handler(this::park);
+        routes.put("/v1/wait", "").handler(this::park);
+        routes.get("/v1/large", "").handler(TestServer::large);
+        routes.get("/v1/stream", "").handler(this::stream);
+        routes.put("/v1/upload/", "").streamsBody().handler(this::upload);
+        routes.get("/v1/fails", "").handler(request -> {
             throw new IllegalStateException("broken endpoint");
         });
         server = new HttpServer(routes, live, RequestObserver.NONE, RequestAuditor.NONE, Clock.SYSTEM, loops, memory);

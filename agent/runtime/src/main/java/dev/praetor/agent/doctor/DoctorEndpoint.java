@@ -56,7 +56,9 @@ public record DoctorEndpoint(
     private static final List<String> SERVER_CHECKS = List.of("quorum", "versions", "clock", "store", "gc", "backup");
 
     public void register(Routes routes, Api api, AclGuard guard) {
-        routes.route("/v1/praetor/doctor", List.of("GET"), request -> handle(request, api, guard));
+        routes.get("/v1/praetor/doctor", "Check the local datacenter for problems")
+                .returns(Finding[].class)
+                .handler(request -> handle(request, api, guard));
     }
 
     private Reply<Response> handle(Request request, Api api, AclGuard guard) {

@@ -27,10 +27,9 @@ import java.util.function.Supplier;
 public record GrpcAddressEndpoint(RuntimeConfig config, AgentTls tls, Supplier<Pools> pools) {
 
     public void register(Routes routes, AclGuard guard) {
-        routes.route(
-                "/v1/praetor/grpc",
-                List.of("GET"),
-                guard.withPermissions(_ -> permissions -> Reply.of(respond(permissions))));
+        routes.get("/v1/praetor/grpc", "Read the agent's gRPC addresses and CA")
+                .returnsMapOf(String.class)
+                .handler(guard.withPermissions(_ -> permissions -> Reply.of(respond(permissions))));
     }
 
     private Response respond(Permissions permissions) {

@@ -92,15 +92,20 @@ public final class AgentMesh {
 
     /** Registers {@code GET /v1/praetor/connect/proxies}. */
     public void register(Routes routes, AclGuard guard) {
-        routes.listing("/v1/praetor/connect/proxies", List.of("GET"), guard.withPermissions(request -> {
-            String service = request.parameters().text("service");
-            return granted -> {
-                List<ProxyStatus> found = statuses(granted).stream()
-                        .filter(status -> service.isEmpty() || status.service().equalsIgnoreCase(service))
-                        .toList();
-                return Reply.of(Response.json(JsonLists.encode(found, ProxyStatusCodec.INSTANCE)));
-            };
-        }));
+        routes.get("/v1/praetor/connect/proxies", "List the agent's proxies and their xDS status")
+                .query("service=NAME")
+                .returns(ProxyStatus[].class)
+                .onWorker()
+                .handler(guard.withPermissions(request -> {
+                    String service = request.parameters().text("service");
+                    return granted -> {
+                        List<ProxyStatus> found = statuses(granted).stream()
+                                .filter(status ->
+                                        service.isEmpty() || status.service().equalsIgnoreCase(service))
+                                .toList();
+                        return Reply.of(Response.json(JsonLists.encode(found, ProxyStatusCodec.INSTANCE)));
+                    };
+                }));
     }
 
     /** Lists the proxies that are connected to or registered with this agent, if the caller may see them. */

@@ -40,9 +40,7 @@ class AgentWatchesTest {
     private final SleepingTimers timers = new SleepingTimers("test-timers");
     private final OneService endpoint = new OneService();
     private final AgentWatches watches = new AgentWatches(
-            new InternalCalls(new Routes().route("/v1/catalog/services", List.of("GET"), endpoint)),
-            () -> "secret",
-            timers);
+            new InternalCalls(new Routes().get("/v1/catalog/services", "").handler(endpoint)), () -> "secret", timers);
 
     @AfterEach
     void close() {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One operation in the request body. */
 @GoStruct("api.TxnOp")
-record Operation(
+public record Operation(
         @Key("KV") @Nullable KeyOperation kv,
         @Nullable NodeOperation node,
         @Nullable ServiceOperation service,

@@ -1,5 +1,8 @@
 package dev.praetor.agent.http.handler.acl;
 
+import static dev.praetor.agent.http.Endpoint.DATACENTER;
+import static dev.praetor.agent.http.Endpoint.READ;
+
 import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.HttpError;
@@ -9,6 +12,7 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Responses;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.acl.ACLAuthorizationResponse;
 import dev.praetor.model.acl.ACLAuthorizationResponseCodec;
 import dev.praetor.model.acl.ACLInitialTokenBootstrapRequest;
 import dev.praetor.model.acl.ACLInitialTokenBootstrapRequestCodec;
@@ -16,6 +20,7 @@ import dev.praetor.model.acl.ACLLoginParams;
 import dev.praetor.model.acl.ACLLoginParamsCodec;
 import dev.praetor.model.acl.ACLLoginRequest;
 import dev.praetor.model.acl.ACLLogoutRequest;
+import dev.praetor.model.acl.ACLReplicationStatus;
 import dev.praetor.model.acl.ACLReplicationStatusCodec;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBootstrapped;
@@ -52,11 +57,29 @@ public final class AclRoutes {
     public static void register(Routes routes, Api api, AclGuard guard) {
         AclApi acl = new AclApi(api, guard);
         AclRoutes endpoints = new AclRoutes(acl);
-        routes.route("/v1/acl/bootstrap", List.of("PUT"), acl.endpoint(endpoints::bootstrap))
-                .route("/v1/acl/login", List.of("POST"), acl.endpoint(endpoints::login))
-                .route("/v1/acl/logout", List.of("POST"), acl.endpoint(endpoints::logout))
-                .route("/v1/acl/replication", List.of("GET"), acl.endpoint(endpoints::replication))
-                .route("/v1/internal/acl/authorize", List.of("POST"), acl.endpoint(endpoints::authorize));
+        routes.put("/v1/acl/bootstrap", "Create the first management token")
+                .query(DATACENTER)
+                .optionalBody(ACLInitialTokenBootstrapRequest.class)
+                .returns(ACLTokenBootstrapped.class)
+                .handler(acl.endpoint(endpoints::bootstrap));
+        routes.post("/v1/acl/login", "Log in with an auth method")
+                .query(DATACENTER)
+                .body(ACLLoginParams.class)
+                .returns(ACLToken.class)
+                .handler(acl.endpoint(endpoints::login));
+        routes.post("/v1/acl/logout", "Delete the caller's login token")
+                .query(DATACENTER)
+                .returns(boolean.class)
+                .handler(acl.endpoint(endpoints::logout));
+        routes.get("/v1/acl/replication", "Read the status of ACL replication")
+                .query(READ)
+                .returns(ACLReplicationStatus.class)
+                .handler(acl.endpoint(endpoints::replication));
+        routes.post("/v1/internal/acl/authorize", "Check the caller's permissions")
+                .query(READ)
+                .body(ACLAuthorizationRequest[].class)
+                .returns(ACLAuthorizationResponse[].class)
+                .handler(acl.endpoint(endpoints::authorize));
         new TokenEndpoints(acl).register(routes);
         new PolicyEndpoints(acl).register(routes);
         new RoleEndpoints(acl).register(routes);

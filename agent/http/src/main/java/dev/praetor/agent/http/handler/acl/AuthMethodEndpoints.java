@@ -1,5 +1,9 @@
 package dev.praetor.agent.http.handler.acl;
 
+import static dev.praetor.agent.http.Endpoint.BLOCKING;
+import static dev.praetor.agent.http.Endpoint.DATACENTER;
+
+import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
@@ -11,19 +15,40 @@ import dev.praetor.model.acl.ACLAuthMethodCodec;
 import dev.praetor.model.acl.ACLAuthMethodDeleteRequest;
 import dev.praetor.model.acl.ACLAuthMethodGetRequest;
 import dev.praetor.model.acl.ACLAuthMethodListRequest;
+import dev.praetor.model.acl.ACLAuthMethodListStub;
 import dev.praetor.model.acl.ACLAuthMethodListStubCodec;
 import dev.praetor.model.acl.ACLAuthMethodSetRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.AclMethods;
-import java.util.List;
 
 /** {@code /v1/acl/auth-method} and {@code /v1/acl/auth-methods} (http-api.md rows 22 to 26). */
 record AuthMethodEndpoints(AclApi acl) {
 
     void register(Routes routes) {
-        routes.listing("/v1/acl/auth-methods", List.of("GET"), acl.endpoint(this::list))
-                .route("/v1/acl/auth-method", List.of("PUT"), acl.endpoint(request -> set(request, "")))
-                .route("/v1/acl/auth-method/", List.of("GET", "PUT", "DELETE"), acl.endpoint(this::handleItem));
+        Handler item = acl.endpoint(this::handleItem);
+        routes.get("/v1/acl/auth-methods", "List auth methods")
+                .query(BLOCKING)
+                .returns(ACLAuthMethodListStub[].class)
+                .onWorker()
+                .handler(acl.endpoint(this::list));
+        routes.put("/v1/acl/auth-method", "Create an auth method")
+                .query(DATACENTER)
+                .body(ACLAuthMethod.class)
+                .returns(ACLAuthMethod.class)
+                .handler(acl.endpoint(request -> set(request, "")));
+        routes.get("/v1/acl/auth-method/{name}", "Read an auth method")
+                .query(BLOCKING)
+                .returns(ACLAuthMethod.class)
+                .handler(item);
+        routes.put("/v1/acl/auth-method/{name}", "Update an auth method")
+                .query(DATACENTER)
+                .body(ACLAuthMethod.class)
+                .returns(ACLAuthMethod.class)
+                .handler(item);
+        routes.delete("/v1/acl/auth-method/{name}", "Delete an auth method")
+                .query(DATACENTER)
+                .returns(boolean.class)
+                .handler(item);
     }
 
     private Reply<Response> list(Request request) {

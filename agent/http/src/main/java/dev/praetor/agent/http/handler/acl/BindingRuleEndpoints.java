@@ -1,5 +1,9 @@
 package dev.praetor.agent.http.handler.acl;
 
+import static dev.praetor.agent.http.Endpoint.BLOCKING;
+import static dev.praetor.agent.http.Endpoint.DATACENTER;
+
+import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
@@ -14,15 +18,35 @@ import dev.praetor.model.acl.ACLBindingRuleListRequest;
 import dev.praetor.model.acl.ACLBindingRuleSetRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.AclMethods;
-import java.util.List;
 
 /** {@code /v1/acl/binding-rule} and {@code /v1/acl/binding-rules} (http-api.md rows 17 to 21). */
 record BindingRuleEndpoints(AclApi acl) {
 
     void register(Routes routes) {
-        routes.listing("/v1/acl/binding-rules", List.of("GET"), acl.endpoint(this::list))
-                .route("/v1/acl/binding-rule", List.of("PUT"), acl.endpoint(request -> set(request, "")))
-                .route("/v1/acl/binding-rule/", List.of("GET", "PUT", "DELETE"), acl.endpoint(this::handleItem));
+        Handler item = acl.endpoint(this::handleItem);
+        routes.get("/v1/acl/binding-rules", "List binding rules")
+                .query(BLOCKING, "authmethod=NAME")
+                .returns(ACLBindingRule[].class)
+                .onWorker()
+                .handler(acl.endpoint(this::list));
+        routes.put("/v1/acl/binding-rule", "Create a binding rule")
+                .query(DATACENTER)
+                .body(ACLBindingRule.class)
+                .returns(ACLBindingRule.class)
+                .handler(acl.endpoint(request -> set(request, "")));
+        routes.get("/v1/acl/binding-rule/{id}", "Read a binding rule")
+                .query(BLOCKING)
+                .returns(ACLBindingRule.class)
+                .handler(item);
+        routes.put("/v1/acl/binding-rule/{id}", "Update a binding rule")
+                .query(DATACENTER)
+                .body(ACLBindingRule.class)
+                .returns(ACLBindingRule.class)
+                .handler(item);
+        routes.delete("/v1/acl/binding-rule/{id}", "Delete a binding rule")
+                .query(DATACENTER)
+                .returns(boolean.class)
+                .handler(item);
     }
 
     private Reply<Response> list(Request request) {

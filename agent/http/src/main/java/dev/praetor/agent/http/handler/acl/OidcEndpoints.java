@@ -1,16 +1,23 @@
 package dev.praetor.agent.http.handler.acl;
 
+import static dev.praetor.agent.http.Endpoint.DATACENTER;
+import static dev.praetor.agent.http.Endpoint.READ;
+
 import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.JsonLists;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.acl.ACLOIDCAuthURLParams;
 import dev.praetor.model.acl.ACLOIDCAuthURLParamsCodec;
 import dev.praetor.model.acl.ACLOIDCAuthURLRequest;
+import dev.praetor.model.acl.ACLOIDCAuthURLResponse;
 import dev.praetor.model.acl.ACLOIDCAuthURLResponseCodec;
+import dev.praetor.model.acl.ACLOIDCCallbackParams;
 import dev.praetor.model.acl.ACLOIDCCallbackParamsCodec;
 import dev.praetor.model.acl.ACLOIDCCallbackRequest;
+import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenCodec;
 import dev.praetor.model.acl.OidcMethodName;
 import dev.praetor.model.acl.OidcMethodNameCodec;
@@ -26,9 +33,20 @@ import java.util.List;
 record OidcEndpoints(AclApi acl) {
 
     void register(Routes routes) {
-        routes.route("/v1/praetor/oidc-methods", List.of("GET"), acl.endpoint(this::list))
-                .route("/v1/acl/oidc/auth-url", List.of("POST"), acl.endpoint(this::authUrl))
-                .route("/v1/acl/oidc/callback", List.of("POST"), acl.endpoint(this::callback));
+        routes.get("/v1/praetor/oidc-methods", "List the auth methods for single sign-on")
+                .query(READ)
+                .returns(OidcMethodName[].class)
+                .handler(acl.endpoint(this::list));
+        routes.post("/v1/acl/oidc/auth-url", "Start an OIDC login")
+                .query(DATACENTER)
+                .body(ACLOIDCAuthURLParams.class)
+                .returns(ACLOIDCAuthURLResponse.class)
+                .handler(acl.endpoint(this::authUrl));
+        routes.post("/v1/acl/oidc/callback", "Complete an OIDC login")
+                .query(DATACENTER)
+                .body(ACLOIDCCallbackParams.class)
+                .returns(ACLToken.class)
+                .handler(acl.endpoint(this::callback));
     }
 
     /** Fails with the gate's error unless every server supports OIDC, even if the leader is one that does not. */

@@ -1,5 +1,9 @@
 package dev.praetor.agent.http.handler.acl;
 
+import static dev.praetor.agent.http.Endpoint.BLOCKING;
+import static dev.praetor.agent.http.Endpoint.DATACENTER;
+
+import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
@@ -12,6 +16,7 @@ import dev.praetor.model.acl.ACLPolicyCodec;
 import dev.praetor.model.acl.ACLPolicyDeleteRequest;
 import dev.praetor.model.acl.ACLPolicyGetRequest;
 import dev.praetor.model.acl.ACLPolicyListRequest;
+import dev.praetor.model.acl.ACLPolicyListStub;
 import dev.praetor.model.acl.ACLPolicyListStubCodec;
 import dev.praetor.model.acl.ACLPolicySetRequest;
 import dev.praetor.model.acl.rule.RuleSet;
@@ -26,13 +31,34 @@ record PolicyEndpoints(AclApi acl) {
     private static final String DECODING = "Policy decoding failed: ";
 
     void register(Routes routes) {
-        routes.listing("/v1/acl/policies", List.of("GET"), acl.endpoint(this::list))
-                .route("/v1/acl/policy", List.of("PUT"), acl.endpoint(this::create))
-                .route(
-                        "/v1/acl/policy/name/",
-                        List.of("GET"),
-                        acl.endpoint(request -> read(request, "", request.requiredArgument("Missing policy Name"))))
-                .route("/v1/acl/policy/", List.of("GET", "PUT", "DELETE"), acl.endpoint(this::handleItem));
+        Handler item = acl.endpoint(this::handleItem);
+        routes.get("/v1/acl/policies", "List policies")
+                .query(BLOCKING)
+                .returns(ACLPolicyListStub[].class)
+                .onWorker()
+                .handler(acl.endpoint(this::list));
+        routes.put("/v1/acl/policy", "Create a policy")
+                .query(DATACENTER)
+                .body(ACLPolicy.class)
+                .returns(ACLPolicy.class)
+                .handler(acl.endpoint(this::create));
+        routes.get("/v1/acl/policy/name/{name}", "Find a policy by name")
+                .query(BLOCKING)
+                .returns(ACLPolicy.class)
+                .handler(acl.endpoint(request -> read(request, "", request.requiredArgument("Missing policy Name"))));
+        routes.get("/v1/acl/policy/{id}", "Read a policy")
+                .query(BLOCKING)
+                .returns(ACLPolicy.class)
+                .handler(item);
+        routes.put("/v1/acl/policy/{id}", "Update a policy")
+                .query(DATACENTER)
+                .body(ACLPolicy.class)
+                .returns(ACLPolicy.class)
+                .handler(item);
+        routes.delete("/v1/acl/policy/{id}", "Delete a policy")
+                .query(DATACENTER)
+                .returns(boolean.class)
+                .handler(item);
     }
 
     private Reply<Response> list(Request request) {

@@ -1,5 +1,9 @@
 package dev.praetor.agent.http.handler.acl;
 
+import static dev.praetor.agent.http.Endpoint.BLOCKING;
+import static dev.praetor.agent.http.Endpoint.DATACENTER;
+
+import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
@@ -14,19 +18,39 @@ import dev.praetor.model.acl.ACLRoleListRequest;
 import dev.praetor.model.acl.ACLRoleSetRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.AclMethods;
-import java.util.List;
 
 /** {@code /v1/acl/role} and {@code /v1/acl/roles} (http-api.md rows 11 to 16). */
 record RoleEndpoints(AclApi acl) {
 
     void register(Routes routes) {
-        routes.listing("/v1/acl/roles", List.of("GET"), acl.endpoint(this::list))
-                .route("/v1/acl/role", List.of("PUT"), acl.endpoint(request -> set(request, "")))
-                .route(
-                        "/v1/acl/role/name/",
-                        List.of("GET"),
-                        acl.endpoint(request -> read(request, "", request.requiredArgument("Missing role Name"))))
-                .route("/v1/acl/role/", List.of("GET", "PUT", "DELETE"), acl.endpoint(this::handleItem));
+        Handler item = acl.endpoint(this::handleItem);
+        routes.get("/v1/acl/roles", "List roles")
+                .query(BLOCKING, "policy=ID")
+                .returns(ACLRole[].class)
+                .onWorker()
+                .handler(acl.endpoint(this::list));
+        routes.put("/v1/acl/role", "Create a role")
+                .query(DATACENTER)
+                .body(ACLRole.class)
+                .returns(ACLRole.class)
+                .handler(acl.endpoint(request -> set(request, "")));
+        routes.get("/v1/acl/role/name/{name}", "Find a role by name")
+                .query(BLOCKING)
+                .returns(ACLRole.class)
+                .handler(acl.endpoint(request -> read(request, "", request.requiredArgument("Missing role Name"))));
+        routes.get("/v1/acl/role/{id}", "Read a role")
+                .query(BLOCKING)
+                .returns(ACLRole.class)
+                .handler(item);
+        routes.put("/v1/acl/role/{id}", "Update a role")
+                .query(DATACENTER)
+                .body(ACLRole.class)
+                .returns(ACLRole.class)
+                .handler(item);
+        routes.delete("/v1/acl/role/{id}", "Delete a role")
+                .query(DATACENTER)
+                .returns(boolean.class)
+                .handler(item);
     }
 
     private Reply<Response> list(Request request) {

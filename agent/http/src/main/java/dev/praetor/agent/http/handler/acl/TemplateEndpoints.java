@@ -7,6 +7,7 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.acl.ACLPolicy;
 import dev.praetor.model.acl.ACLPolicyCodec;
 import dev.praetor.model.acl.ACLTemplatedPolicyResponse;
 import dev.praetor.model.acl.ACLTemplatedPolicyResponseCodec;
@@ -17,7 +18,6 @@ import dev.praetor.model.acl.rule.SyntheticPolicies;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.protocol.auth.ContentHash;
 import dev.praetor.protocol.auth.IdentityPolicies;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -30,9 +30,16 @@ record TemplateEndpoints(AclApi acl) {
     private static final String MISSING = "Missing templated policy Name";
 
     void register(Routes routes) {
-        routes.route("/v1/acl/templated-policies", List.of("GET"), guarded(_ -> list()))
-                .route("/v1/acl/templated-policy/name/", List.of("GET"), guarded(TemplateEndpoints::read))
-                .route("/v1/acl/templated-policy/preview/", List.of("POST"), guarded(TemplateEndpoints::preview));
+        routes.get("/v1/acl/templated-policies", "List policy templates")
+                .returnsMapOf(ACLTemplatedPolicyResponse.class)
+                .handler(guarded(_ -> list()));
+        routes.get("/v1/acl/templated-policy/name/{name}", "Read a policy template")
+                .returns(ACLTemplatedPolicyResponse.class)
+                .handler(guarded(TemplateEndpoints::read));
+        routes.post("/v1/acl/templated-policy/preview/{name}", "Render a policy template")
+                .body(ACLTemplatedPolicyVariables.class)
+                .returns(ACLPolicy.class)
+                .handler(guarded(TemplateEndpoints::preview));
     }
 
     /** Checks the token first, as Consul does. */

@@ -1,5 +1,9 @@
 package dev.praetor.agent.http.handler.acl;
 
+import static dev.praetor.agent.http.Endpoint.BLOCKING;
+import static dev.praetor.agent.http.Endpoint.DATACENTER;
+
+import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
@@ -14,12 +18,12 @@ import dev.praetor.model.acl.ACLTokenExpanded;
 import dev.praetor.model.acl.ACLTokenExpandedCodec;
 import dev.praetor.model.acl.ACLTokenGetRequest;
 import dev.praetor.model.acl.ACLTokenListRequest;
+import dev.praetor.model.acl.ACLTokenListStub;
 import dev.praetor.model.acl.ACLTokenListStubCodec;
 import dev.praetor.model.acl.ACLTokenResponse;
 import dev.praetor.model.acl.ACLTokenSetRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.AclMethods;
-import java.util.List;
 
 /** {@code /v1/acl/token} and {@code /v1/acl/tokens} (http-api.md rows 27 to 33). */
 record TokenEndpoints(AclApi acl) {
@@ -28,10 +32,39 @@ record TokenEndpoints(AclApi acl) {
     private static final String CLONE = "/clone";
 
     void register(Routes routes) {
-        routes.listing("/v1/acl/tokens", List.of("GET"), acl.endpoint(this::list))
-                .route("/v1/acl/token", List.of("PUT"), acl.endpoint(request -> set(request, "")))
-                .route("/v1/acl/token/self", List.of("GET"), acl.endpoint(this::self))
-                .route("/v1/acl/token/", List.of("GET", "PUT", "DELETE"), acl.endpoint(this::handleItem));
+        Handler item = acl.endpoint(this::handleItem);
+        routes.get("/v1/acl/tokens", "List tokens")
+                .query(BLOCKING, "policy=ID role=ID authmethod=NAME servicename=NAME")
+                .returns(ACLTokenListStub[].class)
+                .onWorker()
+                .handler(acl.endpoint(this::list));
+        routes.put("/v1/acl/token", "Create a token")
+                .query(DATACENTER)
+                .body(ACLToken.class)
+                .returns(ACLToken.class)
+                .handler(acl.endpoint(request -> set(request, "")));
+        routes.get("/v1/acl/token/self", "Read the caller's token")
+                .query(BLOCKING)
+                .returns(ACLToken.class)
+                .handler(acl.endpoint(this::self));
+        routes.get("/v1/acl/token/{accessor}", "Read a token")
+                .query(BLOCKING, "expanded")
+                .returns(ACLToken.class, ACLTokenExpanded.class)
+                .handler(item);
+        routes.put("/v1/acl/token/{accessor}", "Update a token")
+                .query(DATACENTER)
+                .body(ACLToken.class)
+                .returns(ACLToken.class)
+                .handler(item);
+        routes.put("/v1/acl/token/{accessor}/clone", "Clone a token")
+                .query(DATACENTER)
+                .body(ACLToken.class)
+                .returns(ACLToken.class)
+                .handler(item);
+        routes.delete("/v1/acl/token/{accessor}", "Delete a token")
+                .query(DATACENTER)
+                .returns(boolean.class)
+                .handler(item);
     }
 
     private Reply<Response> list(Request request) {

@@ -1,6 +1,9 @@
 package dev.praetor.agent.http.handler.agent;
 
+import static dev.praetor.agent.http.Endpoint.FILTER;
+
 import dev.praetor.agent.acl.AgentTokens;
+import dev.praetor.agent.definition.ServiceDefinition;
 import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
@@ -11,9 +14,10 @@ import dev.praetor.agent.local.Requesters.Requester;
 import dev.praetor.base.log.LogSystem;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.check.CheckDefinition;
+import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.auth.Permissions;
-import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -22,29 +26,70 @@ import org.jspecify.annotations.Nullable;
 /** Registers the endpoints under {@code /v1/agent}. */
 public final class AgentRoutes {
 
-    private static final List<String> GET = List.of("GET");
-    private static final List<String> PUT = List.of("PUT");
-
     private AgentRoutes() {}
 
     /** Registers the service and check endpoints. */
     public static void registerLocal(Routes routes, LocalApi api) {
         AclGuard guard = api.guard();
-        routes.listing("/v1/agent/services", GET, guard.withPermissions(new ServiceList(api)))
-                .route("/v1/agent/service/", GET, guard.withPermissions(new ServiceRead(api)))
-                .route("/v1/agent/service/register", PUT, write(api, new ServiceRegister(api)))
-                .route("/v1/agent/service/deregister/", PUT, write(api, new ServiceDeregister(api)))
-                .route("/v1/agent/service/maintenance/", PUT, write(api, new ServiceMaintenance(api)))
-                .listing("/v1/agent/checks", GET, guard.withPermissions(new CheckList(api)))
-                .route("/v1/agent/check/register", PUT, write(api, new CheckRegister(api)))
-                .route("/v1/agent/check/deregister/", PUT, write(api, new CheckDeregister(api)))
-                .route("/v1/agent/check/pass/", PUT, write(api, new CheckStatus(api, "passing")))
-                .route("/v1/agent/check/warn/", PUT, write(api, new CheckStatus(api, "warning")))
-                .route("/v1/agent/check/fail/", PUT, write(api, new CheckStatus(api, "critical")))
-                .route("/v1/agent/check/update/", PUT, write(api, new CheckUpdate(api)))
-                .listing("/v1/agent/health/service/id/", GET, guard.withPermissions(new HealthById(api)))
-                .listing("/v1/agent/health/service/name/", GET, guard.withPermissions(new HealthByName(api)))
-                .route("/v1/agent/maintenance", PUT, write(api, new NodeMaintenance(api)));
+        routes.get("/v1/agent/services", "List local services")
+                .query(FILTER)
+                .returnsMapOf(AgentService.class)
+                .onWorker()
+                .handler(guard.withPermissions(new ServiceList(api)));
+        routes.get("/v1/agent/service/{id}", "Read a local service")
+                .query("hash=HASH wait=DURATION")
+                .returns(AgentService.class)
+                .handler(guard.withPermissions(new ServiceRead(api)));
+        routes.put("/v1/agent/service/register", "Register a local service")
+                .query("replace-existing-checks")
+                .body(ServiceDefinition.class)
+                .handler(write(api, new ServiceRegister(api)));
+        routes.put("/v1/agent/service/deregister/{id}", "Deregister a local service")
+                .handler(write(api, new ServiceDeregister(api)));
+        routes.put("/v1/agent/service/maintenance/{id}", "Set a service's maintenance mode")
+                .requiredQuery("enable=BOOL")
+                .query("reason=TEXT")
+                .handler(write(api, new ServiceMaintenance(api)));
+        routes.get("/v1/agent/checks", "List local checks")
+                .query(FILTER)
+                .returnsMapOf(HealthCheck.class)
+                .onWorker()
+                .handler(guard.withPermissions(new CheckList(api)));
+        routes.put("/v1/agent/check/register", "Register a local check")
+                .body(CheckDefinition.class)
+                .handler(write(api, new CheckRegister(api)));
+        routes.put("/v1/agent/check/deregister/{id}", "Deregister a local check")
+                .handler(write(api, new CheckDeregister(api)));
+        routes.put("/v1/agent/check/pass/{id}", "Mark a TTL check as passing")
+                .query("note=TEXT")
+                .handler(write(api, new CheckStatus(api, "passing")));
+        routes.put("/v1/agent/check/warn/{id}", "Mark a TTL check as warning")
+                .query("note=TEXT")
+                .handler(write(api, new CheckStatus(api, "warning")));
+        routes.put("/v1/agent/check/fail/{id}", "Mark a TTL check as critical")
+                .query("note=TEXT")
+                .handler(write(api, new CheckStatus(api, "critical")));
+        routes.put("/v1/agent/check/update/{id}", "Set a TTL check's status and output")
+                .body(CheckUpdateBody.class)
+                .handler(write(api, new CheckUpdate(api)));
+        routes.get("/v1/agent/health/service/id/{id}", "Read the health of a local instance")
+                .query("format=json|text")
+                .returns(ServiceHealth.class)
+                .produces("text/plain")
+                .alsoWithStatus(404, 429, 503)
+                .onWorker()
+                .handler(guard.withPermissions(new HealthById(api)));
+        routes.get("/v1/agent/health/service/name/{service}", "Read the health of a service's local instances")
+                .query("format=json|text")
+                .returns(ServiceHealth[].class)
+                .produces("text/plain")
+                .alsoWithStatus(404, 429, 503)
+                .onWorker()
+                .handler(guard.withPermissions(new HealthByName(api)));
+        routes.put("/v1/agent/maintenance", "Set the node's maintenance mode")
+                .requiredQuery("enable=BOOL")
+                .query("reason=TEXT")
+                .handler(write(api, new NodeMaintenance(api)));
     }
 
     /** Returns a handler whose changes history attributes to the caller. */
@@ -78,33 +123,47 @@ public final class AgentRoutes {
             Reload.Action reload) {
         AclGuard guard = api.guard();
         CommonParameters parameters = api.parameters();
-        routes.listing("/v1/agent/self", GET, guard.agentRead(new GossipReadyGate(pools, new Self(agent))))
-                .route("/v1/agent/host", GET, guard.operatorRead(new Host(blocking)))
-                .route("/v1/agent/version", GET, AclGuard.open(new VersionInfo()))
-                .listing(
-                        "/v1/agent/members",
-                        GET,
-                        guard.withPermissions(GossipReadyGate.before(pools, new Members(parameters, agent))))
-                .listing("/v1/agent/metrics", GET, guard.agentRead(new MetricsRead(metrics)))
-                .route(
-                        "/v1/agent/metrics/stream",
-                        GET,
-                        guard.agentReadStream(api.timers(), new MetricsStream(parameters, metrics)))
-                .route("/v1/agent/monitor", GET, guard.agentReadStream(api.timers(), new Monitor(logs)))
-                .route("/v1/agent/leave", PUT, guard.agentWrite(new Leave(api.timers(), leave)))
-                .route("/v1/agent/reload", PUT, guard.agentWrite(new Reload(blocking, reload)))
-                .route(
-                        "/v1/agent/join/",
-                        PUT,
-                        guard.agentWrite(new GossipReadyGate(pools, new Join(parameters, agent))))
-                .route(
-                        "/v1/agent/force-leave/",
-                        PUT,
-                        guard.operatorWrite(
-                                new GossipReadyGate(pools, new ForceLeaveHandler(parameters, agent, enrollment))))
-                .route(
-                        "/v1/agent/token/",
-                        PUT,
-                        guard.requireAclsEnabled(guard.agentWrite(new TokenUpdate(tokens, blocking))));
+        routes.get("/v1/agent/self", "Read the agent's configuration and status")
+                .returns(Self.class)
+                .onWorker()
+                .handler(guard.agentRead(new GossipReadyGate(pools, new Self(agent))));
+        routes.get("/v1/agent/host", "Describe the agent's machine")
+                .returns(HostReport.class)
+                .handler(guard.operatorRead(new Host(blocking)));
+        routes.get("/v1/agent/version", "Read the agent's version")
+                .returns(VersionInfo.class)
+                .handler(AclGuard.open(new VersionInfo()));
+        routes.get("/v1/agent/members", "List the members of a gossip pool")
+                .query(FILTER, "wan=1 builds")
+                .returns(MemberView[].class, Void.class)
+                .onWorker()
+                .handler(guard.withPermissions(GossipReadyGate.before(pools, new Members(parameters, agent))));
+        routes.get("/v1/agent/metrics", "Read the agent's metrics")
+                .query("format=prometheus")
+                .returns(MetricsRead.class)
+                .produces("text/plain")
+                .onWorker()
+                .handler(guard.agentRead(new MetricsRead(metrics)));
+        routes.get("/v1/agent/metrics/stream", "Stream metrics as one JSON object per interval")
+                .produces("*/*")
+                .handler(guard.agentReadStream(api.timers(), new MetricsStream(parameters, metrics)));
+        routes.get("/v1/agent/monitor", "Stream the agent's log")
+                .query("loglevel=LEVEL logjson")
+                .produces("*/*")
+                .handler(guard.agentReadStream(api.timers(), new Monitor(logs)));
+        routes.put("/v1/agent/leave", "Leave the cluster and shut down")
+                .handler(guard.agentWrite(new Leave(api.timers(), leave)));
+        routes.put("/v1/agent/reload", "Reload the configuration")
+                .handler(guard.agentWrite(new Reload(blocking, reload)));
+        routes.put("/v1/agent/join/{address}", "Join a gossip pool")
+                .query("wan=1")
+                .handler(guard.agentWrite(new GossipReadyGate(pools, new Join(parameters, agent))));
+        routes.put("/v1/agent/force-leave/{node}", "Mark a failed member as left")
+                .query("prune wan")
+                .handler(guard.operatorWrite(
+                        new GossipReadyGate(pools, new ForceLeaveHandler(parameters, agent, enrollment))));
+        routes.put("/v1/agent/token/{type}", "Set one of the agent's tokens")
+                .body(AgentTokenBody.class)
+                .handler(guard.requireAclsEnabled(guard.agentWrite(new TokenUpdate(tokens, blocking))));
     }
 }

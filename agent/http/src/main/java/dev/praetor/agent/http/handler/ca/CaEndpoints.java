@@ -1,5 +1,9 @@
 package dev.praetor.agent.http.handler.ca;
 
+import static dev.praetor.agent.http.Endpoint.BLOCKING;
+import static dev.praetor.agent.http.Endpoint.DATACENTER;
+import static dev.praetor.agent.http.Endpoint.READ;
+
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.HttpError;
@@ -43,13 +47,19 @@ public final class CaEndpoints {
 
     public static void register(Routes routes, Api api) {
         CaEndpoints endpoints = new CaEndpoints(api);
-        routes.route("/v1/connect/ca/roots", List.of("GET"), endpoints::roots);
-        routes.route(
-                "/v1/connect/ca/configuration",
-                List.of("GET", "PUT"),
-                request -> request.method().equals("GET")
-                        ? endpoints.configuration(request)
-                        : endpoints.configure(request));
+        routes.get("/v1/connect/ca/roots", "List the mesh CA's roots")
+                .query(BLOCKING, "pem=BOOL")
+                .returns(IndexedCARoots.class)
+                .produces("application/pem-certificate-chain")
+                .handler(endpoints::roots);
+        routes.get("/v1/connect/ca/configuration", "Read the mesh CA's configuration")
+                .query(READ)
+                .returns(CAConfiguration.class)
+                .handler(endpoints::configuration);
+        routes.put("/v1/connect/ca/configuration", "Configure the mesh CA")
+                .query(DATACENTER)
+                .body(CAConfiguration.class)
+                .handler(endpoints::configure);
     }
 
     private Reply<Response> roots(Request request) {

@@ -1,5 +1,7 @@
 package dev.praetor.agent.http.handler.federation;
 
+import static dev.praetor.agent.http.Endpoint.BLOCKING;
+
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.JsonLists;
@@ -8,8 +10,10 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.CheckServiceNodeCodec;
 import dev.praetor.model.federation.DatacenterIndexedCheckServiceNodes;
+import dev.praetor.model.federation.FederationState;
 import dev.praetor.model.federation.FederationStateCodec;
 import dev.praetor.model.federation.FederationStateQuery;
 import dev.praetor.model.federation.FederationStateResponse;
@@ -19,13 +23,9 @@ import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.FederationMethods;
-import java.util.List;
 
 /** {@code /v1/internal/federation-state} (http-api.md rows 148 to 150). */
 public final class FederationEndpoints {
-
-    private static final String STATE_PATH = "/v1/internal/federation-state/";
-    private static final String LIST_PATH = "/v1/internal/federation-states";
 
     private final Api api;
     private final CommonParameters common;
@@ -37,9 +37,20 @@ public final class FederationEndpoints {
 
     public static void register(Routes routes, Api api) {
         FederationEndpoints endpoints = new FederationEndpoints(api);
-        routes.objectAction(STATE_PATH, "", List.of("GET"), endpoints::get);
-        routes.route(LIST_PATH, List.of("GET"), endpoints::list);
-        routes.route(LIST_PATH + "/mesh-gateways", List.of("GET"), endpoints::gateways);
+        routes.get("/v1/internal/federation-state/{datacenter}", "Read a federation state")
+                .query(BLOCKING)
+                .returns(FederationStateResponse.class)
+                .objectAction()
+                .handler(endpoints::get);
+        routes.get("/v1/internal/federation-states", "List federation states")
+                .query(BLOCKING)
+                .returns(FederationState[].class)
+                .handler(endpoints::list);
+        routes.get("/v1/internal/federation-states/mesh-gateways", "List mesh gateways by datacenter")
+                .query(BLOCKING)
+                .returns(Void.class)
+                .returnsMapOf(CheckServiceNode[].class)
+                .handler(endpoints::gateways);
     }
 
     private Reply<Response> get(Request request) {

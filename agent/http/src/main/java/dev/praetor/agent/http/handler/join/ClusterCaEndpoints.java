@@ -1,5 +1,7 @@
 package dev.praetor.agent.http.handler.join;
 
+import static dev.praetor.agent.http.Endpoint.DATACENTER;
+
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.JsonBody;
@@ -20,13 +22,19 @@ import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.ClusterCaMethods;
 import dev.praetor.protocol.Method;
-import java.util.List;
 
 /** {@code /v1/praetor/cluster-ca}: the status and rotation of the cluster CA. Thread-safe. */
 record ClusterCaEndpoints(Api api) {
     void register(Routes routes) {
-        routes.route("/v1/praetor/cluster-ca", List.of("GET"), this::status);
-        routes.route("/v1/praetor/cluster-ca/rotate", List.of("POST"), this::rotate);
+        routes.get("/v1/praetor/cluster-ca", "Read the cluster CA and its rotation status")
+                .query(DATACENTER)
+                .returns(ClusterCaStatus.class)
+                .handler(this::status);
+        routes.post("/v1/praetor/cluster-ca/rotate", "Start a cluster CA rotation unless one is in progress")
+                .query(DATACENTER)
+                .optionalBody(CaRotationOptions.class)
+                .returns(ClusterCaStatus.class)
+                .handler(this::rotate);
     }
 
     private Reply<Response> status(Request request) {

@@ -1,5 +1,7 @@
 package dev.praetor.agent.http.handler.join;
 
+import static dev.praetor.agent.http.Endpoint.DATACENTER;
+
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.HttpError;
@@ -20,6 +22,7 @@ import dev.praetor.model.join.JoinRequest;
 import dev.praetor.model.join.JoinRequestCodec;
 import dev.praetor.model.join.JoinResponse;
 import dev.praetor.model.join.JoinResponseCodec;
+import dev.praetor.model.join.JoinTokenInfo;
 import dev.praetor.model.join.JoinTokenInfoCodec;
 import dev.praetor.model.join.JoinTokenOptions;
 import dev.praetor.model.join.JoinTokenOptionsCodec;
@@ -53,13 +56,25 @@ public final class JoinEndpoints {
 
     public static void register(Routes routes, Api api) {
         JoinEndpoints endpoints = new JoinEndpoints(api);
-        routes.route("/v1/praetor/join", List.of("POST"), MAX_BODY_BYTES, endpoints::join);
-        routes.route(
-                "/v1/praetor/join-token",
-                List.of("GET", "POST"),
-                MAX_BODY_BYTES,
-                request -> request.method().equals("GET") ? endpoints.list(request) : endpoints.create(request));
-        routes.route("/v1/praetor/join-token/", List.of("DELETE"), endpoints::delete);
+        routes.post("/v1/praetor/join", "Exchange a join token and a CSR for a node's credentials")
+                .body(JoinRequest.class)
+                .returns(JoinResponse.class)
+                .bodyLimit(MAX_BODY_BYTES)
+                .handler(endpoints::join);
+        routes.get("/v1/praetor/join-token", "List join tokens")
+                .query(DATACENTER)
+                .returns(JoinTokenInfo[].class)
+                .handler(endpoints::list);
+        routes.post("/v1/praetor/join-token", "Create a join token")
+                .query(DATACENTER)
+                .optionalBody(JoinTokenOptions.class)
+                .returns(JoinTokenInfo.class)
+                .bodyLimit(MAX_BODY_BYTES)
+                .handler(endpoints::create);
+        routes.delete("/v1/praetor/join-token/{id}", "Delete a join token")
+                .query(DATACENTER)
+                .returns(boolean.class)
+                .handler(endpoints::delete);
         new ClusterCaEndpoints(api).register(routes);
     }
 

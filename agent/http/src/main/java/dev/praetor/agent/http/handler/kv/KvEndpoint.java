@@ -1,40 +1,35 @@
 package dev.praetor.agent.http.handler.kv;
 
+import static dev.praetor.agent.http.Endpoint.AT;
+import static dev.praetor.agent.http.Endpoint.BLOCKING;
+import static dev.praetor.agent.http.Endpoint.DATACENTER;
+import static dev.praetor.agent.http.Endpoint.PAGED;
+
 import dev.praetor.agent.http.Api;
-import dev.praetor.agent.http.Handler;
-import dev.praetor.agent.http.Request;
-import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.agent.http.events.EventStreams;
-import dev.praetor.base.reply.Reply;
-import java.util.List;
+import dev.praetor.model.kv.DirEntry;
 
 /** {@code /v1/kv/<key>}: dispatches by HTTP method. */
-public final class KvEndpoint implements Handler {
-    private final KvGet get;
-    private final KvPut put;
-    private final KvDelete delete;
-
-    KvEndpoint(Api api, EventStreams streams) {
-        get = new KvGet(api, streams);
-        put = new KvPut(api);
-        delete = new KvDelete(api);
-    }
+public final class KvEndpoint {
+    private KvEndpoint() {}
 
     public static void register(Routes routes, Api api, EventStreams streams) {
-        routes.route(
-                "/v1/kv/",
-                List.of("GET", "PUT", "DELETE"),
-                api.settings().kvMaxValueSize(),
-                new KvEndpoint(api, streams));
-    }
-
-    @Override
-    public Reply<Response> handle(Request request) {
-        return switch (request.method()) {
-            case "GET" -> get.handle(request);
-            case "PUT" -> put.handle(request);
-            default -> delete.handle(request);
-        };
+        routes.get("/v1/kv/{key}", "Read a key or list a prefix")
+                .query(BLOCKING, AT, PAGED, "recurse keys separator=TEXT raw")
+                .returns(DirEntry[].class, String[].class)
+                .returnsField("Count", long.class)
+                .produces("text/plain", "text/event-stream")
+                .handler(new KvGet(api, streams));
+        routes.put("/v1/kv/{key}", "Write a key")
+                .query(DATACENTER, "flags=N cas=INDEX acquire=SESSION release=SESSION ttl=DURATION")
+                .optionalBody(byte[].class)
+                .returns(boolean.class)
+                .bodyLimit(api.settings().kvMaxValueSize())
+                .handler(new KvPut(api));
+        routes.delete("/v1/kv/{key}", "Delete a key or a prefix")
+                .query(DATACENTER, "recurse cas=INDEX")
+                .returns(boolean.class)
+                .handler(new KvDelete(api));
     }
 }

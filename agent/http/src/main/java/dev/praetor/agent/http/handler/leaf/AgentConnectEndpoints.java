@@ -1,5 +1,7 @@
 package dev.praetor.agent.http.handler.leaf;
 
+import static dev.praetor.agent.http.Endpoint.BLOCKING;
+
 import dev.praetor.agent.cache.CacheRequest;
 import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.Api;
@@ -13,6 +15,7 @@ import dev.praetor.agent.http.Routes;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.connect.IndexedCARoots;
 import dev.praetor.model.connect.IndexedCARootsCodec;
+import dev.praetor.model.connect.IssuedCert;
 import dev.praetor.model.connect.IssuedCertCodec;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
@@ -20,12 +23,9 @@ import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.ConnectCaMethods;
-import java.util.List;
 
 /** {@code /v1/agent/connect}: rows 65 to 67. */
 public final class AgentConnectEndpoints {
-
-    private static final String PATH = "/v1/agent/connect";
 
     private AgentConnectEndpoints() {}
 
@@ -36,10 +36,19 @@ public final class AgentConnectEndpoints {
      */
     public static void register(
             Routes routes, Api api, AclGuard guard, LeafCertificates certificates, IntentionDefault intentionDefault) {
-        routes.route(PATH + "/authorize", List.of("POST"), guard.withPermissions(new Authorize(api, intentionDefault)));
-        routes.route(PATH + "/ca/roots", List.of("GET"), AclGuard.open(request -> roots(api, request)));
+        routes.post("/v1/agent/connect/authorize", "Authorize an inbound mesh connection")
+                .body(AuthorizeBody.class)
+                .returns(AuthorizeDecision.class)
+                .handler(guard.withPermissions(new Authorize(api, intentionDefault)));
+        routes.get("/v1/agent/connect/ca/roots", "List the mesh CA's roots from the agent's cache")
+                .query(BLOCKING)
+                .returns(IndexedCARoots.class)
+                .handler(AclGuard.open(request -> roots(api, request)));
         // The leaf manager checks the permissions, before and after blocking.
-        routes.route(PATH + "/ca/leaf/", List.of("GET"), AclGuard.open(request -> leaf(api, certificates, request)));
+        routes.get("/v1/agent/connect/ca/leaf/{service}", "Get a service's mesh certificate")
+                .query(BLOCKING)
+                .returns(IssuedCert.class)
+                .handler(AclGuard.open(request -> leaf(api, certificates, request)));
     }
 
     private static Reply<Response> roots(Api api, Request request) {

@@ -13,9 +13,11 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.error.ErrorMessages;
+import dev.praetor.model.peering.Peering;
 import dev.praetor.model.peering.PeeringCodec;
 import dev.praetor.model.peering.PeeringQuery;
 import dev.praetor.model.peering.PeeringRequest;
+import dev.praetor.model.peering.ResolvedExport;
 import dev.praetor.model.peering.ResolvedExportCodec;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.JsonWriter;
@@ -23,7 +25,6 @@ import dev.praetor.protocol.Method;
 import dev.praetor.protocol.PeeringMethods;
 import dev.praetor.protocol.RpcResponse;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -44,14 +45,27 @@ public final class PeeringEndpoints {
 
     public static void register(Routes routes, Api api) {
         PeeringEndpoints endpoints = new PeeringEndpoints(api);
-        routes.route("/v1/peerings", List.of("GET"), endpoints::list);
-        routes.route("/v1/peering/token", List.of("POST"), endpoints::generateToken);
-        routes.route("/v1/peering/establish", List.of("POST"), endpoints::establish);
-        routes.route(
-                "/v1/peering/",
-                List.of("GET", "DELETE"),
-                request -> request.method().equals("DELETE") ? endpoints.delete(request) : endpoints.read(request));
-        routes.route("/v1/exported-services", List.of("GET"), endpoints::exportedServices);
+        routes.get("/v1/peerings", "List peerings")
+                .query("index=INDEX wait=DURATION")
+                .returns(Peering[].class)
+                .handler(endpoints::list);
+        routes.post("/v1/peering/token", "Create a peering token")
+                .body(GenerateTokenBody.class)
+                .returnsField("PeeringToken", String.class)
+                .handler(endpoints::generateToken);
+        routes.post("/v1/peering/establish", "Establish a peering from a token")
+                .body(EstablishBody.class)
+                .returns(Map.class)
+                .handler(endpoints::establish);
+        routes.get("/v1/peering/{name}", "Read a peering")
+                .query("index=INDEX wait=DURATION")
+                .returns(Peering.class)
+                .handler(endpoints::read);
+        routes.delete("/v1/peering/{name}", "Delete a peering").handler(endpoints::delete);
+        routes.get("/v1/exported-services", "List exported services and their consumers")
+                .query("index=INDEX wait=DURATION")
+                .returns(ResolvedExport[].class)
+                .handler(endpoints::exportedServices);
     }
 
     private Reply<Response> list(Request request) {

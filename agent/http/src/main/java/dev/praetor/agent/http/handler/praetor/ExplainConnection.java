@@ -1,5 +1,7 @@
 package dev.praetor.agent.http.handler.praetor;
 
+import static dev.praetor.agent.http.Endpoint.DATACENTER;
+
 import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
@@ -48,27 +50,31 @@ public final class ExplainConnection {
     }
 
     public void register(Routes routes, AclGuard guard) {
-        routes.route("/v1/praetor/connect/explain", List.of("GET"), guard.withPermissions(request -> {
-            String source = service(request, "source");
-            String destination = service(request, "destination");
-            CommonParameters common = api.parameters();
-            common.rejectEnterprise(request);
-            String datacenter = common.datacenter(request);
-            QueryOptions options = QueryOptionsBuilder.from(common.consistency(request))
-                    .token(common.token(request))
-                    .build();
-            Caller caller = common.caller(request);
-            return granted -> explainer
-                    .explain(
-                            caller,
-                            datacenter,
-                            options,
-                            source,
-                            destination,
-                            datacenter.equals(api.datacenter()) ? proxies.apply(granted) : List.of())
-                    .map(explanation ->
-                            Response.json(JsonWriter.encode(explanation, ConnectionExplanationCodec.INSTANCE)));
-        }));
+        routes.get("/v1/praetor/connect/explain", "Check each link between two mesh services")
+                .requiredQuery("source=SERVICE destination=SERVICE")
+                .query(DATACENTER, "stale consistent")
+                .returns(ConnectionExplanation.class)
+                .handler(guard.withPermissions(request -> {
+                    String source = service(request, "source");
+                    String destination = service(request, "destination");
+                    CommonParameters common = api.parameters();
+                    common.rejectEnterprise(request);
+                    String datacenter = common.datacenter(request);
+                    QueryOptions options = QueryOptionsBuilder.from(common.consistency(request))
+                            .token(common.token(request))
+                            .build();
+                    Caller caller = common.caller(request);
+                    return granted -> explainer
+                            .explain(
+                                    caller,
+                                    datacenter,
+                                    options,
+                                    source,
+                                    destination,
+                                    datacenter.equals(api.datacenter()) ? proxies.apply(granted) : List.of())
+                            .map(explanation ->
+                                    Response.json(JsonWriter.encode(explanation, ConnectionExplanationCodec.INSTANCE)));
+                }));
     }
 
     private static String service(Request request, String parameter) {

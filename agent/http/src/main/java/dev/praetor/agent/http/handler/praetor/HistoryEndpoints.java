@@ -1,5 +1,9 @@
 package dev.praetor.agent.http.handler.praetor;
 
+import static dev.praetor.agent.http.Endpoint.BLOCKING;
+import static dev.praetor.agent.http.Endpoint.DATACENTER;
+import static dev.praetor.agent.http.Endpoint.PAGED;
+
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.JsonLists;
@@ -16,17 +20,18 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.history.EraseRequest;
 import dev.praetor.model.history.HistoryKind;
+import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.history.HistoryRecordCodec;
 import dev.praetor.model.history.HistoryRequest;
 import dev.praetor.model.history.NameFilter;
 import dev.praetor.model.history.RollbackRequest;
+import dev.praetor.model.history.RollbackResponse;
 import dev.praetor.model.history.RollbackResponseCodec;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.HistoryMethods;
-import java.util.List;
 
 /** {@code /v1/praetor/history} and {@code /v1/praetor/rollback}. */
 public final class HistoryEndpoints {
@@ -41,11 +46,25 @@ public final class HistoryEndpoints {
 
     public static void register(Routes routes, Api api, EventStreams streams) {
         HistoryEndpoints endpoints = new HistoryEndpoints(api, streams);
-        routes.route(
-                "/v1/praetor/history",
-                List.of("GET", "DELETE"),
-                request -> request.method().equals("GET") ? endpoints.list(request) : endpoints.erase(request));
-        routes.route("/v1/praetor/rollback", List.of("PUT"), endpoints::rollBack);
+        routes.get("/v1/praetor/history", "List changes")
+                .query(
+                        BLOCKING,
+                        PAGED,
+                        "kind=KIND... name=NAME prefix=PREFIX node=NODE since=POINT until=POINT diff follow")
+                .returns(HistoryRecord[].class)
+                .returnsField("Count", long.class)
+                .produces("text/event-stream")
+                .handler(endpoints::list);
+        routes.delete("/v1/praetor/history", "Erase past values of keys")
+                .requiredQuery("kind=key")
+                .query(DATACENTER, "name=NAME prefix=PREFIX")
+                .returns(boolean.class)
+                .handler(endpoints::erase);
+        routes.put("/v1/praetor/rollback", "Undo changes")
+                .requiredQuery("kind=KIND to=POINT")
+                .query(DATACENTER, "name=NAME prefix=PREFIX cas=INDEX")
+                .returns(RollbackResponse.class)
+                .handler(endpoints::rollBack);
     }
 
     private Reply<Response> list(Request request) {

@@ -1,24 +1,83 @@
 package dev.praetor.agent.http.handler.praetor;
 
+import static dev.praetor.agent.http.Endpoint.DATACENTER;
+import static dev.praetor.agent.http.Endpoint.READ;
+
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.Routes;
-import java.util.List;
+import dev.praetor.model.acl.rule.ACLAuthorizationRequest;
+import dev.praetor.model.backup.BackupReport;
+import dev.praetor.model.backup.BackupStatus;
+import dev.praetor.model.explain.ExplainedAccess;
+import dev.praetor.model.explain.HealthExplanation;
+import dev.praetor.model.explain.ListingExplanation;
+import dev.praetor.model.recovery.RecoveryConfirmation;
+import dev.praetor.model.recovery.RecoveryPlan;
+import dev.praetor.model.recovery.RecoveryResult;
+import dev.praetor.model.search.SearchResult;
+import java.util.Map;
 
 /** {@code /v1/praetor}. */
 public final class PraetorEndpoints {
-    private static final String PREFIX = "/v1/praetor/";
-    private static final List<String> GET = List.of("GET");
 
     private PraetorEndpoints() {}
 
     public static void register(Routes routes, Api api) {
         PraetorCalls calls = new PraetorCalls(api);
-        routes.route(PREFIX + "features", GET, new ListFeatures(api));
-        routes.route(PREFIX + "backup", List.of("GET", "PUT"), new BackupEndpoint(calls));
-        routes.route(PREFIX + "recover", List.of("GET", "PUT"), new Recover(calls));
-        routes.route(PREFIX + "search", GET, new Search(calls));
-        routes.route(PREFIX + "explain/health", GET, new ExplainHealth(calls));
-        routes.route(PREFIX + "explain/listing", GET, new ExplainListing(calls));
-        routes.route(PREFIX + "explain/access", List.of("GET", "POST", "PUT"), new ExplainAccess(calls));
+        routes.get("/v1/praetor/openapi.json", "Describe the HTTP API in OpenAPI 3.1")
+                .returns(Map.class)
+                .onWorker()
+                .handler(new OpenApiRead());
+        routes.get("/v1/praetor/features", "List the available gated features")
+                .query(READ)
+                .returns(String[].class)
+                .handler(new ListFeatures(api));
+        routes.get("/v1/praetor/backup", "List the status of scheduled snapshots")
+                .query(READ)
+                .returns(BackupStatus[].class)
+                .handler(new BackupEndpoint(calls));
+        routes.put("/v1/praetor/backup", "Report the status of a snapshot agent")
+                .query(DATACENTER)
+                .body(BackupReport.class)
+                .returns(boolean.class)
+                .handler(new BackupEndpoint(calls));
+        routes.get("/v1/praetor/recover", "Plan a recovery from lost quorum")
+                .query(DATACENTER)
+                .returns(RecoveryPlan.class)
+                .handler(new Recover(calls));
+        routes.put("/v1/praetor/recover", "Recover from lost quorum")
+                .query(DATACENTER)
+                .body(RecoveryConfirmation.class)
+                .returns(RecoveryResult.class)
+                .handler(new Recover(calls));
+        routes.get("/v1/praetor/search", "Search keys, values, the catalog and sessions")
+                .requiredQuery("q=TEXT")
+                .query(READ, "in=KINDS limit=N after=CURSOR")
+                .returns(SearchResult.class)
+                .handler(new Search(calls));
+        routes.get("/v1/praetor/explain/health", "Explain failing checks")
+                .query(READ, "service=NAME node=NODE id=ID")
+                .returns(HealthExplanation.class)
+                .handler(new ExplainHealth(calls));
+        routes.get("/v1/praetor/explain/listing", "Explain why a node or instance is in the catalog")
+                .requiredQuery("node=NODE")
+                .query(READ, "id=ID")
+                .returns(ListingExplanation.class)
+                .handler(new ExplainListing(calls));
+        routes.get("/v1/praetor/explain/access", "Explain which rule allows or denies a request")
+                .requiredQuery("resource=RULE access=LEVEL")
+                .query(READ, "segment=NAME accessor=ID")
+                .returns(ExplainedAccess.class)
+                .handler(new ExplainAccess(calls));
+        routes.post("/v1/praetor/explain/access", "Explain several access decisions")
+                .query(READ, "accessor=ID")
+                .body(ACLAuthorizationRequest[].class)
+                .returns(ExplainedAccess[].class)
+                .handler(new ExplainAccess(calls));
+        routes.put("/v1/praetor/explain/access", "Explain several access decisions")
+                .query(READ, "accessor=ID")
+                .body(ACLAuthorizationRequest[].class)
+                .returns(ExplainedAccess[].class)
+                .handler(new ExplainAccess(calls));
     }
 }

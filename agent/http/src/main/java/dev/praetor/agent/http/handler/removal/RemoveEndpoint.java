@@ -1,5 +1,7 @@
 package dev.praetor.agent.http.handler.removal;
 
+import static dev.praetor.agent.http.Endpoint.DATACENTER;
+
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
@@ -17,7 +19,6 @@ import dev.praetor.model.removal.RemoveRequestCodec;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.CatalogMethods;
-import java.util.List;
 
 /** {@code PUT /v1/praetor/remove}: permanently removes a service instance or a node. */
 public final class RemoveEndpoint implements Handler {
@@ -34,7 +35,11 @@ public final class RemoveEndpoint implements Handler {
     }
 
     public static void register(Routes routes, Api api) {
-        routes.route("/v1/praetor/remove", List.of("PUT"), new RemoveEndpoint(api));
+        routes.put("/v1/praetor/remove", "Permanently remove a node or instance")
+                .query(DATACENTER)
+                .body(RemoveRequest.class)
+                .returns(RemoveReply.class)
+                .handler(new RemoveEndpoint(api));
     }
 
     @Override

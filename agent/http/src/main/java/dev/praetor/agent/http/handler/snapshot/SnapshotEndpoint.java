@@ -1,5 +1,7 @@
 package dev.praetor.agent.http.handler.snapshot;
 
+import static dev.praetor.agent.http.Endpoint.DATACENTER;
+
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.Body;
 import dev.praetor.agent.http.CommonParameters;
@@ -35,7 +37,15 @@ public final class SnapshotEndpoint implements Handler {
     }
 
     public static void register(Routes routes, Api api, SnapshotService snapshots) {
-        routes.streamed("/v1/snapshot", List.of("GET", "PUT"), new SnapshotEndpoint(api, snapshots));
+        routes.get("/v1/snapshot", "Save a snapshot")
+                .query(DATACENTER, "stale")
+                .produces("application/x-gzip")
+                .handler(new SnapshotEndpoint(api, snapshots));
+        routes.put("/v1/snapshot", "Restore a snapshot")
+                .query(DATACENTER)
+                .body(byte[].class)
+                .streamsBody()
+                .handler(new SnapshotEndpoint(api, snapshots));
     }
 
     @Override

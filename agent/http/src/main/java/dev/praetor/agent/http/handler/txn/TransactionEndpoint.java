@@ -1,5 +1,7 @@
 package dev.praetor.agent.http.handler.txn;
 
+import static dev.praetor.agent.http.Endpoint.READ;
+
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.Body;
 import dev.praetor.agent.http.CommonParameters;
@@ -24,6 +26,7 @@ import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.model.txn.TxnResponseCodec;
 import dev.praetor.model.txn.TxnResult;
+import dev.praetor.model.txn.body.Operation;
 import dev.praetor.model.txn.body.TxnBody;
 import dev.praetor.model.wire.JsonException;
 import dev.praetor.model.wire.JsonWriter;
@@ -46,7 +49,14 @@ public final class TransactionEndpoint implements Handler {
     }
 
     public static void register(Routes routes, Api api) {
-        routes.listing("/v1/txn", List.of("PUT"), api.settings().txnMaxRequestLength(), new TransactionEndpoint(api));
+        routes.put("/v1/txn", "Run a transaction")
+                .query(READ)
+                .body(Operation[].class)
+                .returns(TxnResponse.class, TxnReadResponse.class)
+                .alsoWithStatus(409)
+                .bodyLimit(api.settings().txnMaxRequestLength())
+                .onWorker()
+                .handler(new TransactionEndpoint(api));
     }
 
     @Override

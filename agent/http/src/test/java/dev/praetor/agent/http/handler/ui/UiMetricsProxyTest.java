@@ -40,11 +40,9 @@ class UiMetricsProxyTest {
         metrics.start();
         config = config(true);
         calls = new InternalCalls(new Routes()
-                .route(
-                        "/v1/internal/ui/metrics-proxy/",
-                        List.of("GET"),
-                        new AclGuard(LocalPermissions.OFF, request -> "", "n")
-                                .withPermissions(new ConfiguredMetrics(() -> config, executor))));
+                .get("/v1/internal/ui/metrics-proxy/", "")
+                .handler(new AclGuard(LocalPermissions.OFF, request -> "", "n")
+                        .withPermissions(new ConfiguredMetrics(() -> config, executor))));
     }
 
     private UiConfig config(boolean enabled) {

@@ -38,10 +38,8 @@ class EventListingTest {
     private final UserEvents events = new UserEvents("golden", new LocalState(), timers, Runnable::run);
     private final AclGuard guard = new AclGuard(LocalPermissions.OFF, request -> "", "golden");
     private final InternalCalls calls = new InternalCalls(new Routes()
-            .route(
-                    "/v1/event/list",
-                    List.of("GET"),
-                    guard.withPermissions(new EventListing(events, QueryTimes.DEFAULT, guard))));
+            .get("/v1/event/list", "")
+            .handler(guard.withPermissions(new EventListing(events, QueryTimes.DEFAULT, guard))));
     private long time = 1;
 
     @AfterEach
