@@ -125,7 +125,7 @@ final class CommandNames {
         {"peering read", "Shows a peering"},
         {"reload", "Reloads the agent's configuration"},
         {"rollback", "Restores keys or a config entry to an earlier point"},
-        {"rtt", "Estimates the round-trip time between two nodes"},
+        {"rtt", "Estimates network latency between nodes"},
         {"services", "Registers and deregisters services"},
         {"services deregister", "Deregisters services from the agent"},
         {"services export", "Exports a service to peers"},

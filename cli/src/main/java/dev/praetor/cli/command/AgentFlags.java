@@ -58,8 +58,8 @@ final class AgentFlags {
         boolFlags();
         numberFlags();
         list("allow-write-http-from", HttpKeys.ALLOW_WRITE_HTTP_FROM, "CIDR block that may call HTTP write endpoints.");
-        list("primary-gateway", MeshKeys.PRIMARY_GATEWAYS, "Address of a mesh gateway in the primary datacenter.");
-        list("recursor", DnsKeys.RECURSORS, "Address of an upstream DNS server.");
+        list("primary-gateway", MeshKeys.PRIMARY_GATEWAYS, "Reaches the primary datacenter through this mesh gateway.");
+        list("recursor", DnsKeys.RECURSORS, "Forwards queries for other domains to this DNS server.");
         list("retry-join", GossipKeys.RETRY_JOIN, "Address of an agent to join at startup, retrying on failure.");
         list(
                 "retry-join-wan",

@@ -17,7 +17,7 @@ import java.util.List;
 public final class EventCommand implements Command {
 
     private final FlagSet commandFlags = new FlagSet();
-    private final Setting<String> name = commandFlags.string("name", "", "Name of the event.");
+    private final Setting<String> name = commandFlags.string("name", "", "Event name.");
     private final NodeFilter filter = new NodeFilter(commandFlags);
     private final ClientFlags client = new ClientFlags();
 

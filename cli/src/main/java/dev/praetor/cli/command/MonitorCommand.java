@@ -49,8 +49,7 @@ public final class MonitorCommand implements Command {
             }
         }
         terminal.out()
-                .println("\nRemote side ended the monitor! This usually means that the\n"
-                        + "remote side has exited or crashed.");
+                .println("\nRemote side ended the monitor! Check that the agent is still running.");
         return 1;
     }
 

@@ -147,7 +147,7 @@ public final class RttCommand implements Command {
         return Help.of("""
             Usage: praetor rtt [options] node1 [node2]
 
-              Estimates the round-trip time between two nodes from their network
+              Estimates the round-trip latency of two nodes from their network
               coordinates. The second node defaults to the agent's own node.
 
                   $ praetor rtt web-1 db-1

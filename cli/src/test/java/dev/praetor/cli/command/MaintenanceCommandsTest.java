@@ -122,8 +122,7 @@ class MaintenanceCommandsTest {
             Run run = Run.of("127.0.0.1:" + server.getLocalPort(), "monitor");
             responder.join();
             assertThat(run.out())
-                    .isEqualTo("a line\n\nRemote side ended the monitor! This usually means that the\n"
-                            + "remote side has exited or crashed.\n");
+                    .isEqualTo("a line\n\nRemote side ended the monitor! Check that the agent is still running.\n");
             assertThat(run.code()).isEqualTo(1);
         }
     }

@@ -21,7 +21,7 @@ record Transcript(String name, @Nullable Object config, List<Map<String, @Nullab
         String resource = "/golden/" + name + ".json";
         try (InputStream in = Objects.requireNonNull(Transcript.class.getResourceAsStream(resource), resource)) {
             Map<String, @Nullable Object> json =
-                    Paths.map(Json.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8)));
+                    Paths.map(Json.parse(Rewording.applyAll(new String(in.readAllBytes(), StandardCharsets.UTF_8))));
             return new Transcript(
                     name,
                     json.get("config"),

@@ -21,8 +21,7 @@ public record ConfiguredWatch(
 
     private static final Set<String> HANDLERS = Set.of("handler", "args");
     private static final String HANDLER_DEPRECATION =
-            "The 'handler' field in watches has been deprecated and replaced with the 'args' field."
-                    + " See https://developer.hashicorp.com/docs/agent/watches";
+            "The 'handler' field in watches has been deprecated; use 'args' instead";
 
     /**
      * Parses one entry of {@code watches}. Pure; used at startup, on reload and for validation.

@@ -14,12 +14,10 @@ public final class AclListCommand implements Command {
     public enum ListKind {
         POLICY(
                 "policies",
-                "Indicates that policy "
-                        + "metadata such as the content hash and raft indices should be shown for each entry"),
+                "Also shows hashes and Raft indexes."),
         ROLE(
                 "roles",
-                "Indicates that policy "
-                        + "metadata such as the content hash and raft indices should be shown for each entry"),
+                "Also shows hashes and Raft indexes."),
         TOKEN("tokens", "Also shows each token's hash and Raft indexes."),
         AUTH_METHOD("auth-methods", "Also shows each auth method's Raft indexes.");
 

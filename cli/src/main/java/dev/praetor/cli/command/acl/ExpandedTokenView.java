@@ -30,16 +30,13 @@ public final class ExpandedTokenView implements AclView {
         out.append("""
             === End of Authorizer Layer 0: Token ===
             === Start of Authorizer Layer 2: Agent Configuration Defaults (Inherited) ===
-            Description: Defined at request-time by the agent that resolves the ACL token; other agents may have \
-            different configuration defaults
+            Description: These settings come from the agent below and can vary between agents
             """);
         out.append("Resolved By Agent: ").append(GoQuote.quote(Fields.text(token, "ResolvedByAgent")));
         out.append("\n\nDefault Policy: ").append(Fields.text(token, "AgentACLDefaultPolicy"));
-        out.append("\n\tDescription: Backstop rule used if no preceding layer has a matching rule (refer to"
-                + " default_policy option in agent configuration)");
+        out.append("\n\tDescription: Applies when no rule above matches (acl.default_policy)");
         out.append("\n\nDown Policy: ").append(Fields.text(token, "AgentACLDownPolicy"));
-        out.append("\n\tDescription: Defines what to do if this Token's information cannot be read from the"
-                + " primary_datacenter (refer to down_policy option in agent configuration)\n\n");
+        out.append("\n\tDescription: Applies when the primary datacenter cannot resolve the token (acl.down_policy)\n\n");
     }
 
     @Override

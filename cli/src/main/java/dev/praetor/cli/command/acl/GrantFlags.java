@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 /** The flags that grant permissions to a new token or role. Only tokens can have roles. */
 public final class GrantFlags {
 
-    private final String subject;
     private final LinkFlags policies;
     private final @Nullable LinkFlags roles;
     private final Setting<List<String>> services;
@@ -19,7 +18,6 @@ public final class GrantFlags {
     private final Setting<List<String>> variables;
 
     private GrantFlags(FlagSet flags, String subject, boolean withRoles, String templateUsage, String fileUsage) {
-        this.subject = subject;
         this.policies = links(flags, subject, AclKind.POLICY);
         this.roles = withRoles ? links(flags, subject, AclKind.ROLE) : null;
         this.services = services(flags, subject);
@@ -103,9 +101,7 @@ public final class GrantFlags {
                     : List.of(TemplatedPolicies.of(template.get(), variables.get()));
         }
         if (!template.get().isEmpty()) {
-            throw new AclFailure("Cannot combine the use of templated-policy flag with templated-policy-file. To create"
-                    + " a " + subject + " with a single templated policy and simple use case, use -templated-policy."
-                    + " For multiple templated policies and more complicated use cases, use -templated-policy-file");
+            throw new AclFailure("Cannot combine the use of templated-policy flag with templated-policy-file. Put all templated policies in the file.");
         }
         return TemplatedPolicies.ofFile(templateFile.get(), agent.terminal());
     }

@@ -51,9 +51,7 @@ public final class TemplateChanges {
     public void check() throws AclFailure {
         if (appended.isGiven() && replacement.isGiven()) {
             throw new AclFailure("Cannot combine the use of " + conflict + "append-templated-policy flags with"
-                    + " replace-templated-policy. To set or overwrite existing templated policies, use"
-                    + " -replace-templated-policy or -replace-templated-policy-file. To append to existing templated"
-                    + " policies, use -append-templated-policy or -append-templated-policy-file.");
+                    + " replace-templated-policy. Either replace the list or append to it.");
         }
     }
 

@@ -144,8 +144,7 @@ public final class DebugCommand implements Command {
         if (!debug && targets.contains("pprof")) {
             targets.remove("pprof");
             terminal.error()
-                    .println("[WARN] Unable to capture pprof. Set enable_debug to true on target agent to enable"
-                            + " profiling.");
+                    .println("[WARN] Unable to capture pprof. Profiles require enable_debug = true on the agent.");
         }
         for (String target : targets) {
             if (!CapturePlan.TARGETS.contains(target)) {

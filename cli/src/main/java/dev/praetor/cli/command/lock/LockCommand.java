@@ -36,18 +36,18 @@ public final class LockCommand implements Command {
                     + " number survives longer outages but notices a lost lock later.");
     private final Setting<String> name =
             commandFlags.string("name", "", "Session name. Derived from the command by default.");
-    private final Setting<Boolean> passInput = commandFlags.bool("pass-stdin", "Pass stdin to the child process.");
+    private final Setting<Boolean> passInput = commandFlags.bool("pass-stdin", "Forwards standard input to the command.");
     private final Setting<Duration> timeout = commandFlags.duration(
             "timeout",
             Duration.ZERO,
             "Gives up after waiting this long for the lock, such as 30s. Waits forever by default.");
     private final Setting<Duration> deprecatedTry =
-            commandFlags.duration("try", Duration.ZERO, "DEPRECATED. Use -timeout instead.");
+            commandFlags.duration("try", Duration.ZERO, "Deprecated name of -timeout.");
     private final Setting<Boolean> childExitCode =
             commandFlags.bool("child-exit-code", "Exits with status 2 when the command fails.");
     private final Setting<Boolean> shell =
             commandFlags.bool("shell", true, "Passes the command to $SHELL instead of running it directly.");
-    private final Setting<Boolean> verbose = commandFlags.bool("verbose", "Enable verbose (debugging) output.");
+    private final Setting<Boolean> verbose = commandFlags.bool("verbose", "Prints progress messages.");
     private final ClientFlags client = new ClientFlags();
     private final ScopeFlags scope = new ScopeFlags(false);
 

@@ -28,7 +28,7 @@ final class AwsFlags {
                         + AWS_ONLY_SUFFIX);
         includeEntity = flags.bool(
                 "aws-include-entity", "Lets the servers look up the caller's IAM role or user." + AWS_ONLY_SUFFIX);
-        endpoint = flags.string("aws-sts-endpoint", "", "URL for AWS STS API calls." + AWS_ONLY_SUFFIX);
+        endpoint = flags.string("aws-sts-endpoint", "", "Overrides the STS endpoint URL." + AWS_ONLY_SUFFIX);
         region = flags.string(
                 "aws-region",
                 "",

@@ -85,22 +85,15 @@ class TokenUpdateCommandTest {
         String[][] cases = {
             {
                 "-policy-name=a -append-policy-id=b",
-                "Cannot combine the use of policy-id/policy-name flags with append- variants. To set or overwrite"
-                        + " existing policies, use -policy-id or -policy-name. To append to existing policies, use"
-                        + " -append-policy-id or -append-policy-name."
+                "Cannot combine the use of policy-id/policy-name flags with append- variants. Either replace the list or append to it."
             },
             {
                 "-service-identity=a -append-service-identity=b",
-                "Cannot combine the use of service-identity flag with append-service-identity. To set or overwrite"
-                    + " existing service identities, use -service-identity. To append to existing service identities,"
-                    + " use -append-service-identity."
+                "Cannot combine the use of service-identity flag with append-service-identity. Either replace the list or append to it."
             },
             {
                 "-replace-templated-policy=a -append-templated-policy-file=b",
-                "Cannot combine the use of -append-templated-policy flags with replace-templated-policy. To set or"
-                        + " overwrite existing templated policies, use -replace-templated-policy or"
-                        + " -replace-templated-policy-file. To append to existing templated policies, use"
-                        + " -append-templated-policy or -append-templated-policy-file."
+                "Cannot combine the use of -append-templated-policy flags with replace-templated-policy. Either replace the list or append to it."
             },
         };
         for (String[] testCase : cases) {

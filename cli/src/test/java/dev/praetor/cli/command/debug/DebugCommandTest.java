@@ -203,8 +203,7 @@ class DebugCommandTest {
         String output = directory.resolve("dbg").toString();
         assertThat(run("-archive=false", "-output=" + output)).isZero();
         assertThat(error())
-                .isEqualTo("[WARN] Unable to capture pprof. Set enable_debug to true on target agent to enable"
-                        + " profiling.\n");
+                .isEqualTo("[WARN] Unable to capture pprof. Profiles require enable_debug = true on the agent.\n");
         assertThat(out()).contains("           Capture: 'metrics, logs, host, agent, members'\n");
         assertThat(files(Path.of(output)).keySet()).noneMatch(name -> name.endsWith(".prof"));
     }

@@ -21,10 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 class TlsCommandsTest {
 
     private static final List<String> WARNING = List.of(
-            "==> WARNING: Server Certificates grants authority to become a",
-            "    server and access all state in the cluster including root keys",
-            "    and all ACL tokens. Do not distribute them to production hosts",
-            "    that are not server nodes. Store them as securely as CA keys.");
+            "==> WARNING: Anyone who has this certificate and its key can act as a server",
+"    and read all cluster data, ACL tokens and CA keys included.",
+"    Copy the key only to the server that will use it.");
 
     @TempDir
     private Path directory;

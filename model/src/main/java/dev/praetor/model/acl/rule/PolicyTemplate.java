@@ -3,8 +3,7 @@ package dev.praetor.model.acl.rule;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The built-in policy templates (http-api.md rows 34 to 36), ordered by ID. Their rules and descriptions are
- * user-visible and match Consul's.
+ * The built-in policy templates (http-api.md rows 34 to 36), ordered by ID. Their rules match Consul's.
  */
 public enum PolicyTemplate {
     SERVICE(
@@ -25,9 +24,7 @@ public enum PolicyTemplate {
             \tpolicy = "read"
             }\
             """,
-            "Gives the token or role permissions to register a service and discover services in the Consul catalog. It"
-                + " also gives the specified service's sidecar proxy the permission to discover and route traffic to"
-                + " other services."),
+            "Registers the named service and its sidecar proxy, and reads all services and nodes."),
     NODE(
             "builtin/node",
             4,
@@ -40,8 +37,7 @@ public enum PolicyTemplate {
             \tpolicy = "read"
             }\
             """,
-            "Gives the token or role permissions for a register an agent/node into the catalog. A node is typically a"
-                    + " consul agent but can also be a physical server, cloud instance or a container."),
+            "Registers the named node, and reads all services."),
     DNS(
             "builtin/dns",
             5,
@@ -57,7 +53,7 @@ public enum PolicyTemplate {
             \tpolicy = "read"
             }\
             """,
-            "Gives the token or role permissions for the Consul DNS to query services in the network."),
+            "Reads all nodes, services and prepared queries, as DNS lookups require."),
     NOMAD_SERVER(
             "builtin/nomad-server",
             6,
@@ -74,7 +70,7 @@ public enum PolicyTemplate {
               policy = "write"
             }\
             """,
-            "Gives the token or role permissions required for integration with a nomad server."),
+            "For Nomad servers: manages ACLs and services, and reads agents and nodes."),
     API_GATEWAY("builtin/api-gateway", 8, """
         mesh = "read"
         node_prefix "" {
@@ -86,7 +82,7 @@ public enum PolicyTemplate {
         service "{{.Name}}" {
         \tpolicy = "write"
         }\
-        """, "Gives the token or role permissions for a Consul api gateway"),
+        """, "Registers the named API gateway, and reads mesh config, services and nodes."),
     NOMAD_CLIENT(
             "builtin/nomad-client",
             9,
@@ -104,7 +100,7 @@ public enum PolicyTemplate {
               policy = "read"
             }\
             """,
-            "Gives the token or role permissions required for integration with a nomad client.");
+            "For Nomad clients: manages services, and reads agents, nodes and keys.");
 
     private static final String VARIABLE = "{{.Name}}";
 

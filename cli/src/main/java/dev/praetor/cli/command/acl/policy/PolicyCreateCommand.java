@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 public final class PolicyCreateCommand implements Command {
 
     static final String META =
-            "Indicates that policy metadata such as the content hash and raft indices should be shown for each entry";
+            "Also shows the hash and Raft indexes.";
     static final String RULES = "Rules as text, @FILE to read a file, or - to read standard input.";
     static final String DATACENTERS =
-            "Datacenter that the policy should be valid within. This flag may be specified multiple times";
+            "Limits the policy to this datacenter. Repeatable.";
 
     private final FlagSet flags = new FlagSet();
-    private final Setting<String> name = flags.string("name", "", "The new policy's name. This flag is required.");
-    private final Setting<String> description = flags.string("description", "", "A description of the policy");
+    private final Setting<String> name = flags.string("name", "", "Policy name. Required.");
+    private final Setting<String> description = flags.string("description", "", "Policy description.");
     private final Setting<String> rules = flags.string("rules", "", RULES);
     private final Setting<List<String>> datacenters = flags.list("valid-datacenter", DATACENTERS);
     private final AclOutput output = new AclOutput(flags, META);

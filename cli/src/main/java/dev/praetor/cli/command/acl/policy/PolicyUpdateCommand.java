@@ -23,7 +23,7 @@ public final class PolicyUpdateCommand implements Command {
     private final FlagSet flags = new FlagSet();
     private final PolicySelector selector =
             new PolicySelector(flags, "update", "Name of the policy to update, or its new name if -id is given.");
-    private final Setting<String> description = flags.string("description", "", "A description of the policy");
+    private final Setting<String> description = flags.string("description", "", "Policy description.");
     private final Setting<String> rules = flags.string("rules", "", PolicyCreateCommand.RULES);
     private final Setting<List<String>> datacenters = flags.list("valid-datacenter", PolicyCreateCommand.DATACENTERS);
     private final Setting<Boolean> noMerge = flags.bool(

@@ -48,8 +48,7 @@ final class IdentityChanges {
     void check() throws AclFailure {
         if (replacement.isGiven() && appended.isGiven()) {
             throw new AclFailure("Cannot combine the use of " + noun + "-identity flag with append-" + noun
-                    + "-identity. To set or overwrite existing " + noun + " identities, use -" + noun
-                    + "-identity. To append to existing " + noun + " identities, use -append-" + noun + "-identity.");
+                    + "-identity. Either replace the list or append to it.");
         }
     }
 

@@ -47,9 +47,7 @@ final class LinkChanges {
     void check() throws AclFailure {
         if (replacement.isGiven() && appended.isGiven()) {
             throw new AclFailure("Cannot combine the use of " + noun + "-id/" + noun + "-name flags with append-"
-                    + " variants. To set or overwrite existing " + plural + ", use -" + noun + "-id or -" + noun
-                    + "-name. To append to existing " + plural + ", use -append-" + noun + "-id or -append-" + noun
-                    + "-name.");
+                    + " variants. Either replace the list or append to it.");
         }
     }
 
