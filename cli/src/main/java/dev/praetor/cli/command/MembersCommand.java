@@ -28,15 +28,15 @@ public final class MembersCommand implements Command {
     private static final int NO_MEMBERS = 2;
 
     private final FlagSet commandFlags = new FlagSet();
-    private final Setting<Boolean> detailed =
-            commandFlags.bool("detailed", "Shows each member's tags.");
+    private final Setting<Boolean> detailed = commandFlags.bool("detailed", "Shows each member's tags.");
     private final Setting<Boolean> wan =
             commandFlags.bool("wan", "Lists the WAN pool instead of the LAN pool. Servers only.");
     private final Setting<String> status =
             commandFlags.string("status", ".*", "Lists only members whose status matches this regular expression.");
     private final Setting<String> segment =
             commandFlags.string("segment", "_all", "Network segment, for compatibility with Consul Enterprise.");
-    private final Setting<String> filter = commandFlags.string("filter", "", "Lists only results that match this filter expression.");
+    private final Setting<String> filter =
+            commandFlags.string("filter", "", "Lists only results that match this filter expression.");
     private final ClientFlags client = new ClientFlags();
     private final ScopeFlags scope = new ScopeFlags(false);
 

@@ -48,8 +48,7 @@ public final class MonitorCommand implements Command {
                 return terminal.fail("Error starting " + (json.get() ? "JSON " : "") + "monitor: " + e.getMessage());
             }
         }
-        terminal.out()
-                .println("\nRemote side ended the monitor! Check that the agent is still running.");
+        terminal.out().println("\nRemote side ended the monitor! Check that the agent is still running.");
         return 1;
     }
 

@@ -17,7 +17,7 @@ import java.util.List;
 public final class VersionCommand implements Command {
 
     private final FlagSet flags = new FlagSet();
-    private final Setting<String> format = flags.string("format", "pretty", "Output format {pretty|json}");
+    private final Setting<String> format = flags.string("format", "pretty", "Output format: pretty or json.");
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -14,4 +14,9 @@ record Flag(String name, boolean isBoolean, String placeholder, String usage, St
     Flag(String name, String placeholder, String usage, String defaultText, FlagValue value) {
         this(name, placeholder.isEmpty(), placeholder, usage, defaultText, value);
     }
+
+    /** Returns the text shown to users, with the default. */
+    String description() {
+        return usage.replace("`", "") + (defaultText.isEmpty() ? "" : " (default " + defaultText + ")");
+    }
 }

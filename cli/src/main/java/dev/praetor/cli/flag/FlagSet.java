@@ -304,11 +304,7 @@ public final class FlagSet {
             if (!flag.placeholder().isEmpty()) {
                 out.append(' ').append(flag.placeholder());
             }
-            out.append("\n    \t").append(flag.usage().replace("`", ""));
-            if (!flag.defaultText().isEmpty()) {
-                out.append(" (default ").append(flag.defaultText()).append(')');
-            }
-            out.append('\n');
+            out.append("\n    \t").append(flag.description()).append('\n');
         }
         return out.toString();
     }
@@ -336,7 +332,7 @@ public final class FlagSet {
             out.append("=<").append(flag.placeholder()).append('>');
         }
         out.append('\n');
-        wrap(out, flag.usage().replace("`", ""));
+        wrap(out, flag.description());
     }
 
     private static void wrap(StringBuilder out, String text) {

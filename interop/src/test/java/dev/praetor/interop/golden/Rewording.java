@@ -23,7 +23,9 @@ final class Rewording {
         String result = transcript;
         Matcher rule = RULE.matcher(rules());
         while (rule.find()) {
-            String recorded = Arrays.stream(rule.group(1).split(" … ", -1)).map(Pattern::quote).collect(Collectors.joining(GAP));
+            String recorded = Arrays.stream(rule.group(1).split(" … ", -1))
+                    .map(Pattern::quote)
+                    .collect(Collectors.joining(GAP));
             result = result.replaceAll(recorded, Matcher.quoteReplacement(rule.group(2)));
         }
         return result;

@@ -51,7 +51,9 @@ import org.slf4j.LoggerFactory;
 final class CaTransitions {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.connect.ca");
-    private static final String CANNOT_CROSS_SIGN = "The current CA Provider does not support cross-signing. Set ForceWithoutCrossSigning to rotate anyway; connections can fail until every proxy has the new root.";
+    private static final String CANNOT_CROSS_SIGN =
+            "The current CA Provider does not support cross-signing. Set ForceWithoutCrossSigning to rotate anyway;"
+                    + " connections can fail until every proxy has the new root.";
 
     private final CaTools tools;
     private final CaLog log;

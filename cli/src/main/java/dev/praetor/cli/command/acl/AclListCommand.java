@@ -12,12 +12,8 @@ public final class AclListCommand implements Command {
 
     /** The kinds of object to list, each with its description of {@code -meta}. */
     public enum ListKind {
-        POLICY(
-                "policies",
-                "Also shows hashes and Raft indexes."),
-        ROLE(
-                "roles",
-                "Also shows hashes and Raft indexes."),
+        POLICY("policies", "Also shows hashes and Raft indexes."),
+        ROLE("roles", "Also shows hashes and Raft indexes."),
         TOKEN("tokens", "Also shows each token's hash and Raft indexes."),
         AUTH_METHOD("auth-methods", "Also shows each auth method's Raft indexes.");
 

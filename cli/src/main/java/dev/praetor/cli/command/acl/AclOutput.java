@@ -25,7 +25,7 @@ public final class AclOutput {
     }
 
     private AclOutput(FlagSet flags, Setting<Boolean> meta) {
-        this.format = flags.string("format", "pretty", "Output format {pretty|json}");
+        this.format = flags.string("format", "pretty", "Output format: pretty or json.");
         this.meta = meta;
     }
 

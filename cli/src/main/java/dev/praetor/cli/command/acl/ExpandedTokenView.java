@@ -36,7 +36,8 @@ public final class ExpandedTokenView implements AclView {
         out.append("\n\nDefault Policy: ").append(Fields.text(token, "AgentACLDefaultPolicy"));
         out.append("\n\tDescription: Applies when no rule above matches (acl.default_policy)");
         out.append("\n\nDown Policy: ").append(Fields.text(token, "AgentACLDownPolicy"));
-        out.append("\n\tDescription: Applies when the primary datacenter cannot resolve the token (acl.down_policy)\n\n");
+        out.append(
+                "\n\tDescription: Applies when the primary datacenter cannot resolve the token (acl.down_policy)\n\n");
     }
 
     @Override

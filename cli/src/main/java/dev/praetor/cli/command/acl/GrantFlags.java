@@ -101,7 +101,9 @@ public final class GrantFlags {
                     : List.of(TemplatedPolicies.of(template.get(), variables.get()));
         }
         if (!template.get().isEmpty()) {
-            throw new AclFailure("Cannot combine the use of templated-policy flag with templated-policy-file. Put all templated policies in the file.");
+            throw new AclFailure(
+                    "Cannot combine the use of templated-policy flag with templated-policy-file. Put all templated"
+                            + " policies in the file.");
         }
         return TemplatedPolicies.ofFile(templateFile.get(), agent.terminal());
     }

@@ -22,7 +22,8 @@ public final class CatalogNodesCommand implements Command {
 
     private final FlagSet flags = new FlagSet();
     private final Setting<Boolean> detailed = flags.bool("detailed", "Adds each node's tagged addresses and metadata.");
-    private final Setting<String> filter = flags.string("filter", "", "Lists only results that match this filter expression.");
+    private final Setting<String> filter =
+            flags.string("filter", "", "Lists only results that match this filter expression.");
     private final Setting<String> near =
             flags.string("near", "", "Lists the nodes closest to this node first. _agent stands for the agent's node.");
     private final Setting<Map<String, String>> nodeMeta = flags.assignments(

@@ -18,8 +18,7 @@ public final class HistoryCommand extends JournalCommand {
     private final Setting<String> node = flags.string("node", "", "Selects a node with its services and checks.");
     private final Setting<String> since = flags.string("since", "", "Lists only the changes after this point.");
     private final Setting<String> until = flags.string("until", "", "Lists only the changes up to this point.");
-    private final Setting<Long> limit =
-            flags.integer("limit", 100, "Maximum number of records, or 0 for all. The default is 100.");
+    private final Setting<Long> limit = flags.integer("limit", 100, "Maximum number of records, or 0 for all.");
     private final Setting<Boolean> detailed = flags.bool("detailed", "Prints the changed lines below each record.");
     private final Setting<Boolean> diff =
             flags.bool("diff", "Prints the net change to each object instead of every record. Requires -since.");

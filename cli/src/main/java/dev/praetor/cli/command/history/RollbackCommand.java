@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RollbackCommand extends JournalCommand {
 
-    private final Setting<String> kind =
-            flags.string("kind", "key", "The kind of object: key (the default) or config.");
+    private final Setting<String> kind = flags.string("kind", "key", "The kind of object: key or config.");
     private final Setting<Boolean> all = flags.bool("all", "Selects every key.");
     private final Setting<String> to = flags.string(
             "to", "", "The point to restore: an index, an RFC 3339 time, or a duration ago such as 10m. Required.");

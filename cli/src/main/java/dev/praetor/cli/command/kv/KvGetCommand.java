@@ -28,10 +28,8 @@ public final class KvGetCommand implements Command {
     private final Setting<Boolean> keys =
             flags.bool("keys", "Prints the key names under the prefix, up to the next -separator.");
     private final Setting<Boolean> recurse = flags.bool("recurse", "Prints every key and value under the prefix.");
-    private final Setting<String> separator = flags.string(
-            "separator",
-            "/",
-            "With -keys, cuts each name after the next occurrence of this string. Defaults to a slash.");
+    private final Setting<String> separator =
+            flags.string("separator", "/", "With -keys, cuts each name after the next occurrence of this string.");
     private final Setting<String> at = flags.string(
             "at", "", "Reads the state at a past point: an index, an RFC 3339 time, or a duration ago such as 10m.");
     private final KvRequests requests = new KvRequests(flags);

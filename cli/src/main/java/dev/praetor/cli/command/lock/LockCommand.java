@@ -32,11 +32,12 @@ public final class LockCommand implements Command {
     private final Setting<Long> monitorRetry = commandFlags.integer(
             "monitor-retry",
             3,
-            "Server errors to tolerate, one second apart, before the lock counts as lost. Defaults to 3. A higher"
+            "Server errors to tolerate, one second apart, before the lock counts as lost. A higher"
                     + " number survives longer outages but notices a lost lock later.");
     private final Setting<String> name =
             commandFlags.string("name", "", "Session name. Derived from the command by default.");
-    private final Setting<Boolean> passInput = commandFlags.bool("pass-stdin", "Forwards standard input to the command.");
+    private final Setting<Boolean> passInput =
+            commandFlags.bool("pass-stdin", "Forwards standard input to the command.");
     private final Setting<Duration> timeout = commandFlags.duration(
             "timeout",
             Duration.ZERO,

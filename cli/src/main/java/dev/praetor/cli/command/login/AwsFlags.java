@@ -9,7 +9,7 @@ import java.time.Instant;
 /** The flags for building a bearer token from AWS credentials. */
 final class AwsFlags {
 
-    private static final String AWS_ONLY_SUFFIX = " [aws-iam only]";
+    private static final String AWS_ONLY_SUFFIX = " Only for aws-iam.";
 
     private final Setting<Boolean> autoBearerToken;
     private final Setting<Boolean> includeEntity;

@@ -20,7 +20,7 @@ public final class DoctorCommand implements Command {
     private static final int FAILED = 2;
 
     private final FlagSet flags = new FlagSet();
-    private final Setting<String> format = flags.string("format", "pretty", "Output format {pretty|json}");
+    private final Setting<String> format = flags.string("format", "pretty", "Output format: pretty or json.");
     private final ScopedRequests requests = new ScopedRequests(flags, 0);
 
     @Override

@@ -22,7 +22,8 @@ public final class ServicesRegisterCommand implements Command {
     private final FlagSet flags = new FlagSet();
     private final Setting<String> address = flags.string("address", "", "Service address.");
     private final Setting<String> id = flags.string("id", "", "Service ID. Defaults to -name.");
-    private final Setting<String> kind = flags.string("kind", "", "The services 'kind'");
+    private final Setting<String> kind =
+            flags.string("kind", "", "Service kind, such as connect-proxy or mesh-gateway.");
     private final Setting<Map<String, String>> meta =
             flags.assignments("meta", "Adds key=value metadata to the service. Repeatable.");
     private final Setting<String> name = flags.string("name", "", "Service name.");

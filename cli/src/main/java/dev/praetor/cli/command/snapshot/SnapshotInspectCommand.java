@@ -13,11 +13,11 @@ import java.util.List;
 public final class SnapshotInspectCommand implements Command {
 
     private final FlagSet flags = new FlagSet();
-    private final Setting<String> format = flags.string("format", "pretty", "Output format {pretty|json}");
+    private final Setting<String> format = flags.string("format", "pretty", "Output format: pretty or json.");
     private final Setting<Boolean> details =
             flags.bool("kvdetails", false, "Also reports the size of the keys, by prefix.");
     private final Setting<Long> depth =
-            flags.integer("kvdepth", 2, "Number of path segments by which -kvdetails groups keys. Defaults to 2.");
+            flags.integer("kvdepth", 2, "Number of path segments by which -kvdetails groups keys.");
     private final Setting<String> filter =
             flags.string("kvfilter", "", "Restricts -kvdetails to keys with this prefix.");
 

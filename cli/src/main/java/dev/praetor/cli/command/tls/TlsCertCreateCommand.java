@@ -36,8 +36,7 @@ public final class TlsCertCreateCommand implements Command {
     private final Setting<Boolean> server = flags.bool("server", "Creates a certificate for a server agent.");
     private final Setting<Boolean> client = flags.bool("client", "Creates a certificate for a client agent.");
     private final Setting<Boolean> cli = flags.bool("cli", "Creates a certificate for the command-line interface.");
-    private final Setting<Long> days =
-            flags.integer("days", 365, "Number of days for which the certificate is valid. The default is one year.");
+    private final Setting<Long> days = flags.integer("days", 365, "Number of days for which the certificate is valid.");
     private final Setting<String> datacenter = flags.string("dc", "dc1", "Datacenter of the agent.");
     private final Setting<String> domain = flags.string("domain", "consul", "Domain of the cluster.");
     private final Setting<String> node =

@@ -85,15 +85,18 @@ class TokenUpdateCommandTest {
         String[][] cases = {
             {
                 "-policy-name=a -append-policy-id=b",
-                "Cannot combine the use of policy-id/policy-name flags with append- variants. Either replace the list or append to it."
+                "Cannot combine the use of policy-id/policy-name flags with append- variants. Either replace the list"
+                        + " or append to it."
             },
             {
                 "-service-identity=a -append-service-identity=b",
-                "Cannot combine the use of service-identity flag with append-service-identity. Either replace the list or append to it."
+                "Cannot combine the use of service-identity flag with append-service-identity. Either replace the list"
+                        + " or append to it."
             },
             {
                 "-replace-templated-policy=a -append-templated-policy-file=b",
-                "Cannot combine the use of -append-templated-policy flags with replace-templated-policy. Either replace the list or append to it."
+                "Cannot combine the use of -append-templated-policy flags with replace-templated-policy. Either"
+                        + " replace the list or append to it."
             },
         };
         for (String[] testCase : cases) {

@@ -22,8 +22,8 @@ class TlsCommandsTest {
 
     private static final List<String> WARNING = List.of(
             "==> WARNING: Anyone who has this certificate and its key can act as a server",
-"    and read all cluster data, ACL tokens and CA keys included.",
-"    Copy the key only to the server that will use it.");
+            "    and read all cluster data, ACL tokens and CA keys included.",
+            "    Copy the key only to the server that will use it.");
 
     @TempDir
     private Path directory;

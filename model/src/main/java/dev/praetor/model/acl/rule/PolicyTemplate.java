@@ -25,35 +25,27 @@ public enum PolicyTemplate {
             }\
             """,
             "Registers the named service and its sidecar proxy, and reads all services and nodes."),
-    NODE(
-            "builtin/node",
-            4,
-            """
+    NODE("builtin/node", 4, """
 
-            node "{{.Name}}" {
-            \tpolicy = "write"
-            }
-            service_prefix "" {
-            \tpolicy = "read"
-            }\
-            """,
-            "Registers the named node, and reads all services."),
-    DNS(
-            "builtin/dns",
-            5,
-            """
+        node "{{.Name}}" {
+        \tpolicy = "write"
+        }
+        service_prefix "" {
+        \tpolicy = "read"
+        }\
+        """, "Registers the named node, and reads all services."),
+    DNS("builtin/dns", 5, """
 
-            node_prefix "" {
-            \tpolicy = "read"
-            }
-            service_prefix "" {
-            \tpolicy = "read"
-            }
-            query_prefix "" {
-            \tpolicy = "read"
-            }\
-            """,
-            "Reads all nodes, services and prepared queries, as DNS lookups require."),
+        node_prefix "" {
+        \tpolicy = "read"
+        }
+        service_prefix "" {
+        \tpolicy = "read"
+        }
+        query_prefix "" {
+        \tpolicy = "read"
+        }\
+        """, "Reads all nodes, services and prepared queries, as DNS lookups require."),
     NOMAD_SERVER(
             "builtin/nomad-server",
             6,
@@ -71,36 +63,37 @@ public enum PolicyTemplate {
             }\
             """,
             "For Nomad servers: manages ACLs and services, and reads agents and nodes."),
-    API_GATEWAY("builtin/api-gateway", 8, """
-        mesh = "read"
-        node_prefix "" {
-        \tpolicy = "read"
-        }
-        service_prefix "" {
-        \tpolicy = "read"
-        }
-        service "{{.Name}}" {
-        \tpolicy = "write"
-        }\
-        """, "Registers the named API gateway, and reads mesh config, services and nodes."),
-    NOMAD_CLIENT(
-            "builtin/nomad-client",
-            9,
+    API_GATEWAY(
+            "builtin/api-gateway",
+            8,
             """
-            agent_prefix "" {
-              policy = "read"
-            }
+            mesh = "read"
             node_prefix "" {
-              policy = "read"
+            \tpolicy = "read"
             }
             service_prefix "" {
-              policy = "write"
+            \tpolicy = "read"
             }
-            key_prefix "" {
-              policy = "read"
+            service "{{.Name}}" {
+            \tpolicy = "write"
             }\
             """,
-            "For Nomad clients: manages services, and reads agents, nodes and keys.");
+            "Registers the named API gateway, and reads mesh config, services and nodes."),
+    NOMAD_CLIENT(
+            "builtin/nomad-client", 9, """
+                agent_prefix "" {
+                  policy = "read"
+                }
+                node_prefix "" {
+                  policy = "read"
+                }
+                service_prefix "" {
+                  policy = "write"
+                }
+                key_prefix "" {
+                  policy = "read"
+                }\
+                """, "For Nomad clients: manages services, and reads agents, nodes and keys.");
 
     private static final String VARIABLE = "{{.Name}}";
 

@@ -20,11 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** {@code acl policy create}. */
 public final class PolicyCreateCommand implements Command {
 
-    static final String META =
-            "Also shows the hash and Raft indexes.";
+    static final String META = "Also shows the hash and Raft indexes.";
     static final String RULES = "Rules as text, @FILE to read a file, or - to read standard input.";
-    static final String DATACENTERS =
-            "Limits the policy to this datacenter. Repeatable.";
+    static final String DATACENTERS = "Limits the policy to this datacenter. Repeatable.";
 
     private final FlagSet flags = new FlagSet();
     private final Setting<String> name = flags.string("name", "", "Policy name. Required.");

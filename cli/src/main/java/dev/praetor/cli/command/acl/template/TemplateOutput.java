@@ -23,7 +23,7 @@ final class TemplateOutput {
     private final Setting<String> format;
 
     TemplateOutput(FlagSet flags) {
-        format = flags.string("format", "pretty", "Output format {pretty|json}");
+        format = flags.string("format", "pretty", "Output format: pretty or json.");
     }
 
     /** Returns the fields of a template that are printed. */

@@ -1,0 +1,117 @@
+package dev.praetor.cli;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.build.GeneratedFile;
+import dev.praetor.cli.client.ClientFlags;
+import dev.praetor.cli.client.ScopeFlags;
+import dev.praetor.cli.command.GroupCommand;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Generates the command reference from the help texts. */
+final class CommandsPageTest {
+
+    private static final Pattern SECOND_FORM = Pattern.compile("\\s+Only in Praetor:\\n\\n(?= +Usage:)");
+    private static final Pattern OPTIONS = Pattern.compile("(?m)^(?:HTTP API|Command) Options$");
+    private static final Pattern FLAG = Pattern.compile("(?m)^( {2}| {4})(-[\\w-]+)(=<.+>)?((?:\\n {5}.*)+)");
+
+    /** Matches a flag, or a word that Markdown would interpret. */
+    private static final Pattern CODE =
+            Pattern.compile("(?<![^ (])-[a-z][\\w-]*(?:=\\w+)?|\\S*[<*$\\[]\\S*(?<![.,;)])");
+
+    private record Option(String name, String value, String description) {}
+
+    private final ScopeFlags scopeFlags = new ScopeFlags(true);
+    private final List<Option> connection = options(new ClientFlags().flags().help());
+    private final List<Option> scope =
+            options(scopeFlags.serverFlags().and(scopeFlags.tenancyFlags()).help());
+
+    @Test
+    void pageMatchesTheHelpTexts() throws IOException {
+        StringBuilder page = new StringBuilder(
+                        "## Shared flags\n\nThe connection flags select the agent and the token:\n")
+                .append(table(connection))
+                .append("\nMany commands also accept some of these:\n")
+                .append(table(scope))
+                .append("\n## All commands\n\n| command | purpose |\n|---|---|\n");
+        CommandNames.list()
+                .lines()
+                .filter(line -> line.startsWith(" "))
+                .forEach(line -> page.append(line.replaceFirst(" +(\\S+) +(.*)", "| [`$1`](#$1) | $2 |\n")));
+        descendants("").forEach(name -> page.append(section(name)));
+        GeneratedFile.check("docs/reference/commands.md", page.toString());
+    }
+
+    private static Stream<String> descendants(String parent) {
+        return CommandNames.subcommands(parent).stream()
+                .map(name -> (parent + " " + name).strip())
+                .flatMap(name -> Stream.concat(Stream.of(name), descendants(name)));
+    }
+
+    private String section(String name) {
+        boolean nested = name.contains(" ");
+        String heading = (nested ? "\n### " : "\n## ") + name + "\n";
+        if (Commands.create(name) instanceof GroupCommand) {
+            return nested ? "" : heading;
+        }
+        return heading
+                + SECOND_FORM
+                        .splitAsStream(Commands.create(name).help())
+                        .map(help -> describe(help.stripIndent()))
+                        .collect(joining());
+    }
+
+    /** Renders the usage line, the first paragraph and the flags of a help text. */
+    private String describe(String help) {
+        assertThat(help).startsWith("Usage: praetor ");
+        String[] parts = OPTIONS.split(help, 2);
+        String[] paragraphs = parts[0].split("\n\n", -1);
+        String synopsis = paragraphs[0].replaceAll("(?m)^(Usage:)? +", "");
+        String text =
+                "\n```text\n" + synopsis + "\n```\n\n" + markdown(paragraphs[1]).replaceFirst(":$", ".") + "\n";
+        return parts.length == 1 ? text : text + flags(options(parts[1]));
+    }
+
+    private String flags(List<Option> all) {
+        List<Option> own = new ArrayList<>(all);
+        List<String> shared = new ArrayList<>();
+        if (own.containsAll(connection)) {
+            own.removeAll(connection);
+            shared.add("connection flags");
+        }
+        scope.stream().filter(own::contains).forEach(option -> shared.add("`" + option.name() + "`"));
+        own.removeAll(scope);
+        return (own.isEmpty() ? "" : table(own))
+                + (shared.isEmpty() ? "" : "\n[Shared](#shared-flags): " + String.join(", ", shared) + ".\n");
+    }
+
+    private static List<Option> options(String help) {
+        return FLAG.matcher(help)
+                .results()
+                .map(match -> new Option(
+                        match.group(2),
+                        match.group(3) == null ? "" : match.group(3),
+                        markdown(match.group(4)) + (match.group(1).length() > 2 ? " Not in Consul." : "")))
+                .toList();
+    }
+
+    private static String table(List<Option> options) {
+        return options.stream()
+                .map(option -> "| `%s%s` | %s |\n"
+                        .formatted(
+                                option.name(),
+                                option.value(),
+                                option.description().replace("|", "\\|")))
+                .collect(joining("", "\n| flag | description |\n|---|---|\n", ""));
+    }
+
+    private static String markdown(String text) {
+        return CODE.matcher(text.strip().replaceAll("\\s+", " ")).replaceAll("`$0`");
+    }
+}
