@@ -49,7 +49,7 @@ public final class GrantFlags {
 
     /** Declares the flags that attach policies or roles to a token or role. */
     public static LinkFlags links(FlagSet flags, String subject, AclKind kind) {
-        String suffix = " of a " + kind.noun() + " to attach to the " + subject + ". May be repeated.";
+        String suffix = " of a " + kind.noun() + " to link to the " + subject + ". May be repeated.";
         return new LinkFlags(flags, kind, "", "ID" + suffix, "Name" + suffix);
     }
 

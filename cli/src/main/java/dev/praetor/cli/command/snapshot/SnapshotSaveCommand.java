@@ -115,7 +115,7 @@ public final class SnapshotSaveCommand implements Command {
         return requests.help("""
             Usage: praetor snapshot save [options] FILE
 
-              Saves a point-in-time snapshot of the entire cluster state (KV store, catalog,
+              Saves a consistent snapshot of the entire cluster state (KV store, catalog,
               sessions, prepared queries, ACLs and everything else) to a file, and verifies
               it.
 

@@ -37,7 +37,7 @@ final class LinkChanges {
                 kind,
                 "append-",
                 addedId + appendUsage,
-                "Name of a " + noun + " to add to the token" + appendUsage);
+                "Name of a " + noun + " to grant the token" + appendUsage);
         merge = flags.bool(
                 "merge-" + plural, "Deprecated. Use -append-" + noun + "-id or -append-" + noun + "-name instead.");
         flags.deprecated("merge-" + plural);

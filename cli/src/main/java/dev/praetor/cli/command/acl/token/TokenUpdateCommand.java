@@ -26,8 +26,8 @@ public final class TokenUpdateCommand implements Command {
     private final AccessorFlags accessor = new AccessorFlags(flags, "update", "");
     private final Setting<String> description = flags.string("description", "", "Description of the token.");
     private final LinkChanges policies =
-            new LinkChanges(flags, AclKind.POLICY, "policies", "ID of a policy to add to the token");
-    private final LinkChanges roles = new LinkChanges(flags, AclKind.ROLE, "roles", "ID of a role to add to the token");
+            new LinkChanges(flags, AclKind.POLICY, "policies", "ID of a policy to grant the token");
+    private final LinkChanges roles = new LinkChanges(flags, AclKind.ROLE, "roles", "ID of a role to grant the token");
     private final IdentityChanges services = new IdentityChanges(
             flags, "service", Identities::services, GrantFlags.services(flags, "token"), Identities.SERVICE_USAGE);
     private final IdentityChanges nodes = new IdentityChanges(
