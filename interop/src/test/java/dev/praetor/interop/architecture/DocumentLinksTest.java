@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every relative link in the manual points to an existing file and heading. */
+/** Every relative link in the manual points to an existing file and heading, and the index is complete. */
 final class DocumentLinksTest {
 
     private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```");
@@ -45,6 +45,22 @@ final class DocumentLinksTest {
         }
         assertThat(links).isNotEmpty();
         assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void indexListsEveryPage() throws IOException {
+        Path manual = Executable.root().resolve("docs");
+        Path index = manual.resolve("README.md");
+        List<Path> listed = LINK.matcher(prose(index))
+                .results()
+                .map(link -> manual.resolve(link.group(1)))
+                .toList();
+        try (Stream<Path> files = Files.walk(manual)) {
+            assertThat(files.filter(file -> file.toString().endsWith(".md") && !file.equals(index)))
+                    .as("pages that docs/README.md must link to")
+                    .isNotEmpty()
+                    .isSubsetOf(listed);
+        }
     }
 
     private static String prose(Path page) throws IOException {
