@@ -1,8 +1,8 @@
 package dev.praetor.check;
 
+import dev.praetor.base.protobuf.BadMessageException;
 import dev.praetor.grpc.health.HealthProto;
 import dev.praetor.grpc.http2.Http2Response;
-import dev.praetor.grpc.proto.BadMessageException;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

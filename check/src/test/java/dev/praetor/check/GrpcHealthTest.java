@@ -2,8 +2,8 @@ package dev.praetor.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.protobuf.MessageWriter;
 import dev.praetor.grpc.http2.Http2Response;
-import dev.praetor.grpc.proto.MessageWriter;
 import java.util.HexFormat;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;

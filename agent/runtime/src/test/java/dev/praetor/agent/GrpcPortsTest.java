@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.praetor.agent.start.StartException;
 import dev.praetor.base.log.LogSystem;
+import dev.praetor.base.protobuf.MessageReader;
+import dev.praetor.base.protobuf.MessageWriter;
 import dev.praetor.base.tls.EphemeralCa;
 import dev.praetor.base.tls.Identity;
 import dev.praetor.base.tls.TlsContexts;
@@ -13,8 +15,6 @@ import dev.praetor.build.Ports;
 import dev.praetor.grpc.ResponseListener;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.http2.ClientConnection;
-import dev.praetor.grpc.proto.MessageReader;
-import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.grpc.registry.PublicMethods;
 import dev.praetor.rpc.Loops;
 import io.netty.bootstrap.Bootstrap;
@@ -78,7 +78,7 @@ final class GrpcPortsTest {
                     .toByteArray();
             channel.config().setAutoRead(true);
             await().untilAsserted(() -> {
-                MessageReader response = new MessageReader(call(connection, request));
+                MessageReader response = MessageReader.unmetered(call(connection, request));
                 response.next();
                 byte[] message = response.bytes();
                 // The response starts with the query ID and ends with the address.

@@ -1,6 +1,7 @@
 package dev.praetor.envoy.type;
 
-import java.nio.ByteBuffer;
+import dev.praetor.base.protobuf.MessageReader;
+import dev.praetor.base.protobuf.WireType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -18,18 +19,18 @@ final class Decoder {
 
     private Decoder() {}
 
-    static Message decode(MessageType type, ByteBuffer in) {
+    static Message decode(MessageType type, MessageReader in) {
         return new Message(fields(type, in));
     }
 
-    private static SortedMap<String, Object> fields(MessageType type, ByteBuffer in) {
+    private static SortedMap<String, Object> fields(MessageType type, MessageReader in) {
         SortedMap<String, Object> fields = new TreeMap<>();
         Map<String, List<@Nullable Object>> lists = new HashMap<>();
         Map<String, Map<String, @Nullable Object>> maps = new HashMap<>();
-        while (in.hasRemaining()) {
-            Field field = Objects.requireNonNull(type.field((int) (varint(in) >>> 3)));
+        for (int number = in.next(); number != 0; number = in.next()) {
+            Field field = Objects.requireNonNull(type.field(number));
             if (field.mapKey() != null) {
-                entry(field, delimited(in), maps.computeIfAbsent(field.name(), _ -> new TreeMap<>()));
+                entry(field, in.message(), maps.computeIfAbsent(field.name(), _ -> new TreeMap<>()));
             } else if (field.repeated()) {
                 elements(field, in, lists.computeIfAbsent(field.name(), _ -> new ArrayList<>()));
             } else {
@@ -41,83 +42,55 @@ final class Decoder {
         return fields;
     }
 
-    private static void entry(Field field, ByteBuffer entry, Map<String, @Nullable Object> map) {
-        entry.get();
+    private static void entry(Field field, MessageReader entry, Map<String, @Nullable Object> map) {
+        entry.next();
         String key = String.valueOf(single(field.entryKey(), entry));
-        entry.get();
+        entry.next();
         map.put(key, single(field.entryValue(), entry));
     }
 
-    private static void elements(Field field, ByteBuffer in, List<@Nullable Object> list) {
-        if (field.kind().wireType() == WireBuffer.DELIMITED) {
+    private static void elements(Field field, MessageReader in, List<@Nullable Object> list) {
+        if (field.kind().wireType() == WireType.LENGTH) {
             list.add(single(field, in));
             return;
         }
-        ByteBuffer packed = delimited(in);
-        while (packed.hasRemaining()) {
+        MessageReader packed = in.message();
+        while (packed.remaining() > 0) {
             list.add(single(field, packed));
         }
     }
 
-    private static @Nullable Object single(Field field, ByteBuffer in) {
+    private static @Nullable Object single(Field field, MessageReader in) {
         Meter.chargeField(null);
         return switch (field.kind()) {
-            case MESSAGE -> message(TypeTable.message(field.typeName()), delimited(in));
+            case MESSAGE -> message(TypeTable.message(field.typeName()), in.message());
             case STRING -> new String(bytes(in), StandardCharsets.UTF_8);
             case BYTES -> Base64.getEncoder().encodeToString(bytes(in));
-            case FIXED32, SFIXED32, FLOAT -> Scalars.value(field, Integer.reverseBytes(in.getInt()));
-            case FIXED64, SFIXED64, DOUBLE -> Scalars.value(field, Long.reverseBytes(in.getLong()));
-            default -> Scalars.value(field, varint(in));
+            default -> Scalars.value(field, in.bits(field.kind().wireType()));
         };
     }
 
-    private static @Nullable Object message(MessageType type, ByteBuffer in) {
+    private static @Nullable Object message(MessageType type, MessageReader in) {
         if (type.name().equals(WellKnownTypes.ANY)) {
             return any(in);
         }
         return WellKnownTypes.isSpecial(type) ? WellKnownTypes.fromFields(type, fields(type, in)) : decode(type, in);
     }
 
-    private static Message any(ByteBuffer in) {
-        if (!in.hasRemaining()) {
+    private static Message any(MessageReader in) {
+        if (in.next() == 0) {
             return Message.EMPTY;
         }
-        in.get();
         Message header = Message.of(Message.TYPE_KEY, new String(bytes(in), StandardCharsets.UTF_8));
         MessageType type = TypeTable.message(header.type());
-        ByteBuffer contents = in;
-        if (in.hasRemaining()) {
-            in.get();
-            contents = delimited(in);
-        }
+        MessageReader contents = in.next() == 0 ? in : in.message();
         return WellKnownTypes.isSpecial(type)
                 ? header.with("value", message(type, contents))
                 : header.withAll(decode(type, contents));
     }
 
-    private static byte[] bytes(ByteBuffer in) {
-        int length = (int) varint(in);
-        Meter.charge(length);
-        byte[] bytes = new byte[length];
-        in.get(bytes);
-        return bytes;
-    }
-
-    private static ByteBuffer delimited(ByteBuffer in) {
-        int length = (int) varint(in);
-        ByteBuffer contents = in.slice(in.position(), length);
-        in.position(in.position() + length);
-        return contents;
-    }
-
-    private static long varint(ByteBuffer in) {
-        long value = 0;
-        for (int shift = 0; ; shift += 7) {
-            byte next = in.get();
-            value |= (next & 0x7fL) << shift;
-            if (next >= 0) {
-                return value;
-            }
-        }
+    private static byte[] bytes(MessageReader in) {
+        Meter.charge(in.peekLength());
+        return in.bytes();
     }
 }

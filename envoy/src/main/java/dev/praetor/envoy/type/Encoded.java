@@ -1,5 +1,6 @@
 package dev.praetor.envoy.type;
 
+import dev.praetor.base.protobuf.MessageReader;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,7 @@ public final class Encoded {
      * {@code Long} ({@code BigInteger} above its range), floats as {@code Double}, and bytes in Base64.
      */
     public Message decode() {
-        return Decoder.decode(TypeTable.message(type), ByteBuffer.wrap(bytes));
+        return Decoder.decode(TypeTable.message(type), MessageReader.unmetered(bytes));
     }
 
     byte[] bytes() {

@@ -1,5 +1,7 @@
 package dev.praetor.envoy.type;
 
+import dev.praetor.base.protobuf.MessageWriter;
+import dev.praetor.base.protobuf.WireType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,12 +15,14 @@ final class Encoder {
     /** Envoy's protobuf parser rejects deeper messages. */
     static final int MAX_DEPTH = 100;
 
+    static final int MAX_BYTES = 32 << 20;
+
     private record Assignment(Field field, String name, Object value) {}
 
     private static final Comparator<Assignment> FIELD_ORDER =
             Comparator.comparingInt(a -> a.field().number());
 
-    private final WireBuffer out = new WireBuffer();
+    private final MessageWriter out = new MessageWriter(256, Encoder::grow);
     private int depth;
 
     private Encoder() {}
@@ -26,7 +30,17 @@ final class Encoder {
     static byte[] encode(MessageType type, @Nullable Object tree) {
         Encoder encoder = new Encoder();
         encoder.message(type, tree);
+        Meter.chargeEncoded(encoder.out.size());
         return encoder.out.toByteArray();
+    }
+
+    private static int grow(int current, long needed) {
+        if (needed > MAX_BYTES) {
+            throw new EncodingException("the encoded message exceeds the limit of " + MAX_BYTES + " bytes");
+        }
+        int capacity = Math.clamp(2L * current, (int) needed, MAX_BYTES);
+        Meter.charge((long) capacity - current);
+        return capacity;
     }
 
     private void message(MessageType type, @Nullable Object value) {
@@ -110,14 +124,14 @@ final class Encoder {
                 contents = members.get("value");
             }
         }
-        out.delimited(1, (Message.TYPE_URL_PREFIX + typeName).getBytes(StandardCharsets.UTF_8));
+        out.oneOf(1, (Message.TYPE_URL_PREFIX + typeName).getBytes(StandardCharsets.UTF_8));
         int before = out.size();
-        int start = out.begin(2);
+        int start = out.beginMessage(2);
         message(TypeTable.message(typeName), contents);
         if (out.size() == start) {
             out.truncate(before);
         } else {
-            out.end(start);
+            out.endMessage(start);
         }
     }
 
@@ -135,12 +149,12 @@ final class Encoder {
 
     private void list(Field field, List<?> elements) {
         int wireType = field.kind().wireType();
-        boolean packed = wireType != WireBuffer.DELIMITED;
-        int start = packed ? out.begin(field.number()) : 0;
+        boolean packed = wireType != WireType.LENGTH;
+        int start = packed ? out.beginMessage(field.number()) : 0;
         for (int i = 0; i < elements.size(); i++) {
             try {
                 if (packed) {
-                    out.number(wireType, Scalars.bits(field, elements.get(i)));
+                    out.bits(wireType, Scalars.bits(field, elements.get(i)));
                 } else {
                     single(field, elements.get(i), true);
                 }
@@ -149,7 +163,7 @@ final class Encoder {
             }
         }
         if (packed) {
-            out.end(start);
+            out.endMessage(start);
         }
     }
 
@@ -159,10 +173,10 @@ final class Encoder {
         for (String key :
                 entries.keySet().stream().map(String.class::cast).sorted().toList()) {
             try {
-                int start = out.begin(field.number());
+                int start = out.beginMessage(field.number());
                 single(keyField, key, true);
                 single(valueField, entries.get(key), true);
-                out.end(start);
+                out.endMessage(start);
             } catch (EncodingException e) {
                 throw e.under("[" + Scalars.describe(key) + "]");
             }
@@ -172,19 +186,19 @@ final class Encoder {
     private void single(Field field, @Nullable Object value, boolean keepDefault) {
         int wireType = field.kind().wireType();
         if (field.kind() == Field.Kind.MESSAGE) {
-            int start = out.begin(field.number());
+            int start = out.beginMessage(field.number());
             message(TypeTable.message(field.typeName()), value);
-            out.end(start);
-        } else if (wireType == WireBuffer.DELIMITED) {
+            out.endMessage(start);
+        } else if (wireType == WireType.LENGTH) {
             byte[] bytes = Scalars.bytes(field, value);
             if (keepDefault || bytes.length > 0) {
-                out.delimited(field.number(), bytes);
+                out.oneOf(field.number(), bytes);
             }
         } else {
             long bits = Scalars.bits(field, value);
             if (keepDefault || bits != 0) {
                 out.tag(field.number(), wireType);
-                out.number(wireType, bits);
+                out.bits(wireType, bits);
             }
         }
     }

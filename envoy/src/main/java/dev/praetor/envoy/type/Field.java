@@ -1,5 +1,6 @@
 package dev.praetor.envoy.type;
 
+import dev.praetor.base.protobuf.WireType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -47,10 +48,10 @@ public record Field(
 
         int wireType() {
             return switch (this) {
-                case BOOL, ENUM, INT32, INT64, UINT32, UINT64, SINT32, SINT64 -> WireBuffer.VARINT;
-                case FIXED32, SFIXED32, FLOAT -> WireBuffer.FIXED32;
-                case FIXED64, SFIXED64, DOUBLE -> WireBuffer.FIXED64;
-                case STRING, BYTES, MESSAGE -> WireBuffer.DELIMITED;
+                case BOOL, ENUM, INT32, INT64, UINT32, UINT64, SINT32, SINT64 -> WireType.VARINT;
+                case FIXED32, SFIXED32, FLOAT -> WireType.FIXED32;
+                case FIXED64, SFIXED64, DOUBLE -> WireType.FIXED64;
+                case STRING, BYTES, MESSAGE -> WireType.LENGTH;
             };
         }
 

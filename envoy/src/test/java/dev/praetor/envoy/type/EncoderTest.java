@@ -159,8 +159,8 @@ class EncoderTest {
         assertThatThrownBy(() -> UserJson.parse("json", deep, CLUSTER)).hasMessageEndingWith("the limit of 100");
         assertThatThrownBy(() -> UserJson.parse("json", " ".repeat(UserJson.MAX_BYTES) + "{}", CLUSTER))
                 .hasMessageEndingWith("the limit of 1048576");
-        assertThatThrownBy(() ->
-                        Message.of("name", "x".repeat(WireBuffer.MAX_BYTES)).encode(CLUSTER))
+        assertThatThrownBy(
+                        () -> Message.of("name", "x".repeat(Encoder.MAX_BYTES)).encode(CLUSTER))
                 .hasMessage("name: the encoded message exceeds the limit of 33554432 bytes");
     }
 

@@ -15,7 +15,7 @@ public interface Responder {
     /**
      * Sends messages. If the client is over its memory limit, the call ends with {@code RESOURCE_EXHAUSTED} instead.
      *
-     * @param messages framed as by {@link dev.praetor.grpc.proto.MessageWriter#framed}; the array may be shared with
+     * @param messages framed as by {@link dev.praetor.base.protobuf.MessageWriter#framed}; the array may be shared with
      *     other calls and must not be modified
      */
     void send(byte[] messages);

@@ -2,9 +2,9 @@ package dev.praetor.interop.growth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.protobuf.MessageReader;
+import dev.praetor.base.protobuf.MessageWriter;
 import dev.praetor.envoy.resource.ResourceType;
-import dev.praetor.grpc.proto.MessageReader;
-import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.interop.agent.DefaultDenyAgents;
 import dev.praetor.interop.xds.RawCall;
 import dev.praetor.model.connect.ProxyStatus;
@@ -80,7 +80,7 @@ final class ConnectedProxy implements AutoCloseable {
 
     private List<ProxyStatus> acknowledgeAndReadStatus() throws InterruptedException {
         while (call.hasMessage()) {
-            acknowledge(new MessageReader(call.next()));
+            acknowledge(MessageReader.unmetered(call.next()));
         }
         return JsonReader.decode(
                 server.http("GET", STATUS, new byte[0]), Codecs.list(ProxyStatusCodec.INSTANCE), JsonMode.STRICT);

@@ -2,7 +2,7 @@ package dev.praetor.interop.xds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.grpc.proto.MessageWriter;
+import dev.praetor.base.protobuf.MessageWriter;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;

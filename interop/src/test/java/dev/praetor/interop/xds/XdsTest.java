@@ -3,9 +3,9 @@ package dev.praetor.interop.xds;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.protobuf.MessageReader;
+import dev.praetor.base.protobuf.MessageWriter;
 import dev.praetor.build.Ports;
-import dev.praetor.grpc.proto.MessageReader;
-import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.TestAgent;
 import io.grpc.Grpc;
@@ -143,7 +143,7 @@ final class XdsTest {
     private static String nextListeners(RawCall call, @Nullable String error) throws InterruptedException {
         byte[] response = call.next();
         MessageWriter reply = new MessageWriter().string(2, LISTENER);
-        MessageReader in = new MessageReader(response);
+        MessageReader in = MessageReader.unmetered(response);
         for (int field = in.next(); field != 0; field = in.next()) {
             if (field == 5) {
                 reply.string(6, in.string());
@@ -339,7 +339,7 @@ final class XdsTest {
         registerInCatalog("dp");
         put("/v1/config", ROOT, "{\"Kind\": \"service-defaults\", \"Name\": \"dp\", \"Protocol\": \"http2\"}");
         Map<Integer, String> fields = new HashMap<>();
-        MessageReader in = new MessageReader(
+        MessageReader in = MessageReader.unmetered(
                 bootstrapParams("remote", "dp-sidecar-proxy", tokenFor("dp")).next());
         for (int field = in.next(); field != 0; field = in.next()) {
             fields.put(field, in.string());

@@ -1,7 +1,8 @@
 package dev.praetor.mesh.ads;
 
-import dev.praetor.grpc.proto.BadMessageException;
-import dev.praetor.grpc.proto.MessageReader;
+import dev.praetor.base.protobuf.BadMessageException;
+import dev.praetor.base.protobuf.MessageReader;
+import dev.praetor.grpc.proto.MeteredReader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,7 +47,7 @@ record DeltaRequest(
         Map<String, String> versions = new HashMap<>();
         String nonce = "";
         String error = null;
-        MessageReader in = new MessageReader(message);
+        MessageReader in = MeteredReader.of(message);
         for (int field = in.next(); field != 0; field = in.next()) {
             switch (field) {
                 case NODE_FIELD -> node = withNode ? EnvoyNode.read(in.message()) : null;

@@ -1,8 +1,8 @@
 package dev.praetor.mesh.ads;
 
+import dev.praetor.base.protobuf.MessageWriter;
 import dev.praetor.envoy.resource.Resource;
 import dev.praetor.envoy.resource.ResourceType;
-import dev.praetor.grpc.proto.MessageWriter;
 import java.nio.ByteBuffer;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.praetor.mesh.ads;
 
-import dev.praetor.grpc.proto.BadMessageException;
-import dev.praetor.grpc.proto.MessageReader;
+import dev.praetor.base.protobuf.BadMessageException;
+import dev.praetor.base.protobuf.MessageReader;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,9 +3,9 @@ package dev.praetor.mesh.ads;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.base.protobuf.BadMessageException;
 import dev.praetor.build.Seed;
 import dev.praetor.envoy.type.Message;
-import dev.praetor.grpc.proto.BadMessageException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collections;

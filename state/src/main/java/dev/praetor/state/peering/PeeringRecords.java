@@ -1,6 +1,7 @@
 package dev.praetor.state.peering;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.base.protobuf.MessageWriter;
 import dev.praetor.model.catalog.Locality;
 import dev.praetor.model.catalog.LocalityCodec;
 import dev.praetor.model.peering.Peering;
@@ -23,7 +24,7 @@ import java.util.function.Function;
 
 /** A peering table's snapshot records, which are protobuf messages inside msgpack strings (wire-rpc.md section 8.2). */
 record PeeringRecords<R>(
-        Table<R> table, RecordType type, Function<R, ProtoFields> encoder, Function<ProtoFields, R> decoder)
+        Table<R> table, RecordType type, Function<R, MessageWriter> encoder, Function<ProtoFields, R> decoder)
         implements RecordFormat {
 
     static final RecordFormat PEERINGS = new PeeringRecords<Peering>(
@@ -32,7 +33,7 @@ record PeeringRecords<R>(
     static final RecordFormat BUNDLES = new PeeringRecords<TrustBundle>(
             PeeringTables.BUNDLES,
             RecordType.PEERING_TRUST_BUNDLE,
-            bundle -> new ProtoFields()
+            bundle -> new MessageWriter()
                     .string(1, bundle.trustDomain())
                     .string(2, bundle.peerName())
                     .strings(4, bundle.rootPems())
@@ -44,10 +45,10 @@ record PeeringRecords<R>(
     static final RecordFormat SECRETS = new PeeringRecords<PeeringSecrets>(
             PeeringTables.SECRETS,
             RecordType.PEERING_SECRET,
-            secrets -> new ProtoFields()
+            secrets -> new MessageWriter()
                     .string(1, secrets.peeringId())
-                    .message(2, new ProtoFields().string(1, secrets.establishment()))
-                    .message(3, new ProtoFields().string(1, secrets.active()).string(2, secrets.pending())),
+                    .message(2, new MessageWriter().string(1, secrets.establishment()))
+                    .message(3, new MessageWriter().string(1, secrets.active()).string(2, secrets.pending())),
             in -> new PeeringSecrets(
                     in.string(1),
                     in.message(2).string(1),
@@ -57,29 +58,29 @@ record PeeringRecords<R>(
     @Override
     public void write(StateReader state, Sink sink) {
         for (R row : state.table(table).rows().prefix(new byte[0]).toList()) {
-            sink.add(out -> out.rawString(Bytes.wrap(encoder.apply(row).encode())));
+            sink.add(out -> out.rawString(Bytes.wrap(encoder.apply(row).toByteArray())));
         }
     }
 
     @Override
     public boolean load(MsgpackReader in, Target target) {
-        R row = decoder.apply(ProtoFields.decode(in.rawString().array()));
+        R row = decoder.apply(new ProtoFields(in.rawString().array()));
         target.observe(table.indexOf(row));
         target.tables().put(table, row);
         return true;
     }
 
-    private static ProtoFields encodePeering(Peering peering) {
-        ProtoFields out = new ProtoFields().string(1, peering.id()).string(2, peering.name());
+    private static MessageWriter encodePeering(Peering peering) {
+        MessageWriter out = new MessageWriter().string(1, peering.id()).string(2, peering.name());
         Instant deletedAt = peering.deletedAt();
         if (deletedAt != null) {
             out.message(
-                    4, new ProtoFields().number(1, deletedAt.getEpochSecond()).number(2, deletedAt.getNano()));
+                    4, new MessageWriter().number(1, deletedAt.getEpochSecond()).number(2, deletedAt.getNano()));
         }
         if (peering.meta() != null) {
             new TreeMap<>(peering.meta())
                     .forEach((key, value) ->
-                            out.message(5, new ProtoFields().string(1, key).string(2, value)));
+                            out.message(5, new MessageWriter().string(1, key).string(2, value)));
         }
         RemoteInfo remote = peering.remote();
         Locality locality = Objects.requireNonNullElse(remote.locality(), LocalityCodec.ZERO);
@@ -92,12 +93,12 @@ record PeeringRecords<R>(
                 .number(12, peering.modifyIndex())
                 .message(
                         17,
-                        new ProtoFields()
+                        new MessageWriter()
                                 .string(1, remote.partition())
                                 .string(2, remote.datacenter())
                                 .message(
                                         3,
-                                        new ProtoFields()
+                                        new MessageWriter()
                                                 .string(1, locality.region())
                                                 .string(2, locality.zone())))
                 .strings(18, peering.manualServerAddresses());

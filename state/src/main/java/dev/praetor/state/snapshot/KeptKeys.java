@@ -1,6 +1,10 @@
 package dev.praetor.state.snapshot;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.base.protobuf.BadMessageException;
+import dev.praetor.base.protobuf.MessageReader;
+import dev.praetor.base.protobuf.WireType;
+import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.MsgpackFields;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.state.snapshot.format.RecordType;
@@ -59,7 +63,17 @@ final class KeptKeys {
 
     private static Bytes protobuf(Bytes value, int number) {
         byte[] message = new MsgpackReader(value.array()).rawString().array();
-        return Bytes.wrap(ProtobufField.first(message, number));
+        MessageReader in = MessageReader.unmetered(message);
+        try {
+            for (int field = in.next(); field != 0; field = in.next()) {
+                if (field == number && in.wireType() == WireType.LENGTH) {
+                    return Bytes.wrap(in.bytes());
+                }
+            }
+            return Bytes.EMPTY;
+        } catch (BadMessageException malformed) {
+            throw new MsgpackException("proto: cannot parse invalid wire-format data");
+        }
     }
 
     private static Bytes join(String... parts) {

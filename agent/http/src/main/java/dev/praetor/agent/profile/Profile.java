@@ -1,5 +1,6 @@
 package dev.praetor.agent.profile;
 
+import dev.praetor.base.protobuf.MessageWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,27 +63,30 @@ final class Profile {
      * @param duration the duration; zero for a point-in-time profile
      */
     byte[] encode(long wallMillis, Duration duration) {
-        Protobuf out = new Protobuf();
+        MessageWriter out = new MessageWriter();
         kind.types().forEach(type -> out.message(SAMPLE_TYPE, type(type)));
         samples.forEach((stack, values) -> out.message(
                 SAMPLE,
-                new Protobuf()
+                new MessageWriter()
                         .packed(1, stack.stream().mapToLong(this::location).toArray())
                         .packed(2, values)));
         out.message(
-                MAPPING, new Protobuf().number(1, 1).number(5, string("jvm")).number(7, 1));
+                MAPPING,
+                new MessageWriter().number(1, 1).number(5, string("jvm")).number(7, 1));
         locations.forEach((frame, id) -> out.message(
                 LOCATION,
-                new Protobuf()
+                new MessageWriter()
                         .number(1, id)
                         .number(2, 1)
                         .number(3, id)
-                        .message(4, new Protobuf().number(1, function(frame)).number(2, frame.line()))));
+                        .message(
+                                4,
+                                new MessageWriter().number(1, function(frame)).number(2, frame.line()))));
         Map<String, Frame> framesByFunction = new LinkedHashMap<>();
         locations.keySet().forEach(frame -> framesByFunction.putIfAbsent(frame.function(), frame));
         framesByFunction.forEach((name, frame) -> out.message(
                 FUNCTION,
-                new Protobuf()
+                new MessageWriter()
                         .number(1, function(frame))
                         .number(2, string(name))
                         .number(3, string(name))
@@ -90,12 +94,12 @@ final class Profile {
         out.number(TIME_NANOS, wallMillis * 1_000_000).number(DURATION_NANOS, duration.toNanos());
         out.message(PERIOD_TYPE, type(kind.periodType())).number(PERIOD, kind.period());
         out.number(DEFAULT_SAMPLE_TYPE, string(kind.defaultType()));
-        strings.keySet().forEach(text -> out.text(STRING_TABLE, text));
+        strings.keySet().forEach(text -> out.oneOf(STRING_TABLE, text));
         return gzip(out.toByteArray());
     }
 
-    private Protobuf type(ProfileKind.Type type) {
-        return new Protobuf().number(1, string(type.name())).number(2, string(type.unit()));
+    private MessageWriter type(ProfileKind.Type type) {
+        return new MessageWriter().number(1, string(type.name())).number(2, string(type.unit()));
     }
 
     private long location(Frame frame) {

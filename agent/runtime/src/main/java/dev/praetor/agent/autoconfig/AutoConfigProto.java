@@ -15,7 +15,7 @@ import dev.praetor.agent.autoconfig.AutoConfigResponse.Roots;
 import dev.praetor.agent.autoconfig.AutoConfigResponse.Tls;
 import dev.praetor.agent.autoconfig.AutoConfigResponse.Tokens;
 import dev.praetor.base.Bytes;
-import dev.praetor.grpc.proto.BadMessageException;
+import dev.praetor.base.protobuf.BadMessageException;
 import dev.praetor.grpc.proto.MessageType;
 import dev.praetor.grpc.proto.ProtoFile;
 import dev.praetor.model.connect.CARoot;

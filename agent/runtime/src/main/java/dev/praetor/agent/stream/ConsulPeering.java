@@ -1,6 +1,7 @@
 package dev.praetor.agent.stream;
 
 import dev.praetor.base.go.GoDuration;
+import dev.praetor.base.protobuf.BadMessageException;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
@@ -8,7 +9,6 @@ import dev.praetor.grpc.ResponseListener;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.http2.ClientConnection;
 import dev.praetor.grpc.peering.PeeringCall;
-import dev.praetor.grpc.proto.BadMessageException;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Encodings;

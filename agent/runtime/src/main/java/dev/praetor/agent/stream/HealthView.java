@@ -1,5 +1,6 @@
 package dev.praetor.agent.stream;
 
+import dev.praetor.base.protobuf.BadMessageException;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
@@ -9,7 +10,6 @@ import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.http2.ClientConnection;
-import dev.praetor.grpc.proto.BadMessageException;
 import dev.praetor.grpc.registry.ServerMethods;
 import dev.praetor.grpc.subscribe.MaterializedInstances;
 import dev.praetor.model.error.ErrorCode;

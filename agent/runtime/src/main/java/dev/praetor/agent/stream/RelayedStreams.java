@@ -1,5 +1,6 @@
 package dev.praetor.agent.stream;
 
+import dev.praetor.base.protobuf.MessageWriter;
 import dev.praetor.grpc.Method;
 import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Responder;
@@ -7,7 +8,6 @@ import dev.praetor.grpc.ResponseListener;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.http2.ClientConnection;
-import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.grpc.registry.ServerMethods;
 import dev.praetor.grpc.subscribe.Subscribe;
 import dev.praetor.protocol.RpcException;

@@ -2,11 +2,11 @@ package dev.praetor.agent.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.protobuf.MessageWriter;
 import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Responder;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
-import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.CallOrigin;
 import dev.praetor.rpc.Loops;

@@ -6,10 +6,11 @@ import dev.praetor.base.memory.Budget;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.pki.PkiException;
+import dev.praetor.base.protobuf.BadMessageException;
+import dev.praetor.base.protobuf.MessageReader;
 import dev.praetor.grpc.catalog.CatalogProto;
 import dev.praetor.grpc.peering.ReceivedService.Instance;
-import dev.praetor.grpc.proto.BadMessageException;
-import dev.praetor.grpc.proto.MessageReader;
+import dev.praetor.grpc.proto.MeteredReader;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.ConnectProxyConfigBuilder;
 import dev.praetor.model.catalog.ConnectProxyConfigCodec;
@@ -84,7 +85,7 @@ final class ImportRules {
                 MAX_SERVICE_BYTES,
                 () -> new BadMessageException(
                         "the instances exceed the limit of " + MAX_SERVICE_BYTES + " bytes per service"));
-        MessageReader in = new MessageReader(resource);
+        MessageReader in = MeteredReader.of(resource);
         for (int field = in.next(); field != 0; field = in.next()) {
             if (field == 1) {
                 Bytes encoded = Bytes.wrap(in.bytes());
@@ -234,7 +235,7 @@ final class ImportRules {
 
     static List<String> names(byte[] resource) {
         List<String> names = new ArrayList<>();
-        MessageReader in = new MessageReader(resource);
+        MessageReader in = MeteredReader.of(resource);
         for (int field = in.next(); field != 0; field = in.next()) {
             if (field == 1) {
                 require(names.size() < MAX_SERVICES, "a peer may export at most " + MAX_SERVICES + " services");

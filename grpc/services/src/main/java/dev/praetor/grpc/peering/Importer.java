@@ -1,7 +1,7 @@
 package dev.praetor.grpc.peering;
 
 import dev.praetor.base.go.GoQuote;
-import dev.praetor.grpc.proto.BadMessageException;
+import dev.praetor.base.protobuf.BadMessageException;
 import dev.praetor.model.peering.ImportedChanges;
 import dev.praetor.model.peering.ImportedService;
 import dev.praetor.model.peering.Peering;

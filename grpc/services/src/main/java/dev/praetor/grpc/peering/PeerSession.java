@@ -2,12 +2,12 @@ package dev.praetor.grpc.peering;
 
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.protobuf.BadMessageException;
 import dev.praetor.base.text.Excerpt;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.peering.StreamProto.Ack;
 import dev.praetor.grpc.peering.StreamProto.Envelope;
-import dev.praetor.grpc.proto.BadMessageException;
 import dev.praetor.model.peering.Peering;
 import dev.praetor.model.peering.PeeringId;
 import dev.praetor.server.peering.LeaderTerm;

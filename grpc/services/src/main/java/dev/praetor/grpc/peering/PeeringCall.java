@@ -2,8 +2,8 @@ package dev.praetor.grpc.peering;
 
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
-import dev.praetor.grpc.proto.BadMessageException;
-import dev.praetor.grpc.proto.MessageWriter;
+import dev.praetor.base.protobuf.BadMessageException;
+import dev.praetor.base.protobuf.MessageWriter;
 import dev.praetor.model.peering.IndexedPeerings;
 import dev.praetor.model.peering.IndexedResolvedExports;
 import dev.praetor.model.peering.IndexedTrustBundles;

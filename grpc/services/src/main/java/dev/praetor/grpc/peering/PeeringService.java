@@ -2,6 +2,7 @@ package dev.praetor.grpc.peering;
 
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
+import dev.praetor.base.protobuf.MessageWriter;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.grpc.MethodLimiter;
@@ -12,7 +13,6 @@ import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.proto.MessageType;
-import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.peering.IndexedPeerings;
 import dev.praetor.model.peering.IndexedResolvedExports;

@@ -1,6 +1,6 @@
 package dev.praetor.grpc.subscribe;
 
-import dev.praetor.grpc.proto.BadMessageException;
+import dev.praetor.base.protobuf.BadMessageException;
 import dev.praetor.grpc.subscribe.SubscribeProto.Event;
 import dev.praetor.grpc.subscribe.SubscribeProto.EventBatch;
 import dev.praetor.grpc.subscribe.SubscribeProto.NamedSubject;

@@ -38,7 +38,7 @@ public final class Subscribe implements Method {
      * Returns the datacenter that must serve a request. An empty string means this server's, which also rejects
      * requests with overlong names.
      *
-     * @throws dev.praetor.grpc.proto.BadMessageException if the request is malformed
+     * @throws dev.praetor.base.protobuf.BadMessageException if the request is malformed
      */
     public static String datacenterOf(byte[] message) {
         SubscribeRequest request = SubscribeRequest.read(message);

@@ -1,8 +1,8 @@
 package dev.praetor.grpc.subscribe;
 
+import dev.praetor.base.protobuf.BadMessageException;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
-import dev.praetor.grpc.proto.BadMessageException;
 import dev.praetor.grpc.subscribe.SubscribeProto.NamedSubject;
 import dev.praetor.model.wire.Unsigned;
 import org.jspecify.annotations.Nullable;

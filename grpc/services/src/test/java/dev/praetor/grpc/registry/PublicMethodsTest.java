@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.UnknownFieldSet;
 import dev.praetor.base.pki.Certificate;
+import dev.praetor.base.protobuf.MessageReader;
+import dev.praetor.base.protobuf.MessageWriter;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.grpc.Methods;
 import dev.praetor.grpc.Status;
-import dev.praetor.grpc.proto.MessageReader;
-import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.grpc.support.GrpcClient;
 import dev.praetor.grpc.support.GrpcServer;
 import dev.praetor.grpc.support.GuardedNode;
@@ -107,7 +107,7 @@ final class PublicMethodsTest {
 
     private static List<String> servers(byte[] message) {
         List<String> servers = new ArrayList<>();
-        MessageReader in = new MessageReader(message);
+        MessageReader in = MessageReader.unmetered(message);
         while (in.next() != 0) {
             MessageReader server = in.message();
             StringBuilder description = new StringBuilder();

@@ -1,6 +1,6 @@
 package dev.praetor.grpc.subscribe;
 
-import dev.praetor.grpc.proto.MessageReader;
+import dev.praetor.base.protobuf.MessageReader;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,7 +13,7 @@ import java.util.List;
 record DecodedEvent(long index, List<String> descriptions) {
 
     static DecodedEvent read(byte[] message) {
-        return read(new MessageReader(message));
+        return read(MessageReader.unmetered(message));
     }
 
     private static DecodedEvent read(MessageReader event) {

@@ -3,8 +3,8 @@ package dev.praetor.grpc.subscribe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.UnknownFieldSet;
+import dev.praetor.base.protobuf.BadMessageException;
 import dev.praetor.build.Seed;
-import dev.praetor.grpc.proto.BadMessageException;
 import dev.praetor.grpc.support.Recording;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.CheckServiceNodeCodec;

@@ -3,10 +3,10 @@ package dev.praetor.grpc.subscribe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.praetor.base.protobuf.MessageWriter;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.SleepingTimers;
-import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.grpc.registry.ServerMethods;
 import dev.praetor.grpc.support.GrpcClient;
 import dev.praetor.grpc.support.GrpcServer;

@@ -1,10 +1,10 @@
 package dev.praetor.grpc.http2;
 
+import dev.praetor.base.protobuf.BadMessageException;
 import dev.praetor.grpc.Methods;
 import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
-import dev.praetor.grpc.proto.BadMessageException;
 import dev.praetor.rpc.CallOrigin;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,5 +1,8 @@
 package dev.praetor.grpc.proto;
 
+import dev.praetor.base.protobuf.MessageReader;
+import dev.praetor.base.protobuf.MessageWriter;
+import dev.praetor.base.protobuf.WireType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

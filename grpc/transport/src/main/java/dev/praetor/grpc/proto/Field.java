@@ -1,5 +1,8 @@
 package dev.praetor.grpc.proto;
 
+import dev.praetor.base.protobuf.MessageReader;
+import dev.praetor.base.protobuf.MessageWriter;
+import dev.praetor.base.protobuf.WireType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.praetor.grpc.proto;
 
+import dev.praetor.base.protobuf.WireType;
 import dev.praetor.grpc.proto.Field.Label;
 import java.util.ArrayList;
 import java.util.List;

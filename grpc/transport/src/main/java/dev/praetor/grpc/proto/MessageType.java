@@ -1,5 +1,9 @@
 package dev.praetor.grpc.proto;
 
+import dev.praetor.base.protobuf.BadMessageException;
+import dev.praetor.base.protobuf.MessageReader;
+import dev.praetor.base.protobuf.MessageWriter;
+import dev.praetor.base.protobuf.WireType;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -104,7 +108,7 @@ public final class MessageType<T> extends ValueType {
     @SuppressWarnings("unchecked") // The record or its conversion is a T.
     public T decode(byte[] message) {
         RecordCodec.Partial partial = codec().newPartial();
-        codec().read(new MessageReader(message), partial);
+        codec().read(MeteredReader.of(message), partial);
         return (T) finish(partial);
     }
 

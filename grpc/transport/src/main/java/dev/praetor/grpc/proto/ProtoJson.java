@@ -1,5 +1,7 @@
 package dev.praetor.grpc.proto;
 
+import dev.praetor.base.protobuf.BadMessageException;
+import dev.praetor.base.protobuf.MessageWriter;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.LinkedHashMap;

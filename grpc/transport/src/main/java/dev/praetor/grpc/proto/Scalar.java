@@ -1,5 +1,8 @@
 package dev.praetor.grpc.proto;
 
+import dev.praetor.base.protobuf.MessageReader;
+import dev.praetor.base.protobuf.MessageWriter;
+import dev.praetor.base.protobuf.WireType;
 import org.jspecify.annotations.Nullable;
 
 /** The scalar types in use. Unsigned integers are held in a {@code long}. */

@@ -1,5 +1,7 @@
 package dev.praetor.grpc.proto;
 
+import dev.praetor.base.protobuf.MessageReader;
+import dev.praetor.base.protobuf.MessageWriter;
 import org.jspecify.annotations.Nullable;
 
 /** The type of a field's values: a {@link Scalar}, an {@link EnumType} or a {@link MessageType}. Immutable. */

@@ -8,6 +8,7 @@ import static dev.praetor.grpc.proto.Scalar.STRING;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.base.json.JsonNumber;
+import dev.praetor.base.protobuf.BadMessageException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

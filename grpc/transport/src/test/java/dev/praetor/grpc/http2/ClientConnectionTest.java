@@ -3,11 +3,11 @@ package dev.praetor.grpc.http2;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.praetor.base.protobuf.MessageWriter;
 import dev.praetor.grpc.Methods;
 import dev.praetor.grpc.ResponseListener;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
-import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.grpc.support.GrpcServer;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.Loops;

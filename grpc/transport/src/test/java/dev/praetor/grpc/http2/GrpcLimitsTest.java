@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.praetor.base.protobuf.MessageWriter;
 import dev.praetor.grpc.Methods;
 import dev.praetor.grpc.Responder;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
-import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.grpc.support.GrpcClient;
 import dev.praetor.grpc.support.GrpcServer;
 import dev.praetor.grpc.support.RawClient;

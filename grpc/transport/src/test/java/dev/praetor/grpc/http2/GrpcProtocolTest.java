@@ -2,10 +2,10 @@ package dev.praetor.grpc.http2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.protobuf.MessageWriter;
 import dev.praetor.grpc.Methods;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
-import dev.praetor.grpc.proto.MessageWriter;
 import dev.praetor.grpc.support.GrpcClient;
 import dev.praetor.grpc.support.GrpcServer;
 import dev.praetor.grpc.support.RawClient;

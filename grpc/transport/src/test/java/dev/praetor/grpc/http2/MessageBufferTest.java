@@ -2,8 +2,8 @@ package dev.praetor.grpc.http2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.protobuf.MessageWriter;
 import dev.praetor.build.Seed;
-import dev.praetor.grpc.proto.MessageWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.ByteArrayOutputStream;

@@ -3,6 +3,8 @@ package dev.praetor.grpc.proto;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.base.protobuf.BadMessageException;
+import dev.praetor.base.protobuf.MessageReader;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +12,7 @@ final class MessageBudgetTest {
     /** Reads a message field with a struct that has this many empty entries. */
     private static Object readStruct(int entries) {
         byte[] message = HexFormat.of().parseHex("0a%02x".formatted(2 * entries) + "0a00".repeat(entries));
-        MessageReader in = new MessageReader(message, 1000);
+        MessageReader in = MeteredReader.of(message, 1000);
         in.next();
         return WellKnownTypes.STRUCT.read(in, null);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Struct;
+import dev.praetor.base.protobuf.BadMessageException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HexFormat;

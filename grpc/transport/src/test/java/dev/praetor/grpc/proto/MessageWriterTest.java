@@ -6,7 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnknownFieldSet;
+import dev.praetor.base.protobuf.BadMessageException;
+import dev.praetor.base.protobuf.MessageReader;
+import dev.praetor.base.protobuf.MessageWriter;
+import dev.praetor.base.protobuf.WireType;
 import dev.praetor.build.Seed;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -84,7 +89,7 @@ final class MessageWriterTest {
         out.writeBool(5, true);
         out.writeByteArray(6, new byte[] {8, 1});
         out.writeDouble(7, 1);
-        MessageReader in = new MessageReader(Arrays.copyOf(bytes, out.getTotalBytesWritten()));
+        MessageReader in = MessageReader.unmetered(Arrays.copyOf(bytes, out.getTotalBytesWritten()));
         assertThat(in.next()).isEqualTo(1);
         assertThat(in.next()).isEqualTo(2);
         assertThat(in.next()).isEqualTo(3);
@@ -117,7 +122,7 @@ final class MessageWriterTest {
     }
 
     private static boolean isReadableByUs(byte[] bytes) {
-        MessageReader in = new MessageReader(bytes);
+        MessageReader in = MessageReader.unmetered(bytes);
         try {
             while (in.next() != 0) {
                 // Skip every value.
@@ -138,8 +143,50 @@ final class MessageWriterTest {
 
     @Test
     void rejectsWrongWireType() {
-        MessageReader in = new MessageReader(new byte[] {8, 1});
+        MessageReader in = MessageReader.unmetered(new byte[] {8, 1});
         assertThat(in.next()).isEqualTo(1);
         assertThatThrownBy(in::string).isInstanceOf(BadMessageException.class);
+    }
+
+    @Test
+    void numbersOfEveryWidthMatchTheLibrary() throws IOException {
+        SplittableRandom random = new SplittableRandom(Seed.VALUE);
+        for (int round = 0; round < 20; round++) {
+            long[] values = random.longs(random.nextInt(1, 2000))
+                    .map(value -> value >>> random.nextInt(64))
+                    .toArray();
+            int field = random.nextInt(1, 1 << 29);
+            ByteArrayOutputStream packed = new ByteArrayOutputStream();
+            CodedOutputStream library = CodedOutputStream.newInstance(packed);
+            // The buffer has no spare capacity, so a write that reserves too little fails.
+            MessageWriter out = new MessageWriter(0, (_, needed) -> (int) needed);
+            int start = out.beginMessage(field);
+            for (long value : values) {
+                library.writeUInt64NoTag(value);
+                library.writeFixed32NoTag((int) value);
+                library.writeFixed64NoTag(value);
+                out.bits(WireType.VARINT, value);
+                out.bits(WireType.FIXED32, value);
+                out.bits(WireType.FIXED64, value);
+            }
+            out.endMessage(start);
+            library.flush();
+            byte[] expected = UnknownFieldSet.newBuilder()
+                    .mergeLengthDelimitedField(field, ByteString.copyFrom(packed.toByteArray()))
+                    .build()
+                    .toByteArray();
+            assertThat(out.toByteArray()).isEqualTo(expected);
+
+            MessageReader in = MessageReader.unmetered(expected);
+            assertThat(in.next()).isEqualTo(field);
+            assertThat(in.peekLength()).isEqualTo(packed.size());
+            MessageReader elements = in.message();
+            for (long value : values) {
+                assertThat(elements.bits(WireType.VARINT)).isEqualTo(value);
+                assertThat(elements.bits(WireType.FIXED32)).isEqualTo((int) value);
+                assertThat(elements.bits(WireType.FIXED64)).isEqualTo(value);
+            }
+            assertThat(elements.remaining()).isZero();
+        }
     }
 }

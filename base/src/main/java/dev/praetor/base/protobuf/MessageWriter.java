@@ -1,25 +1,47 @@
-package dev.praetor.grpc.proto;
+package dev.praetor.base.protobuf;
 
-import static dev.praetor.grpc.proto.WireType.FIXED64;
-import static dev.praetor.grpc.proto.WireType.LENGTH;
-import static dev.praetor.grpc.proto.WireType.VARINT;
+import static dev.praetor.base.protobuf.WireType.FIXED64;
+import static dev.praetor.base.protobuf.WireType.LENGTH;
+import static dev.praetor.base.protobuf.WireType.VARINT;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the wire format, one field at a time. Except in a oneof, scalar fields with default values are omitted. Most
- * code should use a {@link MessageType} instead. Not thread-safe.
+ * Writes the wire format, one field at a time. Except in a oneof, scalar fields with default values are omitted. Not
+ * thread-safe.
  */
 public final class MessageWriter {
 
     /** The size of the gRPC message prefix: a compression flag and a four-byte length. */
     private static final int PREFIX_BYTES = 5;
 
-    private byte[] bytes = new byte[512];
+    /** Sizes the buffer, and throws to enforce a limit. */
+    public interface Growth {
+        /** Returns the new capacity in bytes, which must be at least {@code needed}. */
+        int capacity(int current, long needed);
+    }
+
+    private final Growth growth;
+    private byte[] bytes;
     private int size;
+
+    public MessageWriter() {
+        this(512, (current, needed) -> Math.max(current * 2, Math.toIntExact(needed)));
+    }
+
+    public MessageWriter(int capacity, Growth growth) {
+        this.bytes = new byte[capacity];
+        this.growth = growth;
+    }
+
+    public int size() {
+        return size;
+    }
 
     /** Adds the gRPC prefix to an encoded message. */
     public static byte[] frame(byte[] message) {
@@ -86,13 +108,44 @@ public final class MessageWriter {
     /** Writes a double member of a oneof. */
     public MessageWriter oneOf(int field, double value) {
         tag(field, FIXED64);
-        ensureCapacity(Long.BYTES);
-        long bits = Double.doubleToRawLongBits(value);
-        for (int index = 0; index < Long.BYTES; index++) {
-            bytes[size++] = (byte) bits;
-            bits >>>= Byte.SIZE;
+        bits(FIXED64, Double.doubleToRawLongBits(value));
+        return this;
+    }
+
+    /** Writes the bits of a number, after {@link #tag} or as an element of a packed field. */
+    public void bits(int wireType, long bits) {
+        if (wireType == VARINT) {
+            varint(bits);
+            return;
+        }
+        int width = wireType == FIXED64 ? Long.BYTES : Integer.BYTES;
+        ensureCapacity(width);
+        for (int index = 0; index < width; index++) {
+            bytes[size++] = (byte) (bits >>> Byte.SIZE * index);
+        }
+    }
+
+    /** Writes a packed field of varints. */
+    public MessageWriter packed(int field, long... values) {
+        int start = beginMessage(field);
+        for (long value : values) {
+            varint(value);
+        }
+        endMessage(start);
+        return this;
+    }
+
+    /** Writes a repeated string field. */
+    public MessageWriter strings(int field, @Nullable List<String> values) {
+        if (values != null) {
+            values.forEach(value -> oneOf(field, value));
         }
         return this;
+    }
+
+    /** Writes a nested message, unless it is empty. */
+    public MessageWriter message(int field, MessageWriter nested) {
+        return bytes(field, nested.toByteArray());
     }
 
     /** Writes a nested message. */
@@ -104,14 +157,14 @@ public final class MessageWriter {
     }
 
     /** Starts a nested message and returns the argument for {@link #endMessage}. */
-    int beginMessage(int field) {
+    public int beginMessage(int field) {
         tag(field, LENGTH);
         // Most messages are shorter than 128 bytes, so reserve one byte for the length.
         varint(0);
         return size;
     }
 
-    void endMessage(int start) {
+    public void endMessage(int start) {
         int length = size - start;
         int extra = sizeOf(length) - 1;
         if (extra == 0) {
@@ -126,21 +179,31 @@ public final class MessageWriter {
     }
 
     /** Writes a bytes member of a oneof. */
-    MessageWriter oneOf(int field, byte[] value) {
+    public MessageWriter oneOf(int field, byte[] value) {
         tag(field, LENGTH);
         varint(value.length);
+        return raw(value);
+    }
+
+    /** Discards everything after the first {@code newSize} bytes. */
+    public void truncate(int newSize) {
+        size = newSize;
+    }
+
+    /** Appends fields that are already encoded. */
+    public MessageWriter raw(byte[] value) {
         ensureCapacity(value.length);
         System.arraycopy(value, 0, bytes, size, value.length);
         size += value.length;
         return this;
     }
 
-    private void tag(int field, int type) {
+    public void tag(int field, int type) {
         varint((long) field << 3 | type);
     }
 
     private void varint(long value) {
-        ensureCapacity(10);
+        ensureCapacity(sizeOf(value));
         long rest = value;
         while ((rest & ~0x7FL) != 0) {
             bytes[size++] = (byte) (rest & 0x7F | 0x80);
@@ -149,17 +212,13 @@ public final class MessageWriter {
         bytes[size++] = (byte) rest;
     }
 
-    private static int sizeOf(int value) {
-        int needed = 1;
-        for (int rest = value >>> 7; rest != 0; rest >>>= 7) {
-            needed++;
-        }
-        return needed;
+    private static int sizeOf(long varint) {
+        return (Long.SIZE - Long.numberOfLeadingZeros(varint | 1) + 6) / 7;
     }
 
     private void ensureCapacity(int more) {
         if (bytes.length - size < more) {
-            bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, size + more));
+            bytes = Arrays.copyOf(bytes, growth.capacity(bytes.length, (long) size + more));
         }
     }
 }

@@ -1,21 +1,20 @@
-package dev.praetor.grpc.proto;
+package dev.praetor.base.protobuf;
 
-import static dev.praetor.grpc.proto.WireType.END_GROUP;
-import static dev.praetor.grpc.proto.WireType.FIXED32;
-import static dev.praetor.grpc.proto.WireType.FIXED64;
-import static dev.praetor.grpc.proto.WireType.LENGTH;
-import static dev.praetor.grpc.proto.WireType.START_GROUP;
-import static dev.praetor.grpc.proto.WireType.VARINT;
+import static dev.praetor.base.protobuf.WireType.END_GROUP;
+import static dev.praetor.base.protobuf.WireType.FIXED32;
+import static dev.praetor.base.protobuf.WireType.FIXED64;
+import static dev.praetor.base.protobuf.WireType.LENGTH;
+import static dev.praetor.base.protobuf.WireType.START_GROUP;
+import static dev.praetor.base.protobuf.WireType.VARINT;
 
-import dev.praetor.base.memory.HeapShare;
-import dev.praetor.model.wire.DecodeBudget;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 
 /**
  * Reads the wire format: the fields of a message in order. Call {@link #next}, then one of the value methods, which
- * throw {@link BadMessageException} for another wire type. A field whose value is not read is skipped. Most code should
- * use a {@link MessageType} instead. Not thread-safe.
+ * throw {@link BadMessageException} for another wire type. A field whose value is not read is skipped. Not
+ * thread-safe.
  */
 public final class MessageReader {
 
@@ -24,13 +23,10 @@ public final class MessageReader {
 
     private static final int MAX_GROUP_DEPTH = 100;
 
-    /** The memory for one decoded message, in bytes. Two bytes of input can stand for a large record. */
-    private static final long MAX_MEMORY = Math.max(16L << 20, HeapShare.of(4));
-
     /** A decoded value without its contents. */
     private static final int VALUE_BYTES = 40;
 
-    private final DecodeBudget budget;
+    private final LongConsumer meter;
     private final byte[] bytes;
     private final int end;
     private final int messageDepth;
@@ -39,16 +35,20 @@ public final class MessageReader {
     private int type;
     private boolean pending;
 
-    public MessageReader(byte[] message) {
-        this(message, MAX_MEMORY);
+    /**
+     * @param meter is charged the bytes of memory for each value before it is allocated, and may throw
+     */
+    public MessageReader(byte[] message, LongConsumer meter) {
+        this(message, 0, message.length, 0, meter);
     }
 
-    MessageReader(byte[] message, long maxMemory) {
-        this(message, 0, message.length, 0, DecodeBudget.forMessage(maxMemory, BadMessageException::new));
+    /** Creates a reader without a memory limit, for snapshots and for this process's own output. */
+    public static MessageReader unmetered(byte[] message) {
+        return new MessageReader(message, _ -> {});
     }
 
-    private MessageReader(byte[] bytes, int start, int end, int messageDepth, DecodeBudget budget) {
-        this.budget = budget;
+    private MessageReader(byte[] bytes, int start, int end, int messageDepth, LongConsumer meter) {
+        this.meter = meter;
         this.bytes = bytes;
         this.position = start;
         this.end = end;
@@ -85,25 +85,42 @@ public final class MessageReader {
     }
 
     /** Returns the number of bytes that have not been read. */
-    int remaining() {
+    public int remaining() {
         return end - position;
     }
 
     /** Returns the wire type of the current field. */
-    int wireType() {
+    public int wireType() {
         return type;
     }
 
     /** Reads a double field. */
     public double float64() {
         consume(FIXED64);
+        return Double.longBitsToDouble(bits(FIXED64));
+    }
+
+    /** Reads the bits of a number: the current field's value, or the next element of a packed field. */
+    public long bits(int wireType) {
+        pending = false;
+        if (wireType == VARINT) {
+            return varint();
+        }
         int start = position;
-        skipBytes(Long.BYTES);
+        skipBytes(wireType == FIXED32 ? Integer.BYTES : Long.BYTES);
         long bits = 0;
         for (int at = position - 1; at >= start; at--) {
             bits = bits << Byte.SIZE | bytes[at] & 0xFF;
         }
-        return Double.longBitsToDouble(bits);
+        return wireType == FIXED32 ? (int) bits : bits;
+    }
+
+    /** Returns the size of the current length-delimited field without reading it. */
+    public int peekLength() {
+        int start = position;
+        int length = length();
+        position = start;
+        return length;
     }
 
     /** Reads an integer or enum field. */
@@ -120,7 +137,7 @@ public final class MessageReader {
         consume(LENGTH);
         int length = length();
         position += length;
-        budget.charge(length);
+        meter.accept(length);
         return new String(bytes, position - length, length, StandardCharsets.UTF_8);
     }
 
@@ -128,11 +145,11 @@ public final class MessageReader {
         consume(LENGTH);
         int length = length();
         position += length;
-        budget.charge(length);
+        meter.accept(length);
         return Arrays.copyOfRange(bytes, position - length, position);
     }
 
-    /** Returns a reader for a nested message. */
+    /** Returns a reader for a nested message or a packed field. */
     public MessageReader message() {
         if (messageDepth == MAX_MESSAGE_DEPTH) {
             throw new BadMessageException("messages are nested more than " + MAX_MESSAGE_DEPTH + " levels deep");
@@ -140,16 +157,16 @@ public final class MessageReader {
         consume(LENGTH);
         int length = length();
         position += length;
-        return new MessageReader(bytes, position - length, position, messageDepth + 1, budget);
+        return new MessageReader(bytes, position - length, position, messageDepth + 1, meter);
     }
 
     /** Charges for a record that is created from this message. */
-    void chargeRecord(int components) {
-        budget.charge((long) Long.BYTES * components);
+    public void chargeRecord(int components) {
+        meter.accept((long) Long.BYTES * components);
     }
 
     private void consume(int expected) {
-        budget.charge(VALUE_BYTES);
+        meter.accept(VALUE_BYTES);
         if (type != expected) {
             throw new BadMessageException("unexpected wire type " + type + ", expected " + expected);
         }

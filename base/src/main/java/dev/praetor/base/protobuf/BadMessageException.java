@@ -1,4 +1,4 @@
-package dev.praetor.grpc.proto;
+package dev.praetor.base.protobuf;
 
 /** Thrown when bytes are not valid protobuf or not the expected message. */
 public final class BadMessageException extends RuntimeException {
