@@ -34,4 +34,10 @@ final class AwsTest {
 
         IsolatedScript.assertPasses("auto-join.sh", directory);
     }
+
+    @Test
+    void loginFindsCredentialsInTheEnvironmentInProfilesAndInAnInstanceRole() {
+        ExternalProgram.require("python3");
+        IsolatedScript.assertPasses("login.sh", directory);
+    }
 }

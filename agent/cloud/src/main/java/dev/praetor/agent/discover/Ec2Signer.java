@@ -9,15 +9,12 @@ import java.net.URI;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
-import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
-import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.ContentStreamProvider;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
 import software.amazon.awssdk.http.auth.spi.signer.HttpSigner;
-import software.amazon.awssdk.utils.IoUtils;
 
 /** Signs EC2 requests with Signature Version 4. */
 final class Ec2Signer {
@@ -28,14 +25,7 @@ final class Ec2Signer {
 
     /** Fetches the credentials, which may block. */
     Ec2Signer(AwsAccess access, String region, CloudApi api) throws IOException {
-        AwsCredentialsProvider provider = AwsClients.credentials(access, region);
-        try {
-            credentials = provider.resolveCredentials();
-        } catch (SdkException failure) {
-            throw new IOException(AwsClients.describe(failure), failure);
-        } finally {
-            IoUtils.closeIfCloseableV2(provider, null);
-        }
+        credentials = AwsClients.resolve(access, region);
         api.secret(credentials.secretAccessKey());
         if (credentials instanceof AwsSessionCredentials session) {
             api.secret(session.sessionToken());

@@ -1,5 +1,6 @@
 package dev.praetor.cli.command.login;
 
+import dev.praetor.agent.aws.AwsCaller;
 import dev.praetor.cli.format.IndentedJson;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -15,11 +16,11 @@ import java.util.TreeMap;
  */
 final class AwsBearerToken {
 
-    static final String CALLER_IDENTITY_ACTION = "Action=GetCallerIdentity&Version=2011-06-15";
+    private static final String CALLER_IDENTITY_ACTION = "Action=GetCallerIdentity&Version=2011-06-15";
 
     private static final String ENTITY = "X-Consul-Iam-Getentity-";
 
-    private final AwsSigner signer;
+    private final AwsCaller caller;
     private final AwsRegion region;
     private final Map<String, String> serverIdHeader;
 
@@ -28,8 +29,8 @@ final class AwsBearerToken {
      *
      * @param serverId the server ID header value that the auth method requires, or empty
      */
-    AwsBearerToken(AwsSigner signer, AwsRegion region, String serverId) {
-        this.signer = signer;
+    AwsBearerToken(AwsCaller caller, AwsRegion region, String serverId) {
+        this.caller = caller;
         this.region = region;
         this.serverIdHeader = serverId.isEmpty() ? Map.of() : Map.of("X-Consul-Iam-Serverid", serverId);
     }
@@ -49,26 +50,21 @@ final class AwsBearerToken {
         extraHeaders.put(
                 ENTITY + "Headers",
                 new String(
-                        json(signer.headers(url, "iam", entity.region(), entity.request(), serverIdHeader)),
+                        IndentedJson.compact(
+                                caller.sign(url, "iam", entity.region(), entity.request(), serverIdHeader)),
                         StandardCharsets.UTF_8));
         return sign(extraHeaders);
     }
 
     private String sign(Map<String, String> extraHeaders) {
-        Map<String, String> headers =
-                signer.headers(region.endpoint(), "sts", region.name(), CALLER_IDENTITY_ACTION, extraHeaders);
+        Map<String, List<String>> headers =
+                caller.sign(region.endpoint(), "sts", region.name(), CALLER_IDENTITY_ACTION, extraHeaders);
         Map<String, String> token = new TreeMap<>();
         token.put("iam_http_request_method", "POST");
         token.put("iam_request_url", base64(region.endpoint().toString().getBytes(StandardCharsets.UTF_8)));
         token.put("iam_request_body", base64(CALLER_IDENTITY_ACTION.getBytes(StandardCharsets.UTF_8)));
-        token.put("iam_request_headers", base64(json(headers)));
+        token.put("iam_request_headers", base64(IndentedJson.compact(headers)));
         return new String(IndentedJson.compact(token), StandardCharsets.UTF_8);
-    }
-
-    private static byte[] json(Map<String, String> headers) {
-        Map<String, List<String>> lists = new TreeMap<>();
-        headers.forEach((name, value) -> lists.put(name, List.of(value)));
-        return IndentedJson.compact(lists);
     }
 
     private static String base64(byte[] bytes) {

@@ -1,10 +1,13 @@
 package dev.praetor.cli.command.login;
 
-import dev.praetor.base.tls.SystemCas;
+import dev.praetor.agent.aws.AwsAccess;
+import dev.praetor.agent.aws.AwsCaller;
+import dev.praetor.agent.aws.AwsSdk;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
-import java.time.Instant;
+import java.io.IOException;
+import java.time.Clock;
 
 /** The flags for building a bearer token from AWS credentials. */
 final class AwsFlags {
@@ -67,8 +70,8 @@ final class AwsFlags {
         if (hasFile) {
             throw new LoginException("Cannot use '-bearer-token-file' flag with '-aws-auto-bearer-token'");
         }
-        boolean hasId = !keyId.get().isEmpty();
-        boolean hasSecret = !secretKey.get().isEmpty();
+        boolean hasId = !keyId.get().isBlank();
+        boolean hasSecret = !secretKey.get().isBlank();
         if (!sessionToken.get().isEmpty() && !hasId && !hasSecret) {
             throw new LoginException("Missing '-aws-access-key-id' and '-aws-secret-access-key' flags");
         }
@@ -91,14 +94,29 @@ final class AwsFlags {
 
     /** Builds the bearer token. */
     String token(Terminal terminal) throws LoginException {
-        AwsCredentials keys = keyId.get().isEmpty()
-                ? AwsCredentials.fromEnvironment(terminal)
-                : new AwsCredentials(keyId.get(), secretKey.get(), sessionToken.get());
-        AwsRegion awsRegion = AwsRegion.of(region.get(), endpoint.get(), terminal);
-        AwsSigner signer = new AwsSigner(keys, Instant.now());
-        AwsBearerToken token = new AwsBearerToken(signer, awsRegion, serverId.get());
-        return includeEntity.get()
-                ? token.signWith(AwsEntity.of(AwsIdentity.arn(signer, awsRegion, SystemCas.of(terminal.environment()))))
-                : token.sign();
+        try {
+            AwsSdk.require();
+            String profile = profile(terminal);
+            AwsRegion sts = AwsRegion.of(region.get(), endpoint.get(), profile, terminal);
+            AwsCaller caller = new AwsCaller(
+                    AwsAccess.ofKey(keyId.get(), secretKey.get(), sessionToken.get()),
+                    profile,
+                    Clock.systemUTC(),
+                    "set -aws-access-key-id and -aws-secret-access-key, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY,"
+                            + " or AWS_PROFILE, or attach a role");
+            AwsBearerToken token = new AwsBearerToken(caller, sts, serverId.get());
+            return includeEntity.get()
+                    ? token.signWith(AwsEntity.of(caller.arn(sts.endpoint(), sts.name())))
+                    : token.sign();
+        } catch (IOException failure) {
+            throw new LoginException("Error with aws-iam auth method: " + failure.getMessage());
+        }
+    }
+
+    /** Consul also reads {@code AWS_DEFAULT_PROFILE}, which the SDK for Java ignores. */
+    private static String profile(Terminal terminal) {
+        String name = terminal.variable("AWS_PROFILE");
+        name = name.isEmpty() ? terminal.variable("AWS_DEFAULT_PROFILE") : name;
+        return name.isEmpty() ? "default" : name;
     }
 }

@@ -1,6 +1,8 @@
 package dev.praetor.cli.command.login;
 
+import dev.praetor.agent.aws.AwsCaller;
 import dev.praetor.cli.terminal.Terminal;
+import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 
@@ -17,14 +19,14 @@ record AwsRegion(String name, URI endpoint) {
      *
      * @param endpoint a custom STS endpoint, or empty for the default
      */
-    static AwsRegion of(String regionFlag, String endpoint, Terminal terminal) throws LoginException {
+    static AwsRegion of(String regionFlag, String endpoint, String profile, Terminal terminal)
+            throws LoginException, IOException {
         String region = regionFlag;
         for (String variable : new String[] {"AWS_REGION", "AWS_DEFAULT_REGION"}) {
             region = region.isEmpty() ? terminal.variable(variable) : region;
         }
-        region = region.isEmpty() ? AwsProfile.credentials(terminal).getOrDefault("region", "") : region;
-        region = region.isEmpty() ? AwsProfile.config(terminal).getOrDefault("region", "") : region;
-        if (region.isEmpty()) {
+        region = region.isEmpty() ? AwsCaller.profileRegion(profile) : region;
+        if (region.isBlank()) {
             throw new LoginException(
                     "Error with aws-iam auth method: no AWS region found: set -aws-region, the environment "
                             + "variable AWS_REGION, or region in ~/.aws/config");
@@ -34,9 +36,11 @@ record AwsRegion(String name, URI endpoint) {
                 + (region.startsWith("cn-") ? ".cn" : "");
         String url = endpoint.isEmpty() ? defaultUrl : endpoint;
         try {
-            URI uri = new URI(url.endsWith("/") ? url : url + "/");
-            if (uri.getHost() == null) {
-                throw new URISyntaxException(url, "no host");
+            // The SDK signs the host without a default port, and servers send it as the token spells it.
+            URI uri = new URI((url.endsWith("/") ? url : url + "/")
+                    .replaceFirst("^(?:(https://[^/]+):443|(http://[^/]+):80)/", "$1$2/"));
+            if (uri.getHost() == null || !url.matches("(?i)https?://.*")) {
+                throw new URISyntaxException(url, "not an HTTP URL");
             }
             return new AwsRegion(isGlobal ? "us-east-1" : region, uri);
         } catch (URISyntaxException e) {

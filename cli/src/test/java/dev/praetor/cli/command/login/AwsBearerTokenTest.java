@@ -3,6 +3,8 @@ package dev.praetor.cli.command.login;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.agent.aws.AwsAccess;
+import dev.praetor.agent.aws.AwsCaller;
 import dev.praetor.base.json.JsonTree;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.terminal.Terminal;
@@ -11,22 +13,25 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The expected signatures are those of Consul 1.21.4 for the same credentials and times. */
 class AwsBearerTokenTest {
 
-    @TempDir
-    private Path directory;
+    /** Always has a key, so the credential chain does not run. AwsTest covers the chain. */
+    private static AwsCaller caller(String sessionToken, Instant now) throws IOException {
+        return new AwsCaller(
+                AwsAccess.ofKey("AKIAX", "sec", sessionToken), "default", Clock.fixed(now, ZoneOffset.UTC), "");
+    }
 
     private static Terminal terminal(String... variables) {
         Map<String, String> environment = new HashMap<>();
@@ -43,10 +48,10 @@ class AwsBearerTokenTest {
     }
 
     @Test
-    void signsGetCallerIdentity() throws LoginException {
+    void signsGetCallerIdentity() throws LoginException, IOException {
         String token = new AwsBearerToken(
-                        new AwsSigner(new AwsCredentials("AKIAX", "sec", ""), Instant.parse("2026-12-23T16:27:34Z")),
-                        AwsRegion.of("us-east-1", "", terminal()),
+                        caller("", Instant.parse("2026-12-23T16:27:34Z")),
+                        AwsRegion.of("us-east-1", "", "default", terminal()),
                         "")
                 .sign();
         assertThat(token).startsWith("{\"iam_http_request_method\":\"POST\",\"iam_request_body\":\"");
@@ -61,10 +66,10 @@ class AwsBearerTokenTest {
     }
 
     @Test
-    void signsWithASessionTokenServerIdAndCustomEndpoint() throws LoginException {
+    void signsWithASessionTokenServerIdAndCustomEndpoint() throws LoginException, IOException {
         String token = new AwsBearerToken(
-                        new AwsSigner(new AwsCredentials("AKIAX", "sec", "tok"), Instant.parse("2026-12-23T16:27:35Z")),
-                        AwsRegion.of("us-east-1", "http://127.0.0.1:1/x", terminal()),
+                        caller("tok", Instant.parse("2026-12-23T16:27:35Z")),
+                        AwsRegion.of("us-east-1", "http://127.0.0.1:1/x", "default", terminal()),
                         "srv")
                 .sign();
         assertThat(part(token, "iam_request_url")).isEqualTo("http://127.0.0.1:1/x/");
@@ -82,9 +87,10 @@ class AwsBearerTokenTest {
         "arn:aws:sts::1234567890:assumed-role/my-role/session, Action=GetRole&RoleName=my-role&Version=2010-05-08,"
                 + " 854548e5b8706f79159e1aa9367df87d9a5b243ab0b926115ff3fdd1cb6f45fd"
     })
-    void signsTheRequestForTheUserOrRoleToo(String arn, String body, String signature) throws LoginException {
-        AwsSigner signer = new AwsSigner(new AwsCredentials("AKIAX", "sec", ""), Instant.parse("2026-12-23T18:38:07Z"));
-        AwsRegion region = AwsRegion.of("eu-west-1", "http://127.0.0.1:8500", terminal());
+    void signsTheRequestForTheUserOrRoleToo(String arn, String body, String signature)
+            throws LoginException, IOException {
+        AwsCaller signer = caller("", Instant.parse("2026-12-23T18:38:07Z"));
+        AwsRegion region = AwsRegion.of("eu-west-1", "http://127.0.0.1:8500", "default", terminal());
         String headers =
                 part(new AwsBearerToken(signer, region, "srv").signWith(AwsEntity.of(arn)), "iam_request_headers");
         assertThat(headers)
@@ -102,84 +108,29 @@ class AwsBearerTokenTest {
     }
 
     @Test
-    void resolvesRegionalEndpoints() throws LoginException {
-        assertThat(AwsRegion.of("", "", terminal("AWS_DEFAULT_REGION=cn-north-1"))
+    void resolvesRegionalEndpoints() throws LoginException, IOException {
+        assertThat(AwsRegion.of("", "", "default", terminal("AWS_DEFAULT_REGION=cn-north-1"))
                         .endpoint())
                 .hasToString("https://sts.cn-north-1.amazonaws.com.cn/");
-        AwsRegion global = AwsRegion.of("aws-global", "", terminal());
+        AwsRegion global = AwsRegion.of("aws-global", "", "default", terminal());
         assertThat(global.endpoint()).hasToString("https://sts.amazonaws.com/");
         assertThat(global.name()).isEqualTo("us-east-1");
-        assertThatThrownBy(() -> AwsRegion.of("", "", terminal())).hasMessageContaining("no AWS region");
-        assertThatThrownBy(() -> AwsRegion.of("r", "here", terminal())).hasMessageContaining("here is not a valid URL");
+        assertThat(AwsRegion.of("r", "https://sts.test:443", "default", terminal())
+                        .endpoint())
+                .hasToString("https://sts.test/");
+        assertThatThrownBy(() -> AwsRegion.of("r", "here", "default", terminal()))
+                .hasMessageContaining("here is not a valid URL");
     }
 
     @Test
-    void signsHeadersWithRunsOfSpacesCollapsed() {
-        AwsSigner signer = new AwsSigner(new AwsCredentials("AKIAX", "sec", ""), Instant.EPOCH);
+    void signsHeadersWithRunsOfSpacesCollapsed() throws IOException {
+        AwsCaller signer = caller("", Instant.EPOCH);
         URI url = URI.create("http://127.0.0.1:1/");
 
-        assertThat(signer.headers(url, "sts", "r", "", Map.of("X-Id", "a  \t b")))
-                .containsEntry("X-Id", "a  \t b")
+        assertThat(signer.sign(url, "sts", "r", "", Map.of("X-Id", "a  \t b")))
+                .containsEntry("X-Id", List.of("a  \t b"))
                 .containsEntry(
                         "Authorization",
-                        signer.headers(url, "sts", "r", "", Map.of("X-Id", "a b"))
-                                .get("Authorization"));
-    }
-
-    @Test
-    void readsRegionAndKeysFromTheSharedFiles() throws LoginException, IOException {
-        Path aws = Files.createDirectory(directory.resolve(".aws"));
-        Files.writeString(aws.resolve("credentials"), """
-            [default] # personal
-            AWS_ACCESS_KEY_ID = d ; rotated in May
-            aws_secret_access_key: d#s
-            # aws_session_token = old
-            """);
-        Path config = Files.writeString(aws.resolve("config"), """
-            [default]
-            region = eu-west-1
-            [ profile  work ] ; office
-            region = eu-north-1
-            s3 =
-              region = nested
-            aws_access_key_id = w
-            aws_secret_access_key = ws
-            [work]
-            region = not-a-profile
-            """);
-        String home = "HOME=" + directory;
-        Terminal work = terminal("AWS_CONFIG_FILE=" + config, "AWS_PROFILE=work");
-
-        assertThat(AwsCredentials.fromEnvironment(terminal(home))).isEqualTo(new AwsCredentials("d", "d#s", ""));
-        assertThat(AwsRegion.of("", "", terminal(home)).name()).isEqualTo("eu-west-1");
-        assertThat(AwsRegion.of("", "", terminal(home, "AWS_REGION=us-east-2")).name())
-                .isEqualTo("us-east-2");
-        assertThat(AwsCredentials.fromEnvironment(work)).isEqualTo(new AwsCredentials("w", "ws", ""));
-        assertThat(AwsRegion.of("", "", work).name()).isEqualTo("eu-north-1");
-    }
-
-    @Test
-    void findsKeysInTheEnvironmentAndInTheFile() throws LoginException, IOException {
-        assertThat(AwsCredentials.fromEnvironment(terminal("AWS_ACCESS_KEY_ID=i", "AWS_SECRET_ACCESS_KEY=s")))
-                .isEqualTo(new AwsCredentials("i", "s", ""));
-        Path file = Files.writeString(directory.resolve("credentials"), """
-            [default]
-            aws_access_key_id = d
-            aws_secret_access_key = ds
-            # another
-            [work]
-            aws_access_key_id=w
-            aws_secret_access_key = ws==
-            aws_session_token = t
-            """);
-        String credentialsVariable = "AWS_SHARED_CREDENTIALS_FILE=" + file;
-        assertThat(AwsCredentials.fromEnvironment(terminal(credentialsVariable)))
-                .isEqualTo(new AwsCredentials("d", "ds", ""));
-        assertThat(AwsCredentials.fromEnvironment(terminal(credentialsVariable, "AWS_PROFILE=work")))
-                .isEqualTo(new AwsCredentials("w", "ws==", "t"));
-        assertThatThrownBy(() -> AwsCredentials.fromEnvironment(terminal(credentialsVariable, "AWS_PROFILE=none")))
-                .hasMessageContaining("no AWS credentials")
-                .hasMessageNotContaining("ds");
-        assertThat(new AwsCredentials("id", "sec", "tok")).hasToString("keys of id");
+                        signer.sign(url, "sts", "r", "", Map.of("X-Id", "a b")).get("Authorization"));
     }
 }

@@ -1,0 +1,63 @@
+#!/bin/bash
+# Logs in with each source of AWS credentials, against a mock of STS, IAM and the instance metadata service.
+# shellcheck source=/dev/null
+source "${0%/*}/common.sh"
+
+readonly MOCK=http://127.0.0.1:9000
+export AWS_EC2_METADATA_SERVICE_ENDPOINT=$MOCK
+python3 "${0%/*}/login_mock.py" 9000 >mock.log 2>&1 &
+praetor agent -dev -hcl 'acl { enabled = true, tokens { initial_management = "root" } }' >agent.log 2>&1 &
+await curl -sf "$MOCK"
+
+put() { curl -sf -X PUT -H 'X-Consul-Token: root' "http://127.0.0.1:8500/v1/acl/$1" -d "$2"; }
+await put auth-method '{"Name": "aws", "Type": "aws-iam", "Config": {"EnableIAMEntityDetails": true,
+    "BoundIAMPrincipalARNs": ["arn:aws:iam::123456789012:role/web"],
+    "STSEndpoint": "'"$MOCK"'", "IAMEndpoint": "'"$MOCK"'"}}'
+await put binding-rule '{"AuthMethod": "aws", "BindType": "service", "BindName": "web"}'
+
+log_in() {
+    rm -f token signer
+    praetor login -method=aws -aws-auto-bearer-token -aws-include-entity -aws-sts-endpoint="$MOCK" \
+        -token-sink-file=token >login.log 2>&1
+}
+
+# Logs in, and checks the key, region and session token that the server presented to STS.
+signs_as() {
+    log_in || fail "no login as $1"
+    [[ -s token && $(<signer) == "$1" ]] || fail "signed as $(<signer), not as $1"
+}
+
+fails_with() {
+    ! log_in || fail "logged in despite: $1"
+    grep -q "$1" login.log || fail "the error is not: $1"
+    ! grep hush login.log || fail 'the error has a secret'
+}
+
+fails_with 'no AWS region found'
+AWS_REGION=us-east-2 AWS_EC2_METADATA_DISABLED=false signs_as 'INSTANCE us-east-2 instance-session'
+
+mkdir .aws
+cat >.aws/credentials <<END
+[default] # personal
+aws_access_key_id = DEFAULT ; rotated in May
+aws_secret_access_key = hush
+# aws_session_token = old
+END
+cat >.aws/config <<END
+[default]
+region = eu-west-1
+[profile work]
+region = eu-north-1
+s3 =
+  region = nested
+aws_access_key_id = WORK
+aws_secret_access_key = hush==
+aws_session_token = work-session
+END
+signs_as 'DEFAULT eu-west-1 None'
+AWS_DEFAULT_PROFILE=work signs_as 'WORK eu-north-1 work-session'
+AWS_REGION=us-east-2 AWS_ACCESS_KEY_ID=VARIABLE AWS_SECRET_ACCESS_KEY=hush signs_as 'VARIABLE us-east-2 None'
+AWS_REGION=us-east-2 AWS_PROFILE=none fails_with 'no AWS credentials found; set -aws-access-key-id'
+echo hush >>.aws/credentials
+fails_with 'cannot read the AWS credentials or config file'
+echo PASSED
