@@ -1,137 +1,69 @@
 package dev.praetor.check;
 
-import dev.praetor.base.proxy.ProxyAddress;
-import java.io.ByteArrayOutputStream;
+import dev.praetor.base.http.Url;
+import dev.praetor.base.http.WebRequest;
+import dev.praetor.base.text.RedactedUrl;
+import java.io.IOException;
+import java.net.MalformedURLException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
-/**
- * An HTTP check request. Pure.
- *
- * @param headers the headers from the check definition
- * @param referer the URL that redirected here, or {@code null}
- */
-record CheckHttpRequest(
-        String method,
-        String url,
-        Map<String, List<String>> headers,
-        String body,
-        @Nullable String referer) {
+/** Builds the requests of HTTP checks and watch handlers. Pure. */
+final class CheckHttpRequest {
 
-    private static final Set<String> MANAGED_HEADERS = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    private static final Set<String> CREDENTIALS =
+            Set.of("authorization", "cookie", "cookie2", "www-authenticate", "x-consul-token");
 
-    static {
-        MANAGED_HEADERS.addAll(List.of("Host", "Content-Length", "Connection", "Transfer-Encoding"));
+    private CheckHttpRequest() {}
+
+    /** Header names keep their case from the definition, because some servers are case-sensitive. */
+    static WebRequest of(String method, String url, Map<String, List<String>> defined, String body) throws IOException {
+        Url target = parse(url);
+        Map<String, List<String>> headers = new LinkedHashMap<>();
+        addDefault(headers, defined, "Accept", "text/plain, text/*, */*");
+        addDefault(headers, defined, "User-Agent", "Consul Health Check");
+        headers.putAll(new TreeMap<>(defined));
+        String host = defined.entrySet().stream()
+                .filter(header -> header.getKey().equalsIgnoreCase("Host"))
+                .flatMap(header -> header.getValue().stream().limit(1))
+                .filter(value -> !value.isEmpty())
+                .findFirst()
+                .orElse(target.authority());
+        return new WebRequest(method, target, host, headers, body.getBytes(StandardCharsets.UTF_8));
     }
 
-    /**
-     * Encodes the request. Header names keep their case from the definition, because some servers are case-sensitive.
-     *
-     * @param proxy the forwarding proxy, or {@code null} if the request goes straight to the target
-     */
-    byte[] encode(HttpTarget target, @Nullable ProxyAddress proxy) {
-        Map<String, List<String>> defaults = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        defaults.put("User-Agent", List.of("Consul Health Check"));
-        defaults.put("Accept", List.of("text/plain, text/*, */*"));
-        if (target.userInfo() != null) {
-            byte[] credentials = target.userInfo().getBytes(StandardCharsets.UTF_8);
-            defaults.put("Authorization", List.of("Basic " + Base64.getEncoder().encodeToString(credentials)));
+    /** Returns the request that follows a redirect. Credentials are not sent to another origin. */
+    static WebRequest redirected(WebRequest request, Map<String, List<String>> defined, int code, String location)
+            throws IOException {
+        Url target = request.url().resolve(parse(location));
+        Map<String, List<String>> headers = new LinkedHashMap<>(request.headers());
+        if (!target.hasSameOrigin(request.url())) {
+            headers.keySet().removeIf(name -> CREDENTIALS.contains(name.toLowerCase(Locale.ROOT)));
         }
-        if (referer != null) {
-            defaults.put("Referer", List.of(referer));
-        }
-        String resource = target.resource();
-        if (proxy != null) {
-            resource = "http://" + target.authority() + resource;
-            if (!proxy.authorization().isEmpty()) {
-                defaults.put("Proxy-Authorization", List.of(proxy.authorization()));
-            }
-        }
-        headers.keySet().forEach(defaults::remove);
-        byte[] content = body.getBytes(StandardCharsets.UTF_8);
-        StringBuilder head = new StringBuilder();
-        head.append(sanitize(method)).append(' ').append(resource).append(" HTTP/1.1\r\n");
-        append(head, "Host", host(target));
-        if (content.length > 0) {
-            append(head, "Content-Length", Integer.toString(content.length));
-        }
-        defaults.forEach((name, values) -> append(head, name, values));
-        new TreeMap<>(headers).forEach((name, values) -> append(head, name, values));
-        append(head, "Connection", "close");
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        bytes.writeBytes(head.append("\r\n").toString().getBytes(StandardCharsets.UTF_8));
-        bytes.writeBytes(content);
-        return bytes.toByteArray();
+        addDefault(headers, defined, "Referer", request.url().toString());
+        return request.redirected(code, target).withHeaders(headers);
     }
 
-    private String host(HttpTarget target) {
-        for (Map.Entry<String, List<String>> header : headers.entrySet()) {
-            boolean isHost = header.getKey().equalsIgnoreCase("Host")
-                    && !header.getValue().isEmpty();
-            if (isHost && !header.getValue().getFirst().isEmpty()) {
-                return header.getValue().getFirst();
-            }
-        }
-        return target.authority();
-    }
-
-    private static void append(StringBuilder head, String name, List<String> values) {
-        if (!MANAGED_HEADERS.contains(name)) {
-            values.forEach(value -> append(head, name, value));
+    private static void addDefault(
+            Map<String, List<String>> headers, Map<String, List<String>> defined, String name, String value) {
+        if (defined.keySet().stream().noneMatch(name::equalsIgnoreCase)) {
+            headers.put(name, List.of(value));
         }
     }
 
-    private static void append(StringBuilder head, String name, String value) {
-        head.append(sanitize(name)).append(": ").append(sanitize(value)).append("\r\n");
-    }
-
-    /** Replaces line breaks to prevent header injection. */
-    private static String sanitize(String text) {
-        return text.replace('\r', ' ').replace('\n', ' ');
-    }
-
-    /**
-     * Returns the request that follows a redirect. Except for 307 and 308, the body is dropped and methods other than
-     * HEAD become GET.
-     */
-    CheckHttpRequest redirected(int code, String location) {
-        boolean keepsBody = code == 307 || code == 308;
-        boolean keepsMethod = keepsBody || method.equals("HEAD");
-        return new CheckHttpRequest(
-                keepsMethod ? method : "GET",
-                location,
-                sameSite(location) ? headers : headersWithoutCredentials(),
-                keepsBody ? body : "",
-                url);
-    }
-
-    private boolean sameSite(String location) {
-        return site(url).equals(site(location));
-    }
-
-    private static String site(String url) {
-        int begin = url.indexOf("//") + 2;
-        int slash = url.indexOf('/', begin);
-        return slash < 0 ? url : url.substring(0, slash);
-    }
-
-    /** Returns the headers without credentials, for a redirect to another site. */
-    private Map<String, List<String>> headersWithoutCredentials() {
-        Map<String, List<String>> filtered = new TreeMap<>(headers);
-        for (String name : new ArrayList<>(filtered.keySet())) {
-            if (Set.of("authorization", "cookie", "cookie2", "www-authenticate", "x-consul-token", "host")
-                    .contains(name.toLowerCase(Locale.ROOT))) {
-                filtered.remove(name);
-            }
+    private static Url parse(String url) throws IOException {
+        try {
+            return Url.parse(Url.escapeUnsafe(url));
+        } catch (MalformedURLException invalid) {
+            // The message quotes the URL, and check output must not show a token in its query.
+            String redacted = RedactedUrl.of(url);
+            Url.parse(redacted);
+            throw new MalformedURLException("parse \"" + redacted + "\": invalid URL");
         }
-        return filtered;
     }
 }

@@ -1,11 +1,11 @@
 package dev.praetor.check;
 
+import dev.praetor.base.http.OpenResponse;
 import dev.praetor.base.http.ResponseHead;
 import dev.praetor.base.http.ResponseLimits;
-import dev.praetor.base.http.ResponseReader;
-import java.io.BufferedInputStream;
+import dev.praetor.base.http.WebConnection;
+import dev.praetor.base.http.WebRequest;
 import java.io.IOException;
-import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,18 +19,17 @@ import org.jspecify.annotations.Nullable;
 record CheckHttpResponse(int code, String status, @Nullable String location, String body, String output) {
 
     /**
-     * Reads a response from a connection that is not reused. A truncated or malformed body is not an error.
+     * Sends a request and reads the response. A truncated or malformed body is not an error.
      *
-     * @param headRequest whether the response has no body, regardless of its headers
      * @param tailBytes the number of body bytes to keep
      */
-    static CheckHttpResponse read(InputStream in, boolean headRequest, int tailBytes) throws IOException {
-        ResponseReader reader = new ResponseReader(new BufferedInputStream(in, 4096), ResponseLimits.DEFAULT);
-        ResponseHead head = reader.readHead();
+    static CheckHttpResponse fetch(WebConnection connection, WebRequest request, int tailBytes) throws IOException {
+        OpenResponse response = connection.send(request, ResponseLimits.DEFAULT);
+        ResponseHead head = response.head();
         Tail body = new Tail(tailBytes);
         try {
-            if (!headRequest) {
-                reader.readBody(head, body, Long.MAX_VALUE);
+            if (!request.method().equals("HEAD")) {
+                response.copyBody(body, Long.MAX_VALUE);
             }
         } catch (IOException ignored) {
             // As in Consul, report the status with the output read so far.

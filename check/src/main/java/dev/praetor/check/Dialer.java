@@ -1,39 +1,18 @@
 package dev.praetor.check;
 
 import dev.praetor.base.socket.Deadline;
-import dev.praetor.base.socket.Dial;
 import dev.praetor.base.socket.HostPort;
-import dev.praetor.base.socket.Lookup;
 import dev.praetor.base.tls.ServerName;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.NoRouteToHostException;
 import java.net.Socket;
-import java.util.List;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
-/** Opens connections for checks and reports failures with Go's error messages. Stateless. */
+/** Performs TLS handshakes for checks and reports failures with Go's error messages. Stateless. */
 final class Dialer {
 
     private Dialer() {}
-
-    /** Connects to the first reachable address of a host. */
-    static Socket connect(HostPort target, Deadline deadline) throws IOException {
-        return Dial.firstReachable(List.of(Lookup.resolve(target, deadline)), deadline, Dialer::reason);
-    }
-
-    private static String reason(IOException cause) {
-        String message = String.valueOf(cause.getMessage());
-        if (cause instanceof NoRouteToHostException) {
-            return "connect: no route to host";
-        }
-        if (cause instanceof ConnectException && message.contains("refused")) {
-            return "connect: connection refused";
-        }
-        return message;
-    }
 
     /** Performs a TLS handshake for HTTP/2, using the check's TLS settings. */
     static SSLSocket secureHttp2(Socket socket, HostPort target, Probe probe, CheckTls tls, Deadline deadline)

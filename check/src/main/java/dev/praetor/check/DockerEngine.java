@@ -1,24 +1,21 @@
 package dev.praetor.check;
 
+import dev.praetor.base.http.Connector;
+import dev.praetor.base.http.SharedTls;
+import dev.praetor.base.http.Url;
+import dev.praetor.base.http.WebConnection;
+import dev.praetor.base.http.WebRequest;
 import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonText;
 import dev.praetor.base.json.JsonTree;
+import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.socket.Deadline;
-import dev.praetor.base.socket.HostPort;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.io.OutputStream;
-import java.net.Socket;
-import java.net.StandardProtocolFamily;
 import java.net.URLEncoder;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.Channels;
-import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -31,6 +28,8 @@ record DockerEngine(DockerHost host, Deadline deadline) {
     private static final int MAX_RESPONSE_BYTES = 64 * 1024;
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+    private static final Map<String, List<String>> HEADERS =
+            Map.of("User-Agent", List.of("Consul Health Check"), "Content-Type", List.of("application/json"));
 
     /** Creates an exec instance and returns its ID. */
     String create(String container, List<String> command) throws IOException {
@@ -139,39 +138,16 @@ record DockerEngine(DockerHost host, Deadline deadline) {
     }
 
     private CheckHttpResponse call(String method, String path, String body, int maximum) throws IOException {
-        byte[] content = body.getBytes(StandardCharsets.UTF_8);
-        String head = method + " " + path + " HTTP/1.1\r\nHost: " + (host.unix() ? "docker" : host.address())
-                + "\r\nUser-Agent: Consul Health Check\r\nContent-Type: application/json\r\nContent-Length: "
-                + content.length + "\r\nConnection: close\r\n\r\n";
+        Url url = new Url("http", "", host.address().replace("/", "%2F"), path, "");
+        WebRequest request = new WebRequest(
+                method, url, host.unix() ? "docker" : host.address(), HEADERS, body.getBytes(StandardCharsets.UTF_8));
         try {
-            if (host.unix()) {
-                SocketChannel channel = connect();
-                return exchange(
-                        Channels.newInputStream(channel), Channels.newOutputStream(channel), head + body, maximum);
-            }
-            Socket socket = Dialer.connect(HostPort.parse(host.address()), deadline);
-            return exchange(socket.getInputStream(), socket.getOutputStream(), head + body, maximum);
+            WebConnection connection = host.unix()
+                    ? Connector.openUnix(host.address(), deadline)
+                    : new Connector(ProxySettings.NONE, SharedTls.system()).open(url, deadline);
+            return CheckHttpResponse.fetch(connection, request, maximum);
         } catch (IOException cause) {
-            String authority = host.unix() ? host.address().replace("/", "%2F") : host.address();
-            String operation = method.charAt(0) + method.substring(1).toLowerCase(Locale.ROOT);
-            throw new IOException(operation + " \"http://" + authority + path + "\": " + cause.getMessage(), cause);
+            throw new IOException(request + ": " + cause.getMessage(), cause);
         }
-    }
-
-    private SocketChannel connect() throws IOException {
-        SocketChannel channel = deadline.guard(SocketChannel.open(StandardProtocolFamily.UNIX));
-        try {
-            channel.connect(UnixDomainSocketAddress.of(host.address()));
-            return channel;
-        } catch (IOException cause) {
-            String reason = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
-            throw new IOException("dial unix " + host.address() + ": connect: " + reason, cause);
-        }
-    }
-
-    private static CheckHttpResponse exchange(InputStream in, OutputStream out, String request, int maximum)
-            throws IOException {
-        out.write(request.getBytes(StandardCharsets.UTF_8));
-        return CheckHttpResponse.read(in, false, maximum);
     }
 }

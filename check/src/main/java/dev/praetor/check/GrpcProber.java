@@ -1,6 +1,7 @@
 package dev.praetor.check;
 
 import dev.praetor.base.socket.Deadline;
+import dev.praetor.base.socket.Dial;
 import dev.praetor.base.socket.HostPort;
 import dev.praetor.base.time.Timers;
 import dev.praetor.base.tls.TlsFailure;
@@ -55,7 +56,7 @@ public final class GrpcProber implements Prober {
     private String check(Deadline deadline) {
         Socket socket;
         try {
-            socket = Dialer.connect(HostPort.parse(server), deadline);
+            socket = Dial.connect(HostPort.parse(server), deadline);
         } catch (IOException cause) {
             return unavailable("transport: Error while dialing: " + cause.getMessage(), deadline);
         }

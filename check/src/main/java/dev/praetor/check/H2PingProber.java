@@ -1,6 +1,7 @@
 package dev.praetor.check;
 
 import dev.praetor.base.socket.Deadline;
+import dev.praetor.base.socket.Dial;
 import dev.praetor.base.socket.HostPort;
 import dev.praetor.base.time.Timers;
 import dev.praetor.base.tls.TlsFailure;
@@ -48,7 +49,7 @@ public final class H2PingProber implements Prober {
 
     private Socket connect(Deadline deadline) throws IOException {
         HostPort target = HostPort.parse(probe.h2Ping());
-        Socket socket = Dialer.connect(target, deadline);
+        Socket socket = Dial.connect(target, deadline);
         if (Boolean.FALSE.equals(probe.h2PingUseTLS())) {
             return socket;
         }

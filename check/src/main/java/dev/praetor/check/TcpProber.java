@@ -1,6 +1,7 @@
 package dev.praetor.check;
 
 import dev.praetor.base.socket.Deadline;
+import dev.praetor.base.socket.Dial;
 import dev.praetor.base.socket.HostPort;
 import dev.praetor.base.time.Timers;
 import dev.praetor.base.tls.TlsFailure;
@@ -34,7 +35,7 @@ public final class TcpProber implements Prober {
     public CheckResult probe() {
         try (Deadline deadline = new Deadline(timers, timeout)) {
             HostPort target = HostPort.parse(probe.tcp());
-            Socket socket = Dialer.connect(target, deadline);
+            Socket socket = Dial.connect(target, deadline);
             if (!probe.tcpUseTLS()) {
                 return CheckResult.passing("TCP connect " + probe.tcp() + ": Success");
             }

@@ -65,7 +65,9 @@ class DockerProberTest {
                 while (!request.toString().endsWith("\r\n\r\n")) {
                     request.append((char) in.read());
                 }
-                int length = Integer.parseInt(request.toString().replaceAll("(?s).*Content-Length: (\\d+).*", "$1"));
+                int length = request.indexOf("Content-Length") < 0
+                        ? 0
+                        : Integer.parseInt(request.toString().replaceAll("(?s).*Content-Length: (\\d+).*", "$1"));
                 request.append(new String(in.readNBytes(length), StandardCharsets.UTF_8));
                 requests.add(request.toString());
                 Channels.newOutputStream(client).write(response.getBytes(StandardCharsets.UTF_8));

@@ -1,5 +1,6 @@
 package dev.praetor.base.http;
 
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -7,8 +8,10 @@ import java.util.Map;
  *
  * @param status the code and reason phrase as received, such as {@code 404 Not Found}
  * @param headers the first value of each header, by lowercase name
+ * @param repeated the later values of headers that occur more than once
  */
-public record ResponseHead(int code, String status, Map<String, String> headers) {
+public record ResponseHead(
+        int code, String status, Map<String, String> headers, List<Map.Entry<String, String>> repeated) {
 
     /** Returns the reason phrase, which may be empty. */
     public String reason() {

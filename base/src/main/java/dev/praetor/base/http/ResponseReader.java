@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * unless the rest of the connection is needed, as in a tunnel. Methods block, and throw {@link BadResponseException}
  * for invalid input and {@link EOFException} for truncated input. Not thread-safe.
  */
-public final class ResponseReader {
+final class ResponseReader {
 
     private static final int SWITCHING_PROTOCOLS = 101;
     private static final int NO_CONTENT = 204;
@@ -32,13 +34,13 @@ public final class ResponseReader {
     private byte[] buffer = new byte[256];
     private long headBytes;
 
-    public ResponseReader(InputStream in, ResponseLimits limits) {
+    ResponseReader(InputStream in, ResponseLimits limits) {
         this.in = in;
         this.limits = limits;
     }
 
     /** Reads the status line and headers of the final response, skipping interim (1xx) responses. */
-    public ResponseHead readHead() throws IOException {
+    ResponseHead readHead() throws IOException {
         while (true) {
             String line = line(true);
             if (line == null) {
@@ -46,9 +48,10 @@ public final class ResponseReader {
             }
             String status = status(line);
             int code = Integer.parseInt(status, 0, 3, 10);
-            Map<String, String> headers = headers(required(line(true)));
+            List<Map.Entry<String, String>> repeated = new ArrayList<>();
+            Map<String, String> headers = headers(required(line(true)), repeated);
             if (code >= 200 || code == SWITCHING_PROTOCOLS) {
-                return new ResponseHead(code, status, headers);
+                return new ResponseHead(code, status, headers, repeated);
             }
         }
     }
@@ -66,7 +69,7 @@ public final class ResponseReader {
     }
 
     /** Reads header or trailer lines up to and including the empty line. */
-    private Map<String, String> headers(String firstLine) throws IOException {
+    private Map<String, String> headers(String firstLine, List<Map.Entry<String, String>> repeated) throws IOException {
         Map<String, String> headers = new HashMap<>();
         int count = 0;
         for (String line = firstLine; !line.isEmpty(); line = required(line(true))) {
@@ -81,9 +84,11 @@ public final class ResponseReader {
             if (colon <= 0) {
                 throw new BadResponseException(Problem.HEADER_LINE, line);
             }
-            headers.putIfAbsent(
-                    line.substring(0, colon).toLowerCase(Locale.ROOT),
-                    line.substring(colon + 1).strip());
+            String name = line.substring(0, colon).toLowerCase(Locale.ROOT);
+            String value = line.substring(colon + 1).strip();
+            if (headers.putIfAbsent(name, value) != null) {
+                repeated.add(Map.entry(name, value));
+            }
         }
         return headers;
     }
@@ -94,7 +99,7 @@ public final class ResponseReader {
      *
      * @param maxBytes the largest body to accept
      */
-    public void readBody(ResponseHead head, OutputStream out, long maxBytes) throws IOException {
+    void readBody(ResponseHead head, OutputStream out, long maxBytes) throws IOException {
         if (head.code() == NO_CONTENT || head.code() == NOT_MODIFIED) {
             return;
         }
@@ -119,7 +124,7 @@ public final class ResponseReader {
         // The content is complete, so a server may close the connection here.
         String trailer = line(true);
         if (trailer != null) {
-            headers(trailer);
+            headers(trailer, new ArrayList<>());
         }
     }
 

@@ -1,4 +1,4 @@
-/** The HTTP/1 response parser for blocking clients. It does not use Netty, so commands start quickly. */
+/** The blocking HTTP/1 client. It does not use Netty, so commands start quickly. */
 @NullMarked
 package dev.praetor.base.http;
 

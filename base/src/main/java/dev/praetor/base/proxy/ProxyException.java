@@ -7,7 +7,7 @@ public final class ProxyException extends IOException {
 
     private static final long serialVersionUID = 1;
 
-    ProxyException(String message) {
+    public ProxyException(String message) {
         super(message);
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Deadline implements AutoCloseable {
 
-    private final Timers.Timeout timeout;
+    private final Timers.@Nullable Timeout timeout;
     private @Nullable Closeable guarded;
     private boolean finished;
     private boolean expired;
@@ -20,6 +20,15 @@ public final class Deadline implements AutoCloseable {
     /** Starts the timer. */
     public Deadline(Timers timers, Duration duration) {
         timeout = timers.schedule(duration, this::expire);
+    }
+
+    private Deadline() {
+        timeout = null;
+    }
+
+    /** Returns a deadline that never expires. Closing it, from any thread, still closes the socket. */
+    public static Deadline none() {
+        return new Deadline();
     }
 
     /** Guards a socket and closes the previous one. */
@@ -79,7 +88,9 @@ public final class Deadline implements AutoCloseable {
 
     @Override
     public void close() {
-        timeout.cancel();
+        if (timeout != null) {
+            timeout.cancel();
+        }
         end();
     }
 }

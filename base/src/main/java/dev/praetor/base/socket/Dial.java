@@ -1,6 +1,7 @@
 package dev.praetor.base.socket;
 
 import dev.praetor.base.go.GoAddress;
+import dev.praetor.base.go.SocketErrors;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -9,7 +10,6 @@ import java.net.SocketTimeoutException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.Function;
 
 /** Connects to one of a host's addresses, so that one that drops packets does not use the whole deadline. Blocking. */
 public final class Dial {
@@ -18,30 +18,45 @@ public final class Dial {
 
     private Dial() {}
 
+    public static Socket connect(HostPort target, Deadline deadline) throws IOException {
+        return firstReachable(target.host(), List.of(Lookup.resolve(target, deadline)), 0, deadline);
+    }
+
     /**
-     * Tries the addresses in order. Those that do not respond take turns, which get longer each round.
+     * Tries the addresses in order.
      *
-     * @param addresses at least one
-     * @param reason describes the last failure
+     * @param addresses the host's addresses; at least one
+     * @param timeoutMillis the limit for each address. If 0, those that do not respond take turns, which get longer
+     *     each round
+     * @throws IOException with Go's message for the first failure, or for the timeout
      */
     public static Socket firstReachable(
-            List<InetSocketAddress> addresses, Deadline deadline, Function<IOException, String> reason)
-            throws IOException {
+            String host, List<InetSocketAddress> addresses, int timeoutMillis, Deadline deadline) throws IOException {
         Deque<InetSocketAddress> remaining = new ArrayDeque<>(addresses);
+        IOException first = null;
         for (int attempt = 0; ; attempt++) {
             InetSocketAddress address = remaining.remove();
+            boolean takesTurns = timeoutMillis == 0 && !remaining.isEmpty();
+            // Skip the JDK's proxy selection, which ignores the environment variables and reads a file.
             Socket socket = deadline.guard(new Socket(Proxy.NO_PROXY));
             try {
-                socket.connect(address, remaining.isEmpty() ? 0 : FIRST_TURN_MILLIS * (1 + attempt / addresses.size()));
+                socket.connect(
+                        address, takesTurns ? FIRST_TURN_MILLIS * (1 + attempt / addresses.size()) : timeoutMillis);
                 return socket;
-            } catch (SocketTimeoutException silent) {
-                remaining.add(address);
             } catch (IOException cause) {
-                if (remaining.isEmpty() || deadline.isExpired()) {
-                    throw new IOException(
-                            "dial tcp " + GoAddress.text(address) + ": "
-                                    + (deadline.isExpired() ? "i/o timeout" : reason.apply(cause)),
-                            cause);
+                boolean silent = cause instanceof SocketTimeoutException;
+                if (silent && takesTurns) {
+                    remaining.add(address);
+                    continue;
+                }
+                boolean expired = deadline.isExpired();
+                if (first == null || expired) {
+                    String name = host.isEmpty() ? ":" + address.getPort() : GoAddress.text(address);
+                    String reason = silent || expired ? "i/o timeout" : "connect: " + SocketErrors.reason(cause);
+                    first = new IOException("dial tcp " + name + ": " + reason, cause);
+                }
+                if (remaining.isEmpty() || expired) {
+                    throw first;
                 }
             }
         }

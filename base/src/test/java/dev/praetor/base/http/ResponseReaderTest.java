@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -56,7 +57,8 @@ final class ResponseReaderTest {
                         + "rest"),
                 MAX_BODY);
 
-        assertThat(head).isEqualTo(new ResponseHead(304, "304 Not Modified", Map.of("a", "1")));
+        assertThat(head)
+                .isEqualTo(new ResponseHead(304, "304 Not Modified", Map.of("a", "1"), List.of(Map.entry("a", "2"))));
         assertThat(head.reason()).isEqualTo("Not Modified");
         assertThat(body.size()).isZero();
     }

@@ -1,16 +1,15 @@
 package dev.praetor.cli.client;
 
+import dev.praetor.base.http.Url;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The agent's HTTP address.
  *
- * @param scheme {@code http}, {@code https} or {@code unix}
- * @param host the host, or the socket path for {@code unix}
- * @param port 0 for {@code unix}
- * @param pathPrefix prepended to every request path; empty or starting with a slash
- * @param rawAuthority host and port as the user wrote them; for {@code unix}, {@code localhost} or a relative socket
- *     path
+ * @param url its path is prepended to every request path
+ * @param socketPath the Unix domain socket to connect to instead of the URL's host, or null
  */
-record Address(String scheme, String host, int port, String pathPrefix, String rawAuthority) {
+record Address(Url url, @Nullable String socketPath) {
 
     /**
      * Parses {@code -http-addr} or its environment variable.
@@ -23,7 +22,9 @@ record Address(String scheme, String host, int port, String pathPrefix, String r
         String scheme = schemeEnd < 0 ? (secure ? "https" : "http") : input.substring(0, schemeEnd);
         String rest = schemeEnd < 0 ? input : input.substring(schemeEnd + 3);
         if (scheme.equals("unix")) {
-            return new Address(scheme, rest, 0, "", rest.startsWith("/") ? "localhost" : rest);
+            return new Address(
+                    new Url("http", "", rest.startsWith("/") ? "localhost" : rest, "", ""),
+                    rest.isEmpty() ? null : rest);
         }
         if (!scheme.equals("http") && !scheme.equals("https")) {
             throw new ClientException("Unknown protocol scheme: " + scheme);
@@ -41,27 +42,11 @@ record Address(String scheme, String host, int port, String pathPrefix, String r
         while (prefix.endsWith("/")) {
             prefix = prefix.substring(0, prefix.length() - 1);
         }
-        int colon = rest.lastIndexOf(':');
-        boolean withPort =
-                colon >= 0 && rest.indexOf(']', colon) < 0 && (rest.indexOf(':') == colon || rest.contains("]"));
-        if (!withPort || !rest.substring(colon + 1).matches("[0-9]{1,9}")) {
-            return new Address(scheme, rest, scheme.equals("https") ? 443 : 80, prefix, rest);
-        }
-        return new Address(scheme, rest.substring(0, colon), Integer.parseInt(rest.substring(colon + 1)), prefix, rest);
+        return new Address(new Url(scheme, "", rest, prefix, ""), null);
     }
 
-    /** The host without the brackets of an IPv6 address. */
-    String bareHost() {
-        return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
-    }
-
-    /** The value of the {@code Host} header. */
-    String authority() {
-        return rawAuthority;
-    }
-
-    /** The scheme and authority, for URLs in error messages. */
-    String origin() {
-        return (scheme.equals("unix") ? "http" : scheme) + "://" + authority();
+    /** Returns the agent's URL with an escaped path and query, which are sent unchanged. */
+    Url at(String requestTarget) {
+        return new Url(url.scheme(), "", url.authority(), requestTarget, "");
     }
 }

@@ -1,16 +1,11 @@
 package dev.praetor.cli.client;
 
-import dev.praetor.base.http.BadResponseException;
+import dev.praetor.base.http.OpenResponse;
 import dev.praetor.base.http.ResponseHead;
-import dev.praetor.base.http.ResponseLimits;
-import dev.praetor.base.http.ResponseReader;
 import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
 import dev.praetor.model.error.ErrorCode;
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -23,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record AgentResponse(int status, Map<String, String> headers, byte[] body) {
 
-    private static final ResponseLimits LIMITS = new ResponseLimits(64 * 1024, Integer.MAX_VALUE, 10 << 20);
-
     /** The size limit of a Java array. */
     private static final int MAX_BODY_BYTES = Integer.MAX_VALUE - 8;
 
@@ -34,29 +27,13 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
      * @param sink if not null, receives the chunks of a successful response as they arrive, and the returned body is
      *     empty; flushed after each chunk
      */
-    public static AgentResponse read(InputStream in, @Nullable OutputStream sink) throws IOException {
-        ResponseReader reader = new ResponseReader(new BufferedInputStream(in, 16 * 1024), LIMITS);
-        ByteArrayOutputStream body = new ByteArrayOutputStream();
-        try {
-            ResponseHead head = reader.readHead();
-            if (sink != null && head.code() == 200 && head.isChunked()) {
-                reader.readBody(head, sink, Long.MAX_VALUE);
-            } else {
-                reader.readBody(head, body, MAX_BODY_BYTES);
-            }
-            return new AgentResponse(head.code(), head.headers(), body.toByteArray());
-        } catch (BadResponseException invalid) {
-            throw new IOException(describe(invalid), invalid);
+    public static AgentResponse read(OpenResponse response, @Nullable OutputStream sink) throws IOException {
+        ResponseHead head = response.head();
+        if (sink != null && head.code() == 200 && head.isChunked()) {
+            response.copyBody(sink, Long.MAX_VALUE);
+            return new AgentResponse(head.code(), head.headers(), new byte[0]);
         }
-    }
-
-    private static @Nullable String describe(BadResponseException invalid) {
-        return switch (invalid.problem()) {
-            case STATUS_LINE -> "malformed HTTP response \"" + invalid.value() + "\"";
-            case LENGTH -> "malformed HTTP response: bad number \"" + invalid.value() + "\"";
-            case LINE_TOO_LONG -> "malformed HTTP response: line too long";
-            default -> invalid.getMessage();
-        };
+        return new AgentResponse(head.code(), head.headers(), response.body(MAX_BODY_BYTES));
     }
 
     public String text() {

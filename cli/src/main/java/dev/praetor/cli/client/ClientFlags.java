@@ -14,9 +14,10 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The flags and environment variables for connecting to the agent (cli.md sections 1.1 and 1.2). */
 public final class ClientFlags {
@@ -78,21 +79,22 @@ public final class ClientFlags {
                         flagOrEnv(serverName, terminal, "CONSUL_TLS_SERVER_NAME"),
                         boolEnv(terminal, "CONSUL_HTTP_SSL_VERIFY", true))
                 .load();
-        List<String> headers = new ArrayList<>();
+        Map<String, List<String>> headers = new TreeMap<>();
         if (secret.chars().anyMatch(Character::isISOControl)) {
             throw new ClientException("the ACL token contains a newline or another control character");
         }
         if (!secret.isEmpty()) {
-            headers.add(ConsulClient.TOKEN_HEADER + secret);
+            headers.put(ConsulClient.TOKEN_HEADER, List.of(secret));
         }
         String basic = terminal.variable("CONSUL_HTTP_AUTH");
         if (!basic.isEmpty()) {
             String pair = basic.indexOf(':') < 0 ? basic + ":" : basic;
-            headers.add("Authorization: Basic "
-                    + Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8)));
+            headers.put(
+                    "Authorization",
+                    List.of("Basic " + Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8))));
         }
         Address agent = Address.parse(location, secure);
-        return new ConsulClient(new Route(agent, tls, ProxySettings.of(terminal.environment())), headers);
+        return new ConsulClient(agent, tls, ProxySettings.of(terminal.environment()), headers);
     }
 
     public String caFile(Terminal terminal) {

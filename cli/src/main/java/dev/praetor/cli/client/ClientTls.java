@@ -1,5 +1,6 @@
 package dev.praetor.cli.client;
 
+import dev.praetor.base.http.Connector;
 import dev.praetor.base.tls.Identity;
 import dev.praetor.base.tls.ServerName;
 import dev.praetor.base.tls.ServerTrust;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Adds TLS to a client's connections. TLS classes and trust anchors are loaded once, by {@link #prepare}.
  * Thread-safe.
  */
-final class ClientTls {
+final class ClientTls implements Connector.Tls {
 
     /** On busy machines, a JVM's first handshake can exceed the server's handshake timeout. */
     static final int MAX_HANDSHAKES = 3;
@@ -62,22 +63,22 @@ final class ClientTls {
         this.verify = verify;
     }
 
-    /** Initializes TLS. Call it before connecting, because the server limits the time until the handshake ends. */
-    synchronized void prepare() throws ClientException {
+    @Override
+    public synchronized void prepare() throws IOException {
         if (!prepared) {
             try {
                 TlsContexts.preload(context());
             } catch (TlsException e) {
-                throw new ClientException(String.valueOf(e.getMessage()));
+                throw new IOException(e.getMessage(), e);
             }
             prepared = true;
         }
     }
 
-    /** Wraps a connected socket in TLS and performs the handshake. */
-    Socket secure(Socket plain, String host, int port) throws IOException, ClientException {
+    @Override
+    public Socket secure(Socket plain, String host, boolean isProxy) throws IOException {
         String name = serverName.isEmpty() ? host : serverName;
-        SSLSocket socket = (SSLSocket) context().getSocketFactory().createSocket(plain, name, port, true);
+        SSLSocket socket = (SSLSocket) context().getSocketFactory().createSocket(plain, name, plain.getPort(), true);
         SSLParameters parameters = socket.getSSLParameters();
         ServerName.configure(parameters, name, verify);
         socket.setSSLParameters(parameters);
@@ -85,7 +86,7 @@ final class ClientTls {
         try {
             socket.startHandshake();
         } catch (SocketTimeoutException timeout) {
-            throw new ClientException("net/http: TLS handshake timeout");
+            throw new IOException("net/http: TLS handshake timeout", timeout);
         } catch (IOException e) {
             boolean closed = e instanceof SocketException
                     || e.getCause() instanceof SocketException
@@ -99,15 +100,15 @@ final class ClientTls {
     /**
      * Creates a context per connection. With a shared context, a resumed session would skip certificate verification.
      */
-    private SSLContext context() throws ClientException {
+    private SSLContext context() throws IOException {
         try {
             return TlsContexts.with(identity, trust());
         } catch (TlsException e) {
-            throw new ClientException(String.valueOf(e.getMessage()));
+            throw new IOException(e.getMessage(), e);
         }
     }
 
-    private synchronized X509ExtendedTrustManager trust() throws TlsException, ClientException {
+    private synchronized X509ExtendedTrustManager trust() throws TlsException {
         if (trust == null) {
             trust = verify
                     ? ServerTrust.of(

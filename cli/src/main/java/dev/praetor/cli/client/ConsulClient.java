@@ -1,41 +1,43 @@
 package dev.praetor.cli.client;
 
-import dev.praetor.base.tls.TlsFailure;
-import java.io.BufferedOutputStream;
+import dev.praetor.base.http.BadResponseException;
+import dev.praetor.base.http.Connector;
+import dev.praetor.base.http.ResponseLimits;
+import dev.praetor.base.http.WebConnection;
+import dev.praetor.base.http.WebRequest;
+import dev.praetor.base.proxy.ProxySettings;
+import dev.praetor.base.socket.Deadline;
+import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.SocketException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
-import javax.net.ssl.SSLException;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** An HTTP client for the agent's API. Opens one connection per request. */
 public final class ConsulClient {
 
-    static final String TOKEN_HEADER = "X-Consul-Token: ";
+    static final String TOKEN_HEADER = "X-Consul-Token";
 
-    private static final int MAX_REDIRECTS = 10;
-    private static final int UPLOAD_CHUNK = 64 << 10;
-    private static final byte[] LINE_END = {'\r', '\n'};
-    private static final byte[] LAST_CHUNK = {'0', '\r', '\n', '\r', '\n'};
+    private static final ResponseLimits LIMITS = new ResponseLimits(64 * 1024, Integer.MAX_VALUE, 10 << 20);
 
-    private final Route route;
     private final Address address;
-    private final List<String> headers;
+    private final Connector connector;
+    private final Map<String, List<String>> headers;
 
-    ConsulClient(Route route, List<String> headers) {
-        this.route = route;
-        this.address = route.address();
+    ConsulClient(Address address, ClientTls tls, ProxySettings proxies, Map<String, List<String>> headers) {
+        this.address = address;
+        this.connector = new Connector(proxies, tls);
         this.headers = headers;
     }
 
     /** Whether ACLs hid some results, or might have: an agent does not tell callers that have no token. */
     public boolean mayBeFilteredByAcls(AgentResponse response) {
-        boolean anonymous = headers.stream().noneMatch(header -> header.startsWith(TOKEN_HEADER));
+        boolean anonymous = !headers.containsKey(TOKEN_HEADER);
         return response.isFilteredByAcls()
                 || (anonymous && "deny".equals(response.headers().get("x-consul-default-acl-policy")));
     }
@@ -55,39 +57,16 @@ public final class ConsulClient {
 
     /** Streams the request body without buffering all of it. */
     public AgentResponse put(Target target, InputStream body) throws ClientException {
-        String path = address.pathPrefix() + target;
-        try {
-            return upload(path, body);
-        } catch (ClientException | IOException e) {
-            throw new ClientException(errorMessage("PUT", path, describe(e)));
-        }
-    }
-
-    private AgentResponse upload(String path, InputStream body) throws ClientException, IOException {
-        byte[] head = (head("PUT", path) + "Transfer-Encoding: chunked\r\n\r\n").getBytes(StandardCharsets.UTF_8);
-        byte[] chunk = new byte[UPLOAD_CHUNK];
-        int count = body.read(chunk);
-        try (Connection connection = route.open()) {
-            IOException writeFailure = null;
-            try {
-                OutputStream out = new BufferedOutputStream(connection.out(), UPLOAD_CHUNK);
-                out.write(head);
-                while (count > 0) {
-                    out.write((Integer.toHexString(count) + "\r\n").getBytes(StandardCharsets.US_ASCII));
-                    out.write(chunk, 0, count);
-                    out.write(LINE_END);
-                    count = body.read(chunk);
-                }
-                out.write(LAST_CHUNK);
-                out.flush();
-            } catch (IOException e) {
-                writeFailure = e;
-            }
-            try {
-                return AgentResponse.read(connection.in(), null);
-            } catch (IOException e) {
-                throw writeFailure == null ? e : writeFailure;
-            }
+        WebRequest request = request("PUT", target, new byte[0]);
+        try (Deadline deadline = Deadline.none()) {
+            // Wait for a slow source, and report an unreadable one, before the agent starts to wait.
+            InputStream source = new BufferedInputStream(body);
+            source.mark(1);
+            source.read();
+            source.reset();
+            return AgentResponse.read(open(deadline).upload(request, source, LIMITS), null);
+        } catch (IOException e) {
+            throw failure(request, e);
         }
     }
 
@@ -102,97 +81,81 @@ public final class ConsulClient {
 
     private AgentResponse send(String method, Target target, byte[] body, @Nullable OutputStream sink)
             throws ClientException {
-        String path = address.pathPrefix() + target;
+        WebRequest request = request(method, target, body);
         try {
-            return followRedirects(method, path, body, sink);
-        } catch (ClientException | IOException e) {
-            throw new ClientException(errorMessage(method, path, describe(e)));
+            return followRedirects(request, sink);
+        } catch (IOException e) {
+            throw failure(request, e);
         }
+    }
+
+    private WebRequest request(String method, Target target, byte[] body) {
+        return new WebRequest(
+                method, address.at(address.url().path() + target), address.url().authority(), headers, body);
     }
 
     /**
      * Follows redirects within the agent, which it sends for keys with empty or dot segments ({@code a//b} becomes
      * {@code a/b}).
      */
-    private AgentResponse followRedirects(String method, String path, byte[] body, @Nullable OutputStream sink)
-            throws ClientException, IOException {
-        String currentMethod = method;
-        String currentPath = path;
-        for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
-            AgentResponse response = exchange(currentMethod, currentPath, body, sink);
+    private AgentResponse followRedirects(WebRequest first, @Nullable OutputStream sink) throws IOException {
+        WebRequest request = first;
+        for (int redirects = 0; redirects <= WebRequest.MAX_REDIRECTS; redirects++) {
+            AgentResponse response = exchange(request, sink);
             String location = response.headers().getOrDefault("location", "");
-            if (!location.startsWith("/") || location.startsWith("//")) {
+            if (!WebRequest.isRedirect(response.status()) || !location.startsWith("/") || location.startsWith("//")) {
                 return response;
             }
-            switch (response.status()) {
-                case 307, 308 -> {}
-                case 301, 302, 303 -> currentMethod = "GET";
-                default -> {
-                    return response;
+            request = request.redirected(response.status(), address.at(location));
+        }
+        throw new IOException("stopped after " + WebRequest.MAX_REDIRECTS + " redirects");
+    }
+
+    private AgentResponse exchange(WebRequest request, @Nullable OutputStream sink) throws IOException {
+        Map<String, List<String>> all = new TreeMap<>(headers);
+        if (!request.method().equals("GET")) {
+            all.put("Content-Type", List.of("application/json"));
+        }
+        try (Deadline deadline = Deadline.none()) {
+            return AgentResponse.read(open(deadline).send(request.withHeaders(all), LIMITS), sink);
+        }
+    }
+
+    private WebConnection open(Deadline deadline) throws IOException {
+        if (address.socketPath() != null) {
+            return Connector.openUnix(address.socketPath(), deadline);
+        }
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return connector.open(address.url(), deadline);
+            } catch (IOException e) {
+                boolean closed =
+                        e instanceof HandshakeClosedException || e.getCause() instanceof HandshakeClosedException;
+                if (!closed || attempt == ClientTls.MAX_HANDSHAKES) {
+                    throw e;
                 }
             }
-            currentPath = location;
         }
-        throw new ClientException("stopped after " + MAX_REDIRECTS + " redirects");
     }
 
-    private String describe(Exception failure) {
-        if (failure instanceof SSLException rejected) {
-            return TlsFailure.describeHttp(rejected);
+    private ClientException failure(WebRequest request, IOException cause) {
+        String url = request.url().origin() + request.url().path();
+        return new ClientException(WebRequest.describe(request.method(), url) + ": " + describe(cause));
+    }
+
+    private String describe(IOException failure) {
+        if (failure instanceof BadResponseException invalid) {
+            return switch (invalid.problem()) {
+                case STATUS_LINE -> "malformed HTTP response \"" + invalid.value() + "\"";
+                case LENGTH -> "malformed HTTP response: bad number \"" + invalid.value() + "\"";
+                case LINE_TOO_LONG -> "malformed HTTP response: line too long";
+                default -> Connector.describe(invalid);
+            };
         }
         // In TLS 1.3, the client's handshake succeeds even if the server has stopped waiting for it.
-        boolean closed = route.isSecure() && (failure instanceof EOFException || failure instanceof SocketException);
-        return failure.getMessage() + (closed ? ": the server closed the connection" + ClientTls.TIMEOUT_ADVICE : "");
-    }
-
-    private String errorMessage(String method, String path, String cause) {
-        String verb = method.charAt(0) + method.substring(1).toLowerCase(Locale.ROOT);
-        return verb + " \"" + address.origin() + path + "\": " + cause;
-    }
-
-    /** Builds the request line and all headers except those that describe the body. */
-    private StringBuilder head(String method, String path) throws ClientException {
-        StringBuilder head = new StringBuilder(256);
-        head.append(method)
-                .append(' ')
-                .append(route.requestTarget(path))
-                .append(" HTTP/1.1\r\nHost: ")
-                .append(address.authority());
-        head.append("\r\nUser-Agent: praetor\r\nConnection: close\r\n").append(route.proxyHeader());
-        for (String header : headers) {
-            head.append(header).append("\r\n");
-        }
-        return head;
-    }
-
-    private AgentResponse exchange(String method, String path, byte[] body, @Nullable OutputStream sink)
-            throws ClientException, IOException {
-        StringBuilder head = head(method, path);
-        if (!method.equals("GET")) {
-            head.append("Content-Type: application/json\r\nContent-Length: ")
-                    .append(body.length)
-                    .append("\r\n");
-        }
-        head.append("\r\n");
-        byte[] headBytes = head.toString().getBytes(StandardCharsets.UTF_8);
-        byte[] request = new byte[headBytes.length + (method.equals("GET") ? 0 : body.length)];
-        System.arraycopy(headBytes, 0, request, 0, headBytes.length);
-        System.arraycopy(body, 0, request, headBytes.length, request.length - headBytes.length);
-        try (Connection connection = route.open()) {
-            IOException writeFailure = null;
-            try {
-                connection.out().write(request);
-                connection.out().flush();
-            } catch (IOException e) {
-                // The agent may have rejected the request before reading all of it. Prefer its response, if there is
-                // one.
-                writeFailure = e;
-            }
-            try {
-                return AgentResponse.read(connection.in(), sink);
-            } catch (IOException e) {
-                throw writeFailure instanceof SSLException rejected ? rejected : e;
-            }
-        }
+        boolean closed =
+                address.url().isSecure() && (failure instanceof EOFException || failure instanceof SocketException);
+        return Connector.describe(failure)
+                + (closed ? ": the server closed the connection" + ClientTls.TIMEOUT_ADVICE : "");
     }
 }

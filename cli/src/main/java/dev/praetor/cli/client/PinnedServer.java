@@ -10,6 +10,7 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
 
@@ -39,8 +40,7 @@ public final class PinnedServer {
         for (X509Certificate certificate : presentedChain(address, serverName)) {
             if (Certificate.parse(PemText.of(certificate)).sha256().equals(caHash)) {
                 ClientTls tls = new ClientTls(null, List.of(certificate), serverName, true);
-                return new Verified(
-                        new ConsulClient(new Route(address, tls, ProxySettings.NONE), List.of()), certificate);
+                return new Verified(new ConsulClient(address, tls, ProxySettings.NONE, Map.of()), certificate);
             }
         }
         throw new ClientException("its CA is not the one in the join token");
@@ -48,13 +48,18 @@ public final class PinnedServer {
 
     private static List<X509Certificate> presentedChain(Address address, String serverName) throws ClientException {
         ClientTls unverified = new ClientTls(null, null, serverName, false);
-        unverified.prepare();
         for (int attempt = 1; ; attempt++) {
             boolean connected = false;
             try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-                socket.connect(new InetSocketAddress(GoAddress.of(address.bareHost()), address.port()), TIMEOUT_MILLIS);
+                unverified.prepare();
+                socket.connect(
+                        new InetSocketAddress(
+                                GoAddress.of(address.url().host()),
+                                address.url().port()),
+                        TIMEOUT_MILLIS);
                 connected = true;
-                try (SSLSocket secured = (SSLSocket) unverified.secure(socket, address.bareHost(), address.port())) {
+                try (SSLSocket secured =
+                        (SSLSocket) unverified.secure(socket, address.url().host(), false)) {
                     return Stream.of(secured.getSession().getPeerCertificates())
                             .map(X509Certificate.class::cast)
                             .toList();

@@ -1,5 +1,7 @@
 package dev.praetor.cli.training;
 
+import dev.praetor.base.http.OpenResponse;
+import dev.praetor.base.http.ResponseLimits;
 import dev.praetor.cli.client.AgentResponse;
 import java.io.IOException;
 import java.io.InputStream;
@@ -74,7 +76,7 @@ final class TrainingLoad {
             String index = "0";
             for (int number = 0; number < minimum || System.nanoTime() < deadline; number++) {
                 out.write(requests.next(number, index).getBytes(StandardCharsets.US_ASCII));
-                AgentResponse response = AgentResponse.read(in, null);
+                AgentResponse response = AgentResponse.read(OpenResponse.read(in, ResponseLimits.DEFAULT), null);
                 if (response.status() != 200) {
                     System.err.println("training: status " + response.status() + ": " + response.text());
                     if (System.nanoTime() > deadline) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -32,11 +33,12 @@ final class PinnedServerTest {
             assertThatThrownBy(
                             () -> PinnedServer.connect("127.0.0.1:" + server.getLocalPort(), "00", "server.dc1.consul"))
                     .isInstanceOf(ClientException.class);
-            Route route = new Route(
+            ConsulClient client = new ConsulClient(
                     Address.parse("127.0.0.1:" + server.getLocalPort(), true),
                     new ClientTls(null, null, "", false),
-                    ProxySettings.NONE);
-            assertThatThrownBy(route::open)
+                    ProxySettings.NONE,
+                    Map.of());
+            assertThatThrownBy(() -> client.get(new Target("/v1/status/leader")))
                     .hasMessageContainingAll(
                             "closed the connection during the TLS handshake", "https_handshake_timeout");
         }

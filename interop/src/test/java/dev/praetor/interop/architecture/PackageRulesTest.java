@@ -13,6 +13,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.io.ObjectInputStream;
+import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.http.HttpClient;
@@ -132,17 +133,26 @@ final class PackageRulesTest {
             .because("the JDK takes 8500 for the address 0.0.33.52: GoHosts and GoAddress do not");
 
     @ArchTest
-    static final ArchRule onlyListedClassesUseTheJdkHttpClient = noClasses()
+    static final ArchRule noOtherHttpClient = noClasses()
             .that()
-            .doNotHaveSimpleName("UiMetricsProxy")
-            .and()
-            .doNotHaveSimpleName("AwsIdentity")
-            .and()
-            .doNotHaveFullyQualifiedName("dev.praetor.client.http.TcpTransport")
+            // The Java client has no dependencies, and AwsHttp configures the AWS SDK's own transport.
+            .haveNameNotMatching(".*\\.(client\\.http\\.TcpTransport|aws\\.AwsHttp)")
             .should()
-            .dependOnClassesThat()
-            .areAssignableTo(HttpClient.class)
-            .because("the JDK's client would take a number for an address; these classes get no such hosts");
+            .dependOnClassesThat(assignableTo(HttpClient.class)
+                    .or(assignableTo(HttpURLConnection.class))
+                    .or(nameMatching("io\\.netty\\..*\\.Http(ClientCodec|RequestEncoder)")))
+            .because("base.http handles proxies, limits and Go's error messages once");
+
+    @ArchTest
+    static final ArchRule onlyTheHttpClientParsesResponses = noClasses()
+            .that()
+            .resideOutsideOfPackage("dev.praetor.base.http")
+            .and()
+            // This load generator keeps its connections open.
+            .doNotHaveSimpleName("TrainingLoad")
+            .should()
+            .callMethodWhere(new StaticCalls("dev.praetor.base.http.OpenResponse", "read"))
+            .because("code that writes its own requests is a second HTTP client; use Connector or WebClient");
 
     @ArchTest
     static final ArchRule onlyCoreRaftMessagesAreHandled = noClasses()

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.praetor.agent.discover.CloudEnvironment.Call;
 import dev.praetor.base.go.FileErrors;
+import dev.praetor.base.http.WebResponse;
 import dev.praetor.base.text.Excerpt;
 import dev.praetor.base.text.TextDecoder;
 import dev.praetor.base.text.TextException;
-import dev.praetor.server.auth.method.WebResponse;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URLEncoder;

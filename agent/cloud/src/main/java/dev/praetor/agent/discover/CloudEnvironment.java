@@ -1,11 +1,12 @@
 package dev.praetor.agent.discover;
 
+import dev.praetor.base.http.SharedTls;
+import dev.praetor.base.http.WebClient;
+import dev.praetor.base.http.WebResponse;
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.text.RedactedUrl;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
-import dev.praetor.server.auth.method.WebClient;
-import dev.praetor.server.auth.method.WebResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,10 +88,13 @@ record CloudEnvironment(
     }
 
     static Transport network(Timers timers, ProxySettings proxies) {
-        WebClient shared = new WebClient(timers, proxies, null, "");
+        WebClient shared = new WebClient(timers, proxies, SharedTls.system());
         return call -> {
             WebClient client = call.direct() || call.tls() != null
-                    ? new WebClient(timers, call.direct() ? ProxySettings.NONE : proxies, call.tls(), call.serverName())
+                    ? new WebClient(
+                            timers,
+                            call.direct() ? ProxySettings.NONE : proxies,
+                            SharedTls.of(call.tls(), call.serverName()))
                     : shared;
             return client.call(call.method(), call.url(), call.headers(), call.body(), MAX_RESPONSE_BYTES);
         };

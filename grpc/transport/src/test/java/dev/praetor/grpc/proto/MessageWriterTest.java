@@ -183,7 +183,7 @@ final class MessageWriterTest {
             MessageReader elements = in.message();
             for (long value : values) {
                 assertThat(elements.bits(WireType.VARINT)).isEqualTo(value);
-                assertThat(elements.bits(WireType.FIXED32)).isEqualTo((int) value);
+                assertThat(elements.bits(WireType.FIXED32)).isEqualTo(value << 32 >> 32);
                 assertThat(elements.bits(WireType.FIXED64)).isEqualTo(value);
             }
             assertThat(elements.remaining()).isZero();

@@ -1,6 +1,7 @@
 package dev.praetor.server.auth.method;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.http.Url;
 import java.util.regex.Pattern;
 
 /**

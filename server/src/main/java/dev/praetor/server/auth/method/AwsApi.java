@@ -1,5 +1,9 @@
 package dev.praetor.server.auth.method;
 
+import dev.praetor.base.http.Url;
+import dev.praetor.base.http.WebClient;
+import dev.praetor.base.http.WebRequest;
+import dev.praetor.base.http.WebResponse;
 import dev.praetor.base.time.Clock;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,7 +30,7 @@ final class AwsApi {
     AwsApi(AwsSettings settings, MethodTools tools) {
         this.settings = settings;
         this.clock = tools.clock();
-        this.client = new WebClient(tools.withoutProxies(), null);
+        this.client = tools.withoutProxies().client(null);
     }
 
     /** The signer of a request. */

@@ -1,6 +1,7 @@
 package dev.praetor.server.auth.method;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.http.Url;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -89,7 +90,7 @@ record AwsSettings(
      * @throws MethodException with Consul's message if the URL lacks a scheme or host
      */
     static Url parseAbsoluteUrl(String text) throws MethodException {
-        Url url = Url.parse(text);
+        Url url = MethodUrls.parse(text);
         if (url.scheme().isEmpty() || url.authority().isEmpty()) {
             throw new MethodException("url is invalid: " + GoQuote.quote(Url.redacted(text)));
         }

@@ -1,6 +1,8 @@
 package dev.praetor.server.auth.method;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.http.Url;
+import dev.praetor.base.http.WebResponse;
 import dev.praetor.base.time.Clock;
 import java.io.IOException;
 import java.time.Instant;
@@ -33,7 +35,7 @@ record IssuerCheck(JwtSettings settings, List<String> algorithms, KeySource sour
     static IssuerCheck of(JwtSettings settings, KeyDocuments documents, Clock clock) throws MethodException {
         WebResponse response;
         try {
-            Url url = Url.parse(settings.discoveryUrl());
+            Url url = MethodUrls.parse(settings.discoveryUrl());
             response = documents.get(url.with(DISCOVERY_PATH, url.query()));
         } catch (IOException failed) {
             throw new MethodException(String.valueOf(failed.getMessage()));

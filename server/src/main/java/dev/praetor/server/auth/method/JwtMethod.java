@@ -18,7 +18,7 @@ record JwtMethod(TokenCheck check, ClaimMapping mapping, Clock clock) implements
         if (!settings.publicKeys().isEmpty()) {
             return new KeyCheck(settings, null);
         }
-        KeyDocuments documents = new KeyDocuments(new WebClient(tools, settings.trusted()));
+        KeyDocuments documents = new KeyDocuments(tools.client(settings.trusted()));
         if (settings.keysUrl().isEmpty()) {
             try {
                 return IssuerCheck.of(settings, documents, tools.clock());

@@ -1,6 +1,10 @@
 package dev.praetor.server.auth.method;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.http.Url;
+import dev.praetor.base.http.WebClient;
+import dev.praetor.base.http.WebRequest;
+import dev.praetor.base.http.WebResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

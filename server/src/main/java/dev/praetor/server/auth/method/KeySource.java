@@ -1,5 +1,7 @@
 package dev.praetor.server.auth.method;
 
+import dev.praetor.base.http.Url;
+import dev.praetor.base.http.WebResponse;
 import dev.praetor.base.time.Clock;
 import java.io.IOException;
 import java.time.Duration;
@@ -111,7 +113,7 @@ final class KeySource {
     private WebResponse request() throws MethodException {
         WebResponse response;
         try {
-            response = documents.get(Url.parse(url));
+            response = documents.get(MethodUrls.parse(url));
         } catch (MethodException malformed) {
             throw new MethodException("fetching keys oidc: can't create request: " + malformed.text());
         } catch (IOException failed) {

@@ -1,6 +1,9 @@
 package dev.praetor.server.auth.method;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.http.Url;
+import dev.praetor.base.http.WebRequest;
+import dev.praetor.base.http.WebResponse;
 import dev.praetor.base.json.JsonText;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
@@ -35,7 +38,7 @@ record KubernetesApi(RetryAfter client, Url base, String token) {
         } catch (MethodException malformed) {
             throw new MethodException("Config.ServiceAccountJWT is not a valid JWT: " + malformed.text());
         }
-        Redirects redirects = Redirects.withinOrigin(new WebClient(tools, trusted));
+        Redirects redirects = Redirects.withinOrigin(tools.client(trusted));
         return new KubernetesApi(new RetryAfter(redirects, tools.clock(), tools.timers()), base(host), token.strip());
     }
 
@@ -61,7 +64,7 @@ record KubernetesApi(RetryAfter client, Url base, String token) {
     /** Accepts a URL, or a host with an optional port, which implies HTTPS. */
     private static Url base(String host) throws MethodException {
         boolean hasScheme = host.contains("://");
-        Url url = Url.parse(hasScheme ? host : "https://" + host);
+        Url url = MethodUrls.parse(hasScheme ? host : "https://" + host);
         if (url.authority().isEmpty() || !hasScheme && !List.of("", "/").contains(url.path())) {
             throw new MethodException("host must be a URL or a host:port pair: " + GoQuote.quote(Url.redacted(host)));
         }

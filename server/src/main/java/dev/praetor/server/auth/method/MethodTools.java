@@ -1,9 +1,14 @@
 package dev.praetor.server.auth.method;
 
+import dev.praetor.base.http.SharedTls;
+import dev.praetor.base.http.WebClient;
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.base.tls.SystemCas;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The dependencies of auth methods, replaceable in tests.
@@ -22,5 +27,12 @@ public record MethodTools(Clock clock, Timers timers, ProxySettings proxies, Sys
 
     MethodTools withoutProxies() {
         return new MethodTools(clock, timers, ProxySettings.NONE, cas);
+    }
+
+    /**
+     * @param trusted the CAs to trust; {@code null} for {@link #cas} and those of the JDK
+     */
+    WebClient client(@Nullable List<X509Certificate> trusted) {
+        return new WebClient(timers, proxies, SharedTls.trusting(trusted, cas));
     }
 }

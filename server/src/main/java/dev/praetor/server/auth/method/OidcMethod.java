@@ -1,6 +1,7 @@
 package dev.praetor.server.auth.method;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.http.WebClient;
 import dev.praetor.base.time.Clock;
 import java.io.IOException;
 import java.util.Map;
@@ -31,7 +32,7 @@ public final class OidcMethod implements AuthMethod {
     /** Blocks while fetching the provider's discovery document. */
     static OidcMethod of(Map<String, @Nullable Object> config, MethodTools tools) throws MethodException {
         OidcSettings settings = OidcSettings.of(config);
-        WebClient client = new WebClient(tools, settings.jwt().trusted());
+        WebClient client = tools.client(settings.jwt().trusted());
         try {
             IssuerCheck issuer = IssuerCheck.of(settings.jwt(), new KeyDocuments(client), tools.clock());
             return new OidcMethod(

@@ -1,6 +1,10 @@
 package dev.praetor.server.auth.method;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.http.Url;
+import dev.praetor.base.http.WebClient;
+import dev.praetor.base.http.WebRequest;
+import dev.praetor.base.http.WebResponse;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +53,7 @@ final class OidcProvider {
     OidcProvider(OidcSettings settings, JsonObject discovery, WebClient client) throws MethodException {
         this.settings = settings;
         this.client = client;
-        boolean secure = Url.parse(settings.jwt().discoveryUrl()).isSecure();
+        boolean secure = MethodUrls.parse(settings.jwt().discoveryUrl()).isSecure();
         authorizationEndpoint = endpoint(discovery, "authorization_endpoint", secure);
         tokenEndpoint = endpoint(discovery, "token_endpoint", secure);
         userInfoEndpoint =
@@ -60,7 +64,7 @@ final class OidcProvider {
 
     private static Url endpoint(JsonObject discovery, String name, boolean secure) throws MethodException {
         String text = discovery.text(name);
-        Url url = Url.parse(text);
+        Url url = MethodUrls.parse(text);
         boolean allowed = url.isSecure() || (!secure && url.scheme().equals("http"));
         if (!allowed || url.host().isEmpty()) {
             throw new MethodException("the provider's " + name + " must be an " + (secure ? "https" : "http or https")

@@ -1,6 +1,7 @@
 package dev.praetor.server.auth.method;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.http.Url;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,7 @@ record OidcSettings(
         JwtSettings jwt = JwtSettings.read(reader);
         for (String uri : redirectUris) {
             // RFC 6749, section 3.1.2.
-            if (Url.parse(uri).scheme().isEmpty() || uri.contains("#")) {
+            if (MethodUrls.parse(uri).scheme().isEmpty() || uri.contains("#")) {
                 throw new MethodException("'AllowedRedirectURIs' must contain absolute URIs without a fragment, got "
                         + GoQuote.quote(Url.redacted(uri)));
             }

@@ -1,14 +1,13 @@
 package dev.praetor.server.auth.method;
 
+import dev.praetor.base.http.Url;
+import dev.praetor.base.http.WebClient;
+import dev.praetor.base.http.WebRequest;
+import dev.praetor.base.http.WebResponse;
 import java.io.IOException;
-import java.util.Set;
 
 /** Sends a request and follows its redirects. Blocks; thread-safe. */
 final class Redirects {
-
-    private static final int MAX_REDIRECTS = 10;
-    private static final Set<Integer> KEEP_METHOD = Set.of(307, 308);
-    private static final Set<Integer> CHANGE_TO_GET = Set.of(301, 302, 303);
 
     private final WebClient client;
     private final boolean sameOriginOnly;
@@ -31,25 +30,21 @@ final class Redirects {
     /** Returns the first response that is not a redirect. */
     WebResponse follow(WebRequest first) throws IOException {
         WebRequest request = first;
-        for (int count = 0; count < MAX_REDIRECTS; count++) {
+        for (int count = 0; count < WebRequest.MAX_REDIRECTS; count++) {
             WebResponse response = client.call(request);
             String location = response.header("location");
-            boolean keepMethod = KEEP_METHOD.contains(response.code());
-            if (location.isEmpty() || !keepMethod && !CHANGE_TO_GET.contains(response.code())) {
+            if (location.isEmpty() || !WebRequest.isRedirect(response.code())) {
                 return response;
             }
-            Url target = target(request, location);
-            request = keepMethod
-                    ? new WebRequest(request.method(), target, target.authority(), request.headers(), request.body())
-                    : WebRequest.get(target, request.headers());
+            request = request.redirected(response.code(), target(request, location));
         }
-        throw new IOException(request + ": stopped after " + MAX_REDIRECTS + " redirects");
+        throw new IOException(request + ": stopped after " + WebRequest.MAX_REDIRECTS + " redirects");
     }
 
     private Url target(WebRequest request, String location) throws IOException {
         Url target;
         try {
-            target = request.url().resolve(Url.parse(location));
+            target = request.url().resolve(MethodUrls.parse(location));
         } catch (MethodException malformed) {
             throw new IOException("failed to parse Location header: " + malformed.text(), malformed);
         }

@@ -1,5 +1,7 @@
 package dev.praetor.server.auth.method;
 
+import dev.praetor.base.http.WebRequest;
+import dev.praetor.base.http.WebResponse;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import java.io.IOException;

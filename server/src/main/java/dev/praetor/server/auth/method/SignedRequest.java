@@ -1,6 +1,8 @@
 package dev.praetor.server.auth.method;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.http.Url;
+import dev.praetor.base.http.WebRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,6 +92,11 @@ record SignedRequest(Url url, Map<String, List<String>> headers, String body) {
 
     /** Returns the request to send. The signed host appears only in the {@code Host} header. */
     WebRequest to(Url endpoint) {
-        return new WebRequest("POST", endpoint.with(url.path(), url.query()), url.authority(), headers, body);
+        return new WebRequest(
+                "POST",
+                endpoint.with(url.path(), url.query()),
+                url.authority(),
+                headers,
+                body.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -1,12 +1,13 @@
 package dev.praetor.server.ca.vault;
 
+import dev.praetor.base.http.SharedTls;
+import dev.praetor.base.http.WebClient;
+import dev.praetor.base.http.WebResponse;
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.server.auth.method.WebClient;
-import dev.praetor.server.auth.method.WebResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -113,7 +114,9 @@ final class VaultClient {
         Map<String, Object> loginData = auth == null ? Map.of() : auth.loginData();
         SSLSocketFactory tls = settings.address().startsWith("https://") ? VaultTls.sockets(settings.tls()) : null;
         WebClient web = new WebClient(
-                timers, ProxySettings.of(System.getenv()), tls, settings.tls().serverName());
+                timers,
+                ProxySettings.of(System.getenv()),
+                SharedTls.of(tls, settings.tls().serverName()));
         if (auth == null) {
             Session fixed = new Session(web, settings.token());
             VaultResponse token = lookUp(fixed).requireSuccess();

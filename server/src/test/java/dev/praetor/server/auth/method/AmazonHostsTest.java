@@ -3,6 +3,7 @@ package dev.praetor.server.auth.method;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.base.http.Url;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -18,9 +19,9 @@ class AmazonHostsTest {
                 "https://sts.cn-north-1.amazonaws.com.cn:443/"
             })
     void acceptsTheServicesEndpoints(String url) throws MethodException {
-        Url endpoint = AmazonHosts.endpoint(Url.parse(url), "sts");
+        Url endpoint = AmazonHosts.endpoint(MethodUrls.parse(url), "sts");
         assertThat(endpoint.path() + endpoint.query()).isEmpty();
-        assertThat(endpoint.host()).isEqualTo(Url.parse(url).host());
+        assertThat(endpoint.host()).isEqualTo(MethodUrls.parse(url).host());
     }
 
     @ParameterizedTest
@@ -37,7 +38,7 @@ class AmazonHostsTest {
                 "https://sts.amazonaws.com@127.0.0.1/"
             })
     void rejectsOtherAddresses(String url) throws MethodException {
-        Url signed = Url.parse(url);
+        Url signed = MethodUrls.parse(url);
         assertThatThrownBy(() -> AmazonHosts.endpoint(signed, "sts"))
                 .isInstanceOf(MethodException.class)
                 .hasMessageContaining("invalid request URL");

@@ -3,6 +3,9 @@ package dev.praetor.server.auth.method;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.praetor.base.http.OpenResponse;
+import dev.praetor.base.http.ResponseLimits;
+import dev.praetor.base.http.WebResponse;
 import dev.praetor.build.Seed;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -152,11 +155,15 @@ final class CredentialFuzzTest {
             String message = mutate(round % 2 == 0 ? response : other);
             succeeds(
                     message,
-                    () -> WebResponse.read(new ByteArrayInputStream(message.getBytes(StandardCharsets.UTF_8))));
+                    () -> WebResponse.read(
+                            OpenResponse.read(
+                                    new ByteArrayInputStream(message.getBytes(StandardCharsets.UTF_8)),
+                                    ResponseLimits.DEFAULT),
+                            WebResponse.MAX_BODY_BYTES));
             String document = mutate(xml);
             succeeds(document, () -> XmlElement.parse(document).text("c"));
             String url = mutate("http://user@127.0.0.1:80/path?query=%20#fragment");
-            succeeds(url, () -> assertThat(Url.parse(url).port()).isNotNegative());
+            succeeds(url, () -> assertThat(MethodUrls.parse(url).port()).isNotNegative());
         }
     }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.base.http.WebResponse;
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
@@ -260,7 +261,7 @@ final class IssuerCompatibilityTest {
         "https://g/x/./y, https://g/x/y"
     })
     void resolvesReferences(String reference, String expected) throws MethodException {
-        assertThat(Url.parse("http://a/b/c/d;p?q").resolve(Url.parse(reference)))
+        assertThat(MethodUrls.parse("http://a/b/c/d;p?q").resolve(MethodUrls.parse(reference)))
                 .hasToString(expected);
     }
 }

@@ -3,6 +3,7 @@ package dev.praetor.server.auth.method;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.base.http.WebClient;
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.Timers;

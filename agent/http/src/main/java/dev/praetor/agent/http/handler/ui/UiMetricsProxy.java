@@ -5,47 +5,47 @@ import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.LocalHandler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
-import dev.praetor.base.go.GoHosts;
+import dev.praetor.base.http.Connector;
+import dev.praetor.base.http.ForwardedHeaders;
+import dev.praetor.base.http.OpenResponse;
+import dev.praetor.base.http.ResponseHead;
+import dev.praetor.base.http.ResponseLimits;
+import dev.praetor.base.http.SharedTls;
+import dev.praetor.base.http.Url;
+import dev.praetor.base.http.WebRequest;
+import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.socket.Deadline;
 import dev.praetor.base.text.RedactedUrl;
-import dev.praetor.base.tls.ServerTrust;
-import dev.praetor.base.tls.SystemCas;
-import dev.praetor.base.tls.TlsContexts;
-import dev.praetor.base.tls.TlsException;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.protocol.auth.Permissions;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.UnknownHostException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * {@code GET /v1/internal/ui/metrics-proxy/<path>}: proxies web UI requests to the metrics server (http-api.md row
  * 159). Responses are buffered, up to 8 MiB. The client's token is not forwarded. Returns 502 if the server is
- * unreachable. The HTTP client is created on first use.
+ * unreachable.
  */
 final class UiMetricsProxy implements LocalHandler {
     private static final Logger log = LoggerFactory.getLogger("agent.ui_metrics_proxy");
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
-    private static final long MAX_BYTES = 8L << 20;
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
+    private static final int MAX_BYTES = 8 << 20;
 
     /** The request headers that are forwarded. */
     private static final List<String> FORWARDED_HEADERS = List.of("Accept", "Cookie", "User-Agent");
@@ -67,12 +67,13 @@ final class UiMetricsProxy implements LocalHandler {
     private final MetricsPath paths;
     private final List<UiConfig.Header> addedHeaders;
     private final Executor executor;
-    private volatile @Nullable HttpClient client;
+    private final Connector connector =
+            new Connector(ProxySettings.NONE, SharedTls.system(), CONNECT_TIMEOUT, READ_TIMEOUT);
 
     /**
      * Creates a proxy for the configured server.
      *
-     * @param executor reads the responses
+     * @param executor runs the requests, which block
      * @throws IllegalArgumentException if the server's URL is invalid
      */
     UiMetricsProxy(UiConfig ui, Executor executor) {
@@ -85,15 +86,19 @@ final class UiMetricsProxy implements LocalHandler {
         this.executor = executor;
     }
 
-    /** The JDK's client reserves some headers, such as {@code Host}. */
+    /** The client reserves some headers, such as {@code Host}. */
     private static boolean isSettable(UiConfig.Header header) {
+        boolean settable;
         try {
-            HttpRequest.newBuilder().setHeader(header.name(), header.value());
-            return true;
-        } catch (IllegalArgumentException rejected) {
-            log.atWarn().addKeyValue("name", header.name()).log("cannot set a ui_config.metrics_proxy header");
-            return false;
+            settable = !ForwardedHeaders.filter(Map.of(header.name(), List.of(header.value())))
+                    .isEmpty();
+        } catch (IOException invalid) {
+            settable = false;
         }
+        if (!settable) {
+            log.atWarn().addKeyValue("name", header.name()).log("cannot set a ui_config.metrics_proxy header");
+        }
+        return settable;
     }
 
     /** Requires read permission on all nodes and services, because metrics cover all of them. */
@@ -133,85 +138,52 @@ final class UiMetricsProxy implements LocalHandler {
     }
 
     private Reply<Response> call(URI target, Request request) {
-        HttpClient client;
-        try {
-            // The HTTP client does its own name resolution.
-            GoHosts.rejectNumber(String.valueOf(target.getHost()));
-            client = client();
-        } catch (UnknownHostException | TlsException e) {
-            return Reply.of(failed(e));
-        }
         log.atDebug().addKeyValue("to", RedactedUrl.of(target.toString())).log("proxying request");
-        CompletableFuture<HttpResponse<byte[]>> pending = client.sendAsync(
-                request(target, request),
-                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_BYTES));
-        PendingReply<Response> reply = new PendingReply<>(() -> pending.cancel(true));
-        CompletableFuture<Response> completed =
-                pending.handle((response, error) -> error == null ? response(response) : failed(error));
-        completed.thenAccept(reply::succeed).exceptionally(error -> {
-            reply.fail(error);
-            return null;
+        Map<String, List<String>> headers = headers(request);
+        Deadline cancellation = Deadline.none();
+        PendingReply<Response> reply = new PendingReply<>(cancellation::close);
+        executor.execute(() -> {
+            try (cancellation) {
+                Url parsed = Url.parse(target.toString());
+                // Credentials come only from add_headers.
+                Url url = new Url(parsed.scheme(), "", parsed.authority(), parsed.path(), parsed.query());
+                reply.succeed(response(
+                        connector.open(url, cancellation).send(WebRequest.get(url, headers), ResponseLimits.DEFAULT)));
+            } catch (IOException failure) {
+                log.atError().addKeyValue("error", Connector.describe(failure)).log("metrics proxy request failed");
+                reply.succeed(new Response(502, null, List.of(), new byte[0]));
+            } catch (RuntimeException | OutOfMemoryError failure) {
+                reply.fail(failure);
+            }
         });
         return reply;
     }
 
-    private HttpRequest request(URI target, Request request) {
-        HttpRequest.Builder outgoing = HttpRequest.newBuilder(target).GET().timeout(REQUEST_TIMEOUT);
+    private Map<String, List<String>> headers(Request request) {
+        Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (String name : FORWARDED_HEADERS) {
             String value = request.header(name);
             if (value != null) {
-                outgoing.setHeader(name, value);
+                headers.put(name, List.of(value));
             }
         }
         InetAddress client = request.remoteAddress().getAddress();
         if (client != null) {
-            outgoing.setHeader("X-Forwarded-For", client.getHostAddress());
+            headers.put("X-Forwarded-For", List.of(client.getHostAddress()));
         }
-        addedHeaders.forEach(header -> outgoing.setHeader(header.name(), header.value()));
-        return outgoing.build();
+        addedHeaders.forEach(header -> headers.put(header.name(), List.of(header.value())));
+        return headers;
     }
 
-    private static Response failed(Throwable error) {
-        log.atError().addKeyValue("error", error.getMessage()).log("metrics proxy request failed");
-        return new Response(502, null, List.of(), new byte[0]);
-    }
-
-    private static Response response(HttpResponse<byte[]> response) {
-        List<Response.Header> headers = new ArrayList<>();
-        for (Map.Entry<String, List<String>> header : response.headers().map().entrySet()) {
-            if (!DROPPED_HEADERS.contains(header.getKey().toLowerCase(Locale.ROOT))
-                    && !header.getKey().startsWith(":")) {
-                header.getValue().forEach(value -> headers.add(new Response.Header(header.getKey(), value)));
-            }
+    private static Response response(OpenResponse response) throws IOException {
+        ResponseHead head = response.head();
+        List<Response.Header> headers = Stream.concat(head.headers().entrySet().stream(), head.repeated().stream())
+                .filter(header -> !DROPPED_HEADERS.contains(header.getKey()))
+                .map(header -> new Response.Header(header.getKey(), header.getValue()))
+                .toList();
+        for (Response.Header header : headers) {
+            ForwardedHeaders.requireValid(header.name(), header.value());
         }
-        return new Response(response.statusCode(), null, headers, response.body());
-    }
-
-    private HttpClient.Builder builder() throws TlsException {
-        if (!"https".equalsIgnoreCase(base.getScheme())) {
-            return HttpClient.newBuilder();
-        }
-        ServerTrust trust = ServerTrust.of(SystemCas.of(System.getenv()).loadWithJdk());
-        return HttpClient.newBuilder().sslContext(TlsContexts.with(null, trust));
-    }
-
-    private HttpClient client() throws TlsException {
-        HttpClient created = client;
-        if (created != null) {
-            return created;
-        }
-        synchronized (this) {
-            created = client;
-            if (created == null) {
-                created = builder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .followRedirects(HttpClient.Redirect.NEVER)
-                        .connectTimeout(CONNECT_TIMEOUT)
-                        .executor(executor)
-                        .build();
-                client = created;
-            }
-            return created;
-        }
+        return new Response(head.code(), null, headers, response.body(MAX_BYTES));
     }
 }

@@ -75,6 +75,7 @@ class UiMetricsProxyTest {
                         .getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().add("Content-Type", "application/vnd.x");
         exchange.getResponseHeaders().add("X-Backend", "here");
+        exchange.getResponseHeaders().add("X-Backend", "again");
         exchange.sendResponseHeaders(path.contains("fail") ? 503 : 200, body.length);
         exchange.getResponseBody().write(body);
         exchange.close();
@@ -100,6 +101,7 @@ class UiMetricsProxyTest {
         assertThat(response.headers())
                 .anySatisfy(header -> assertThat(header.name().toLowerCase(Locale.ROOT) + header.value())
                         .isEqualTo("x-backendhere"))
+                .contains(new Response.Header("x-backend", "again"))
                 .anySatisfy(header -> assertThat(header.value()).isEqualTo("application/vnd.x"));
     }
 

@@ -1,4 +1,4 @@
-package dev.praetor.server.auth.method;
+package dev.praetor.base.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -32,7 +32,7 @@ final class WebClientTest {
 
     private final ManualClock clock = new ManualClock();
     private final ManualTimers timers = new ManualTimers(clock);
-    private final WebClient client = new WebClient(new MethodTools(clock, timers, ProxySettings.NONE), null);
+    private final WebClient client = new WebClient(timers, ProxySettings.NONE, SharedTls.system());
     private ServerSocket listener;
 
     @BeforeEach
@@ -45,7 +45,7 @@ final class WebClientTest {
         listener.close();
     }
 
-    private WebResponse call() throws IOException, MethodException {
+    private WebResponse call() throws IOException {
         return client.call(WebRequest.get(Url.parse(url()), Map.of()));
     }
 
@@ -118,8 +118,7 @@ final class WebClientTest {
             List<InetSocketAddress> addresses =
                     List.of((InetSocketAddress) full.getLocalSocketAddress(), (InetSocketAddress)
                             listener.getLocalSocketAddress());
-            assertThat(Dial.firstReachable(addresses, deadline, IOException::toString)
-                            .getPort())
+            assertThat(Dial.firstReachable("localhost", addresses, 0, deadline).getPort())
                     .isEqualTo(listener.getLocalPort());
         }
     }
@@ -138,7 +137,7 @@ final class WebClientTest {
             try {
                 call();
                 outcome.complete(new AssertionError("there was an answer"));
-            } catch (IOException | MethodException failed) {
+            } catch (IOException failed) {
                 outcome.complete(failed);
             }
         });

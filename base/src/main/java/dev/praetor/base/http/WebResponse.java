@@ -1,11 +1,6 @@
-package dev.praetor.server.auth.method;
+package dev.praetor.base.http;
 
-import dev.praetor.base.http.ResponseHead;
-import dev.praetor.base.http.ResponseLimits;
-import dev.praetor.base.http.ResponseReader;
-import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,21 +18,14 @@ import java.util.zip.ZipException;
 public record WebResponse(int code, String status, Map<String, String> headers, byte[] body) {
 
     /** The default limit for a body in bytes, before and after decompression. */
-    static final int MAX_BODY_BYTES = 1 << 20;
+    public static final int MAX_BODY_BYTES = 1 << 20;
 
     private static final int EXCERPT_BYTES = 1024;
 
-    /** Reads a response from a connection that is not reused, and decompresses its body. */
-    static WebResponse read(InputStream in) throws IOException {
-        return read(in, MAX_BODY_BYTES);
-    }
-
-    static WebResponse read(InputStream in, int maxBodyBytes) throws IOException {
-        ResponseReader reader = new ResponseReader(new BufferedInputStream(in), ResponseLimits.DEFAULT);
-        ResponseHead head = reader.readHead();
-        ByteArrayOutputStream content = new ByteArrayOutputStream();
-        reader.readBody(head, content, maxBodyBytes);
-        byte[] body = content.toByteArray();
+    /** Reads and decompresses the body. */
+    public static WebResponse read(OpenResponse response, int maxBodyBytes) throws IOException {
+        ResponseHead head = response.head();
+        byte[] body = response.body(maxBodyBytes);
         String encoding = head.headers().getOrDefault("content-encoding", "");
         boolean compressed =
                 body.length > 0 && (encoding.equalsIgnoreCase("gzip") || encoding.equalsIgnoreCase("x-gzip"));
@@ -66,7 +54,7 @@ public record WebResponse(int code, String status, Map<String, String> headers, 
     }
 
     /** The start of the body, for error messages. */
-    String excerpt() {
+    public String excerpt() {
         return body.length <= EXCERPT_BYTES
                 ? text()
                 : new String(body, 0, EXCERPT_BYTES, StandardCharsets.UTF_8) + "...";

@@ -1,8 +1,9 @@
-package dev.praetor.server.auth.method;
+package dev.praetor.base.http;
 
 import dev.praetor.base.go.GoHostPort;
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.go.GoQuote;
+import java.net.MalformedURLException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -21,19 +22,22 @@ import java.util.regex.Pattern;
  * @param path escaped; may be empty
  * @param query including the question mark; may be empty
  */
-record Url(String scheme, String userInfo, String authority, String path, String query) {
+public record Url(String scheme, String userInfo, String authority, String path, String query) {
 
     private static final String UNSAFE_CHARACTERS = "\"<>\\^`{|}";
     private static final Pattern ESCAPE = Pattern.compile("%([0-9a-fA-F]{2})");
+    private static final Pattern PORT = Pattern.compile(":[0-9]{0,9}\\z");
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
     /**
-     * @throws MethodException with Go's message, minus any password, if the URL is invalid
+     * Parses an absolute or relative URL.
+     *
+     * @throws MalformedURLException with Go's message, minus any password, if the URL is invalid
      */
-    static Url parse(String text) throws MethodException {
+    public static Url parse(String text) throws MalformedURLException {
         try {
             return split(text);
-        } catch (MethodException malformed) {
+        } catch (MalformedURLException malformed) {
             String redacted = redacted(text);
             if (redacted.equals(text)) {
                 throw malformed;
@@ -45,14 +49,14 @@ record Url(String scheme, String userInfo, String authority, String path, String
     }
 
     /** Masks everything that could be a user or password, even in a string that does not parse. */
-    static String redacted(String text) {
+    public static String redacted(String text) {
         int end = text.lastIndexOf('@');
         int slashes = text.indexOf("//");
         int start = slashes >= 0 && slashes < end && slashes == schemeLength(text) + 1 ? slashes + 2 : 0;
         return end < 0 ? text : text.substring(0, start) + "***" + text.substring(end);
     }
 
-    private static Url split(String text) throws MethodException {
+    private static Url split(String text) throws MalformedURLException {
         int fragment = text.indexOf('#');
         String withoutFragment = fragment < 0 ? text : text.substring(0, fragment);
         if (withoutFragment.chars().anyMatch(character -> character < ' ' || character == 0x7f)) {
@@ -102,10 +106,11 @@ record Url(String scheme, String userInfo, String authority, String path, String
         return -1;
     }
 
-    private static void checkHost(String url, String host) throws MethodException {
+    private static void checkHost(String url, String host) throws MalformedURLException {
         for (int at = 0; at < host.length(); at++) {
             char character = host.charAt(at);
-            if (character == ' ' || character == '%' || UNSAFE_CHARACTERS.indexOf(character) >= 0) {
+            boolean inBrackets = host.startsWith("[") && at < host.indexOf(']');
+            if (character == ' ' || character == '%' && !inBrackets || UNSAFE_CHARACTERS.indexOf(character) >= 0) {
                 throw parseError(
                         url, "invalid character " + GoQuote.quote(String.valueOf(character)) + " in host name");
             }
@@ -117,7 +122,7 @@ record Url(String scheme, String userInfo, String authority, String path, String
         }
     }
 
-    private static String escapeUnsafe(String url, String path) throws MethodException {
+    private static String escapeUnsafe(String url, String path) throws MalformedURLException {
         for (int at = path.indexOf('%'); at >= 0; at = path.indexOf('%', at + 1)) {
             String escape = path.substring(at, Math.min(path.length(), at + 3));
             if (!escape.matches("%[0-9a-fA-F]{2}")) {
@@ -128,7 +133,7 @@ record Url(String scheme, String userInfo, String authority, String path, String
     }
 
     /** Percent-encodes characters that are not allowed in a URL. */
-    private static String escapeUnsafe(String text) {
+    public static String escapeUnsafe(String text) {
         StringBuilder escaped = new StringBuilder();
         for (byte next : text.getBytes(StandardCharsets.UTF_8)) {
             if (next <= ' ' || next == 0x7f || UNSAFE_CHARACTERS.indexOf(next) >= 0) {
@@ -140,31 +145,32 @@ record Url(String scheme, String userInfo, String authority, String path, String
         return escaped.toString();
     }
 
-    private static MethodException parseError(String url, String reason) {
-        return new MethodException("parse " + GoQuote.quote(url) + ": " + reason);
+    private static MalformedURLException parseError(String url, String reason) {
+        return new MalformedURLException("parse " + GoQuote.quote(url) + ": " + reason);
     }
 
-    boolean isSecure() {
+    public boolean isSecure() {
         return scheme.equals("https");
     }
 
     /** Returns the request target: path and query. */
-    String requestTarget() {
+    public String requestTarget() {
         return (path.startsWith("/") ? path : "/" + path) + query;
     }
 
     /** The host without port and brackets; empty when there is none. */
-    String host() {
-        return address().host();
+    public String host() {
+        // An IPv6 zone follows an escaped percent sign.
+        return address().host().replace("%25", "%");
     }
 
-    int port() {
+    public int port() {
         String port = address().port();
         return port.isEmpty() ? isSecure() ? 443 : 80 : Integer.parseInt(port);
     }
 
     private GoHostPort address() {
-        boolean hasPort = authority.lastIndexOf(':') > authority.lastIndexOf(']');
+        boolean hasPort = PORT.matcher(authority).find();
         try {
             return GoHostPort.split(hasPort ? authority : authority + ":");
         } catch (GoParseException invalid) {
@@ -173,7 +179,7 @@ record Url(String scheme, String userInfo, String authority, String path, String
     }
 
     /** Returns this URL with a path appended and the query replaced. */
-    Url with(String suffix, String newQuery) {
+    public Url with(String suffix, String newQuery) {
         String base = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
         return new Url(scheme, userInfo, authority, base + suffix, newQuery);
     }
@@ -189,17 +195,17 @@ record Url(String scheme, String userInfo, String authority, String path, String
     }
 
     /** Whether scheme, host and port are the same (RFC 6454). */
-    boolean hasSameOrigin(Url other) {
+    public boolean hasSameOrigin(Url other) {
         return scheme.equals(other.scheme) && host().equalsIgnoreCase(other.host()) && port() == other.port();
     }
 
     /** Scheme, host and port, for messages. */
-    String origin() {
+    public String origin() {
         return scheme + "://" + authority;
     }
 
     /** Resolves a reference against this URL (RFC 3986, section 5.2). User and password stay with their origin. */
-    Url resolve(Url reference) {
+    public Url resolve(Url reference) {
         if (!reference.scheme.isEmpty() || !reference.authority.isEmpty()) {
             Url target = new Url(
                     reference.scheme.isEmpty() ? scheme : reference.scheme,

@@ -1,8 +1,10 @@
-package dev.praetor.base.proxy;
+package dev.praetor.base.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.base.proxy.ProxyAddress;
+import dev.praetor.base.proxy.ProxyException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

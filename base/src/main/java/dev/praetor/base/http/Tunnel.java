@@ -1,9 +1,7 @@
-package dev.praetor.base.proxy;
+package dev.praetor.base.http;
 
-import dev.praetor.base.http.BadResponseException;
-import dev.praetor.base.http.ResponseHead;
-import dev.praetor.base.http.ResponseLimits;
-import dev.praetor.base.http.ResponseReader;
+import dev.praetor.base.proxy.ProxyAddress;
+import dev.praetor.base.proxy.ProxyException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,7 +12,7 @@ import java.nio.charset.StandardCharsets;
  * Opens a tunnel to a host through a proxy. It is needed for {@code https} URLs and for SOCKS proxies; other requests
  * go to the proxy with an absolute URL. Stateless.
  */
-public final class Tunnel {
+final class Tunnel {
 
     /** The maximum size of the proxy's response in bytes. */
     private static final int MAX_RESPONSE_BYTES = 64 * 1024;
@@ -25,7 +23,7 @@ public final class Tunnel {
     private Tunnel() {}
 
     /** Whether requests need a tunnel through this proxy. */
-    public static boolean isNeeded(ProxyAddress proxy, boolean secure) {
+    static boolean isNeeded(ProxyAddress proxy, boolean secure) {
         return secure || proxy.scheme().equals("socks5");
     }
 
@@ -36,8 +34,7 @@ public final class Tunnel {
      * @throws ProxyException with the proxy's reason for rejecting the request
      * @throws IOException if the connection fails
      */
-    public static void open(ProxyAddress proxy, String host, int port, InputStream in, OutputStream out)
-            throws IOException {
+    static void open(ProxyAddress proxy, String host, int port, InputStream in, OutputStream out) throws IOException {
         if (proxy.scheme().equals("socks5")) {
             Socks5.open(proxy, host, port, in, out);
             return;

@@ -1,5 +1,7 @@
-package dev.praetor.base.proxy;
+package dev.praetor.base.http;
 
+import dev.praetor.base.proxy.ProxyAddress;
+import dev.praetor.base.proxy.ProxyException;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,0 +1,112 @@
+package dev.praetor.base.http;
+
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.proxy.ProxyAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An HTTP request.
+ *
+ * @param host the {@code Host} header, usually the URL's authority
+ * @param headers sent in iteration order and with their case; connection and framing headers are ignored
+ */
+public record WebRequest(String method, Url url, String host, Map<String, List<String>> headers, byte[] body) {
+
+    public static final int MAX_REDIRECTS = 10;
+
+    private static final Set<String> MANAGED_HEADERS =
+            Set.of("host", "connection", "content-length", "transfer-encoding");
+    private static final Set<String> METHODS_WITH_BODY = Set.of("POST", "PUT", "PATCH");
+
+    public static WebRequest of(String method, Url url, Map<String, List<String>> headers, String body) {
+        return new WebRequest(method, url, url.authority(), headers, body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public static WebRequest get(Url url, Map<String, List<String>> headers) {
+        return of("GET", url, headers, "");
+    }
+
+    public static WebRequest post(Url url, Map<String, List<String>> headers, String body) {
+        return of("POST", url, headers, body);
+    }
+
+    public WebRequest withHeaders(Map<String, List<String>> replacement) {
+        return new WebRequest(method, url, host, replacement, body);
+    }
+
+    public static boolean isRedirect(int code) {
+        return code == 301 || code == 302 || code == 303 || code == 307 || code == 308;
+    }
+
+    /**
+     * Returns the request that follows a redirect. Except for 307 and 308, the body is dropped and methods other than
+     * HEAD become GET. All headers are kept, so the caller must keep credentials from reaching another origin.
+     */
+    public WebRequest redirected(int code, Url target) {
+        boolean keepsBody = code == 307 || code == 308;
+        return new WebRequest(
+                keepsBody || method.equals("HEAD") ? method : "GET",
+                target,
+                target.authority().equals(url.authority()) ? host : target.authority(),
+                headers,
+                keepsBody ? body : new byte[0]);
+    }
+
+    /**
+     * Encodes the request line and headers.
+     *
+     * @param proxy the proxy that forwards the request, or null for a direct connection or a tunnel
+     */
+    byte[] encodeHead(@Nullable ProxyAddress proxy, boolean chunked) {
+        StringBuilder head = new StringBuilder(256);
+        head.append(oneLine(method)).append(' ').append(proxy == null ? "" : url.origin());
+        head.append(oneLine(url.requestTarget())).append(" HTTP/1.1\r\n");
+        append(head, "Host", host);
+        if (chunked) {
+            append(head, "Transfer-Encoding", "chunked");
+        } else if (body.length > 0 || METHODS_WITH_BODY.contains(method)) {
+            append(head, "Content-Length", Integer.toString(body.length));
+        }
+        appendDefault(head, "User-Agent", "praetor");
+        appendDefault(head, "Authorization", url.userInfo().isEmpty() ? "" : url.basicAuthorization());
+        appendDefault(head, "Proxy-Authorization", proxy == null ? "" : proxy.authorization());
+        headers.forEach((name, values) -> {
+            if (!MANAGED_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
+                values.forEach(value -> append(head, name, value));
+            }
+        });
+        return head.append("Connection: close\r\n\r\n").toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    private void appendDefault(StringBuilder head, String name, String value) {
+        if (!value.isEmpty() && headers.keySet().stream().noneMatch(name::equalsIgnoreCase)) {
+            append(head, name, value);
+        }
+    }
+
+    private static void append(StringBuilder head, String name, String value) {
+        head.append(oneLine(name)).append(": ").append(oneLine(value)).append("\r\n");
+    }
+
+    /** Replaces line breaks to prevent header injection. */
+    private static String oneLine(String text) {
+        return text.replace('\r', ' ').replace('\n', ' ');
+    }
+
+    /** Returns the start of Go's error for a request, such as {@code Get "http://host/"}. */
+    public static String describe(String method, String url) {
+        return method.substring(0, 1).toUpperCase(Locale.ROOT)
+                + method.substring(1).toLowerCase(Locale.ROOT) + " " + GoQuote.quote(url);
+    }
+
+    /** Never includes headers, the body or a password. */
+    @Override
+    public String toString() {
+        return describe(method, url.toString());
+    }
+}
