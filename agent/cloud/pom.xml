@@ -12,7 +12,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.praetor</groupId>
-      <artifactId>praetor-server</artifactId>
+      <artifactId>praetor-protocol</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
