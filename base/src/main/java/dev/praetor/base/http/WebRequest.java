@@ -52,7 +52,7 @@ public record WebRequest(String method, Url url, String host, Map<String, List<S
         return new WebRequest(
                 keepsBody || method.equals("HEAD") ? method : "GET",
                 target,
-                target.authority().equals(url.authority()) ? host : target.authority(),
+                target.hasSameOrigin(url) ? host : target.authority(),
                 headers,
                 keepsBody ? body : new byte[0]);
     }

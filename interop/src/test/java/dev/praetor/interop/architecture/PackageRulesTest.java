@@ -135,8 +135,8 @@ final class PackageRulesTest {
     @ArchTest
     static final ArchRule noOtherHttpClient = noClasses()
             .that()
-            // The Java client has no dependencies, and AwsHttp configures the AWS SDK's own transport.
-            .haveNameNotMatching(".*\\.(client\\.http\\.TcpTransport|aws\\.AwsHttp)")
+            // The Java SDK cannot depend on base, and AwsHttp configures the AWS SDK's own transport.
+            .haveNameNotMatching(".*\\.(client\\.http\\.TcpTransport|testing\\.Servers|aws\\.AwsHttp)")
             .should()
             .dependOnClassesThat(assignableTo(HttpClient.class)
                     .or(assignableTo(HttpURLConnection.class))
