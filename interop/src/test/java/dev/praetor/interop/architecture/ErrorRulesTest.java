@@ -37,9 +37,7 @@ final class ErrorRulesTest {
                         "AwsClients",
                         "BindErrors",
                         "CertificateRules",
-                        "Connection",
                         "DatacenterSnapshots",
-                        "Dialer",
                         "EnterpriseFields",
                         "ErrorMessages",
                         "Failures",
@@ -53,10 +51,10 @@ final class ErrorRulesTest {
     /** Also covers messages that arrive as an argument, a gRPC status or an HTTP body. */
     @Test
     void onlyTheParserComparesTextWithAKnownError() throws IOException {
-        // The first two recognize the operating system's "Permission denied".
+        // The first recognizes the operating system's "Permission denied".
         assertThat(classesThat(ErrorRulesTest::comparesWithKnownError))
                 .as("use ErrorCode instead")
-                .containsExactlyInAnyOrder("BindErrors", "Connection", "ErrorMessages");
+                .containsExactlyInAnyOrder("BindErrors", "ErrorMessages");
     }
 
     private static boolean searchesMessage(String source) {
