@@ -216,6 +216,8 @@
     <aws.version>2.59.7</aws.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <msgpack.version>0.9.12</msgpack.version>
+    <json-schema-validator.version>2.0.8</json-schema-validator.version>
+    <swagger-parser-v3.version>2.1.49</swagger-parser-v3.version>
     <kiwi.consul-client.version>1.6.0</kiwi.consul-client.version>
     <jose4j.version>0.9.7</jose4j.version>
     <jraft.version>1.4.1</jraft.version>
@@ -360,6 +362,16 @@
         <groupId>dev.praetor</groupId>
         <artifactId>praetor-codec-processor</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.networknt</groupId>
+        <artifactId>json-schema-validator</artifactId>
+        <version>${json-schema-validator.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.swagger.parser.v3</groupId>
+        <artifactId>swagger-parser-v3</artifactId>
+        <version>${swagger-parser-v3.version}</version>
       </dependency>
       <dependency>
         <groupId>org.kiwiproject</groupId>

@@ -42,10 +42,12 @@ final class HttpStep {
 
     private final Agents agents;
     private final Masks masks;
+    private final boolean checksOpenApi;
 
-    HttpStep(Agents agents, Masks masks) {
+    HttpStep(Agents agents, Masks masks, boolean checksOpenApi) {
         this.agents = agents;
         this.masks = masks;
+        this.checksOpenApi = checksOpenApi;
     }
 
     Map<String, @Nullable Object> run(Map<String, @Nullable Object> step) throws IOException {
@@ -63,6 +65,13 @@ final class HttpStep {
             body = new GZIPInputStream(new ByteArrayInputStream(body)).readAllBytes();
         }
         addBody(actual, step, request[1], body);
+        if (checksOpenApi) {
+            List<String> violations = Conformance.INSTANCE.violations(
+                    request[0], request[1], new RawHttp.Response(response.status(), response.headers(), body));
+            if (!violations.isEmpty()) {
+                actual.put("broken", "the response violates the OpenAPI description: " + violations);
+            }
+        }
         if (Boolean.TRUE.equals(step.get("headers_only"))) {
             actual.keySet().removeAll(List.of("json", "text", "base64"));
         }

@@ -23,12 +23,11 @@ final class ListedSteps {
     /**
      * A step where Praetor's response is known to differ from Consul's.
      *
-     * @param result the result that Praetor must give, in the format of {@link Replay.Outcome#result}
+     * @param patch the response that Praetor must give, as a {@link Patch} of Consul's
      */
-    record Divergence(String file, String result, String reason) {}
+    record Divergence(String file, String patch, String reason) {}
 
-    private static final Pattern DIVERGENCE =
-            Pattern.compile("(\\S+\\[\\d+]) (status \\d+|exit \\d+|rcode [A-Z]+|timeout) = (.+)");
+    private static final Pattern DIVERGENCE = Pattern.compile("(\\S+\\[\\d+]) (\\{.+}) = (.+)");
     private static final Pattern WAIT = Pattern.compile("(\\S+\\[\\d+]) = (.+)");
 
     private final Map<String, Divergence> divergences = new HashMap<>();

@@ -21,11 +21,10 @@ final class Replay {
      *
      * @param key {@code scenario[number]}, as in {@link ListedSteps}
      * @param label the key followed by the request
-     * @param result {@code status 404}, {@code exit 1}, {@code rcode NXDOMAIN}, {@code timeout} if an awaited response
-     *     never arrived, or {@code error} followed by the exception
+     * @param patch the response as a {@link Patch} of the recorded one
      * @param differences the differences from the recorded response
      */
-    record Outcome(String key, String label, String result, List<String> differences) {
+    record Outcome(String key, String label, String patch, List<String> differences) {
         boolean passed() {
             return differences.isEmpty();
         }
@@ -39,11 +38,11 @@ final class Replay {
     private final CommandStep commandStep;
     private final DnsStep dnsStep;
 
-    Replay(Agents agents, ListedSteps listed) {
+    Replay(Agents agents, ListedSteps listed, boolean checksOpenApi) {
         this.agents = agents;
         this.listed = listed;
         Masks masks = new Masks(agents.variables().ports(), agents.directory().toString());
-        this.httpStep = new HttpStep(agents, masks);
+        this.httpStep = new HttpStep(agents, masks, checksOpenApi);
         this.commandStep = new CommandStep(agents, masks);
         this.dnsStep = new DnsStep(agents, masks);
     }
@@ -55,25 +54,14 @@ final class Replay {
             Map<String, @Nullable Object> step = steps.get(number);
             String key = transcript.name() + "[" + number + "]";
             awaitListed(key, step);
-            Map<String, @Nullable Object> got = execute(shortenExpectedTimeout(key, step));
+            Map<String, @Nullable Object> got = execute(step);
             boolean failed = got != null && (got.containsKey("never") || got.containsKey("broken"));
             if (got == null || !step.containsKey("expect") && !failed) {
                 continue;
             }
-            outcomes.add(new Outcome(key, key + " " + subject(step), result(got), differences(step, got)));
+            outcomes.add(compare(key, step, got));
         }
         return outcomes;
-    }
-
-    /** Shortens a wait that is expected to time out, since some recordings allow minutes. */
-    private Map<String, @Nullable Object> shortenExpectedTimeout(String key, Map<String, @Nullable Object> step) {
-        ListedSteps.Divergence known = listed.divergence(key);
-        if (known == null || !known.result().equals("timeout")) {
-            return step;
-        }
-        Map<String, @Nullable Object> shortened = new LinkedHashMap<>(step);
-        shortened.put("seconds", BigDecimal.TWO);
-        return shortened;
     }
 
     /**
@@ -205,16 +193,6 @@ final class Replay {
         return json.replace("\": ", "\":").replace("\", \"", "\",\"");
     }
 
-    private static String result(Map<String, @Nullable Object> got) {
-        for (String part : List.of("status", "exit", "rcode")) {
-            Object value = got.get(part);
-            if (value != null) {
-                return part + " " + (value instanceof BigDecimal number ? number.toPlainString() : value);
-            }
-        }
-        return got.containsKey("never") ? "timeout" : "error " + got.get("broken");
-    }
-
     private static String subject(Map<String, @Nullable Object> step) {
         if (step.containsKey("cli")) {
             return String.join(" ", HttpStep.strings(step.get("cli")));
@@ -225,7 +203,7 @@ final class Replay {
         return String.valueOf(step.containsKey("http") ? step.get("http") : step.get("until"));
     }
 
-    private static List<String> differences(Map<String, @Nullable Object> step, Map<String, @Nullable Object> got) {
+    private static Outcome compare(String key, Map<String, @Nullable Object> step, Map<String, @Nullable Object> got) {
         Object expected = step.get("expect");
         Map<String, @Nullable Object> want =
                 expected == null ? new LinkedHashMap<>() : new LinkedHashMap<>(Paths.map(expected));
@@ -250,7 +228,7 @@ final class Replay {
                 differences.add(difference(part, Json.write(want.get(part)), Json.write(got.get(part))));
             }
         }
-        return differences;
+        return new Outcome(key, key + " " + subject(step), Patch.between(want, got), differences);
     }
 
     private static String difference(String part, String want, String got) {

@@ -250,16 +250,16 @@ record Scenarios(Path scratch, Map<String, String> environment) {
         }
         try (Agents agents = new Agents(binary, directory, variables, transcript)) {
             agents.start(Agents.FIRST, transcript.config(), true);
-            for (Replay.Outcome outcome : new Replay(agents, listed).run(transcript)) {
+            for (Replay.Outcome outcome : new Replay(agents, listed, executable == null).run(transcript)) {
                 ListedSteps.Divergence known = listed.divergence(outcome.key());
                 if (known == null) {
                     outcome.differences().forEach(difference -> problems.add(outcome.label() + "\n" + difference));
                 } else if (outcome.passed()) {
                     problems.add("%s now matches Consul: remove its line from %s (%s)"
                             .formatted(outcome.label(), known.file(), known.reason()));
-                } else if (!outcome.result().equals(known.result())) {
+                } else if (!outcome.patch().equals(known.patch())) {
                     problems.add("%s: got %s, but %s expects %s"
-                            .formatted(outcome.label(), outcome.result(), known.file(), known.result()));
+                            .formatted(outcome.label(), outcome.patch(), known.file(), known.patch()));
                 }
             }
         }

@@ -1,0 +1,129 @@
+package dev.praetor.interop.golden;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.praetor.interop.agent.TestAgent;
+import io.swagger.v3.parser.OpenAPIV3Parser;
+import io.swagger.v3.parser.core.models.SwaggerParseResult;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Validates the served OpenAPI description. The transcript replays check Consul's endpoints against it. */
+final class OpenApiTest {
+
+    private static TestAgent agent;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) {
+        agent = TestAgent.dev(directory);
+        await().until(() -> agent.get("/v1/praetor/features").body().contains("history"));
+        agent.put("/v1/kv/web", "blue");
+        agent.put("/v1/config", "{\"Kind\": \"service-defaults\", \"Name\": \"web\"}");
+        agent.put("/v1/catalog/register", "{\"Node\": \"old\", \"Address\": \"127.0.0.2\"}");
+        agent.put("/v1/catalog/register", """
+            {"Node": "n1", "Address": "127.0.0.3", "Service": {"Service": "web"}, "Check": {"Name": "disk"}}\
+            """);
+    }
+
+    @AfterAll
+    static void stop() {
+        agent.close();
+    }
+
+    @Test
+    void servesAValidDescription() throws IOException {
+        String served = agent.get("/v1/praetor/openapi.json").body();
+
+        assertThat(new ObjectMapper().readTree(served)).isEqualTo(Conformance.INSTANCE.document());
+        assertThat(parse(served).isOpenapi31()).isTrue();
+        assertThat(parse(served).getMessages()).isEmpty();
+        assertThat(parse(served.replace("\"in\": \"path\"", "\"in\": \"nowhere\""))
+                        .getMessages())
+                .isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        GET    | kv/?recurse&count |
+        GET    | internal/ui/node/n1 |
+        GET    | internal/ui/service-topology/web?kind= |
+        GET    | praetor/backup |
+        GET    | praetor/connect/explain?source=web&destination=db |
+        GET    | praetor/connect/proxies |
+        GET    | praetor/doctor |
+        GET    | praetor/explain/access?resource=key&segment=web&access=read |
+        POST   | praetor/explain/access | [{"Resource": "key", "Access": "read"}]
+        GET    | praetor/explain/health?service=web |
+        GET    | praetor/explain/listing?node=n1 |
+        GET    | praetor/features |
+        GET    | praetor/health |
+        GET    | praetor/history |
+        GET    | praetor/search?q=web |
+        PUT    | praetor/config?dry-run | [{"Kind": "service-defaults", "Name": "db"}]
+        PUT    | praetor/remove | {"Node": "old"}
+        DELETE | praetor/history?kind=key&name=other |
+        """)
+    void describesResponsesThatNoTranscriptCovers(String method, String path, @Nullable String body)
+            throws IOException {
+        RawHttp.Response response = send(method, path, body);
+
+        assertThat(response.status()).as(response.text()).isEqualTo(200);
+        assertThat(Conformance.INSTANCE.violations(method, "/v1/" + path, response))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        kv/web                      | "Flags": 0,        | ''
+        kv/web                      | "Flags": 0         | "Flags": "0"
+        kv/web                      | "Flags": 0         | "Flags": 0, "Extra": 1
+        health/service/web          | "Name": "disk"     | "Name": null
+        config/service-defaults/web | "service-defaults" | "service-router"
+        """)
+    void rejectsAnAlteredBody(String path, String original, String altered) throws IOException {
+        RawHttp.Response response = send("GET", path, null);
+        byte[] body = response.text().replace(original, altered).getBytes(StandardCharsets.UTF_8);
+
+        assertThat(violations(path, response)).isEmpty();
+        assertThat(violations(path, new RawHttp.Response(200, response.headers(), body)))
+                .isNotEmpty();
+    }
+
+    @Test
+    void rejectsAnUndescribedOperationOrStatus() throws IOException {
+        RawHttp.Response response = send("GET", "kv/web", null);
+
+        assertThat(violations("unknown", response)).isNotEmpty();
+        assertThat(violations("kv/web", new RawHttp.Response(409, response.headers(), response.body())))
+                .isNotEmpty();
+    }
+
+    private static List<String> violations(String path, RawHttp.Response response) {
+        return Conformance.INSTANCE.violations("GET", "/v1/" + path, response);
+    }
+
+    private static SwaggerParseResult parse(String description) {
+        return new OpenAPIV3Parser().readContents(description, null, null);
+    }
+
+    private static RawHttp.Response send(String method, String path, @Nullable String body) throws IOException {
+        return RawHttp.send(
+                agent.httpPort(),
+                method,
+                "/v1/" + path,
+                Map.of(),
+                body == null ? null : body.getBytes(StandardCharsets.UTF_8));
+    }
+}
