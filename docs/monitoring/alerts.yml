@@ -73,7 +73,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The servers of {{ $labels.job }} started more than five elections in an hour"
+          summary: "The servers of {{ $labels.job }} reported a lost leader more than five times in an hour"
           description: Look for machine pauses and packet loss, or raise performance.raft_multiplier.
 
       - alert: PraetorSlowFollowers

@@ -64,8 +64,10 @@ public final class HttpKeys {
     public static final Key<Boolean> DISABLE_UNPRINTABLE_FILTER = RELOADABLE
             .flag("disable_http_unprintable_char_filter", false, "DisableHTTPUnprintableCharFilter")
             .doc("Accepts paths with unprintable characters.");
-    public static final Key<Boolean> ENABLE_DEBUG =
-            RELOADABLE.flag("enable_debug", false, "EnableDebug").inDev(true).doc("Enables the profiling endpoints.");
+    public static final Key<Boolean> ENABLE_DEBUG = RELOADABLE
+            .flag("enable_debug", false, "EnableDebug")
+            .inDev(true)
+            .doc("Enables the profiling endpoints without ACLs. With ACLs, `operator:read` is enough.");
 
     private HttpKeys() {}
 }

@@ -75,7 +75,7 @@ public final class ServerKeys {
             KEYS.duration("history.max_age", HISTORY.maxAge()).doc("Retention time of the journal. At least 1s.");
     public static final Key<Long> HISTORY_MAX_BYTES = KEYS.number("history.max_bytes", HISTORY.maxBytes())
             .inDev(HistorySettings.IN_MEMORY.maxBytes())
-            .doc("Size limit of the journal. At least 64 KiB.");
+            .doc("Size limit for each of the journal's [three groups](../history.md#retention). At least 64 KiB.");
     public static final Key<List<String>> HISTORY_EXCLUDE_PREFIXES = KEYS.strings(
                     "history.exclude_prefixes", HISTORY.excludePrefixes())
             .doc("KV prefixes to exclude from the journal. Replaces the default list.");
