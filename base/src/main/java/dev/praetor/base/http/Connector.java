@@ -126,6 +126,8 @@ public final class Connector {
     private Socket secure(Socket socket, String host, boolean isProxy, Deadline deadline) throws IOException {
         // The handshake sends many small messages, whereas a plaintext request is a single write.
         socket.setTcpNoDelay(true);
-        return deadline.guardWrapper(tls.secure(socket, host, isProxy));
+        Socket secured = tls.secure(socket, host, isProxy);
+        // Closing a TLS socket that has a read timeout waits that long for input, so close the socket below it.
+        return readMillis > 0 ? secured : deadline.guardWrapper(secured);
     }
 }

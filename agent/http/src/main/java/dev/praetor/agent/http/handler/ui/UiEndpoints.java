@@ -28,7 +28,7 @@ public final class UiEndpoints {
      * Registers the endpoints.
      *
      * @param ui supplies the current configuration
-     * @param blocking reads responses from the metrics server
+     * @param blocking runs the requests to the metrics server
      * @param dnsDomains the domains in which ingress gateways serve their services
      */
     public static void register(
