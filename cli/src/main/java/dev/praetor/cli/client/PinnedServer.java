@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +66,9 @@ public final class PinnedServer {
                             .toList();
                 }
             } catch (IOException | IllegalArgumentException e) {
-                if (!connected || attempt == ClientTls.MAX_HANDSHAKES) {
+                if (!connected
+                        || e.getCause() instanceof SocketTimeoutException
+                        || attempt == ClientTls.MAX_HANDSHAKES) {
                     throw new ClientException(String.valueOf(e.getMessage()));
                 }
             }

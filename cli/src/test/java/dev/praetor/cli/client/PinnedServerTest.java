@@ -6,13 +6,31 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.praetor.base.proxy.ProxySettings;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.channels.ServerSocketChannel;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class PinnedServerTest {
+
+    @Test
+    @Tag("slow")
+    void doesNotRetryASilentServer() throws IOException {
+        try (ServerSocketChannel server = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0))) {
+            String address = "127.0.0.1:" + server.socket().getLocalPort();
+
+            assertThatThrownBy(() -> PinnedServer.connect(address, "00", "server.dc1.consul"))
+                    .hasMessageContaining("TLS handshake timeout");
+
+            server.accept().close();
+            server.configureBlocking(false);
+            assertThat(server.accept()).isNull();
+        }
+    }
 
     @Test
     void retriesAHandshakeThatTheServerEnds() throws IOException, ClientException {
