@@ -39,14 +39,14 @@ AWS_REGION=us-east-2 AWS_EC2_METADATA_DISABLED=false signs_as 'INSTANCE us-east-
 mkdir .aws
 cat >.aws/credentials <<END
 [default] # personal
-aws_access_key_id = DEFAULT ; rotated in May
-aws_secret_access_key = hush
+AWS_ACCESS_KEY_ID = DEFAULT ; rotated in May
+aws_secret_access_key: hush
 # aws_session_token = old
 END
 cat >.aws/config <<END
 [default]
-region = eu-west-1
-[profile work]
+  region = eu-west-1
+[ profile  "work" ] ; office
 region = eu-north-1
 s3 =
   region = nested
@@ -59,5 +59,5 @@ AWS_DEFAULT_PROFILE=work signs_as 'WORK eu-north-1 work-session'
 AWS_REGION=us-east-2 AWS_ACCESS_KEY_ID=VARIABLE AWS_SECRET_ACCESS_KEY=hush signs_as 'VARIABLE us-east-2 None'
 AWS_REGION=us-east-2 AWS_PROFILE=none fails_with 'no AWS credentials found; set -aws-access-key-id'
 echo hush >>.aws/credentials
-fails_with 'cannot read the AWS credentials or config file'
+AWS_USE_FIPS_ENDPOINT=true AWS_USE_DUALSTACK_ENDPOINT=true signs_as 'DEFAULT eu-west-1 None'
 echo PASSED

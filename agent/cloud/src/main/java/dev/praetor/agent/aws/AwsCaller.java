@@ -1,30 +1,37 @@
 package dev.praetor.agent.aws;
 
+import dev.praetor.base.http.Connector;
+import dev.praetor.base.http.ResponseLimits;
+import dev.praetor.base.http.SharedTls;
+import dev.praetor.base.http.Url;
+import dev.praetor.base.http.WebRequest;
+import dev.praetor.base.http.WebResponse;
+import dev.praetor.base.proxy.ProxySettings;
+import dev.praetor.base.socket.Deadline;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.auth.signer.Aws4Signer;
 import software.amazon.awssdk.auth.signer.params.Aws4SignerParams;
-import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.ContentStreamProvider;
 import software.amazon.awssdk.http.SdkHttpFullRequest;
 import software.amazon.awssdk.http.SdkHttpMethod;
-import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.profiles.ProfileProperty;
 import software.amazon.awssdk.regions.Region;
-import software.amazon.awssdk.services.sts.StsClient;
 
 /** Signs the requests that prove an AWS identity to an auth method. Immutable. */
 public final class AwsCaller {
 
+    public static final String IDENTITY_FORM = "Action=GetCallerIdentity&Version=2011-06-15";
+
+    private static final Pattern ARN = Pattern.compile("<Arn>([^<]*)</Arn>");
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final AwsCredentials credentials;
@@ -42,15 +49,11 @@ public final class AwsCaller {
     }
 
     /** Returns a profile's region from the shared credentials and config files, or an empty string. */
-    public static String profileRegion(String profile) throws IOException {
-        try {
-            return ProfileFile.defaultProfileFile()
-                    .profile(profile)
-                    .flatMap(found -> found.property(ProfileProperty.REGION))
-                    .orElse("");
-        } catch (IllegalArgumentException | UncheckedIOException invalid) {
-            throw new IOException("cannot read the AWS credentials or config file: " + invalid.getMessage(), invalid);
-        }
+    public static String profileRegion(String profile) {
+        return SharedProfiles.load()
+                .profile(profile)
+                .flatMap(found -> found.property(ProfileProperty.REGION))
+                .orElse("");
     }
 
     /** Returns the headers of a signed POST request with a form, except {@code Host}. */
@@ -76,18 +79,27 @@ public final class AwsCaller {
         return headers;
     }
 
-    /** Returns the ARN of the credentials' owner, from STS. */
+    /**
+     * Returns the ARN of the credentials' owner, from STS. The SDK's STS client would fail on files that only
+     * {@link SharedProfiles} accepts, and whenever FIPS or dual-stack endpoints are enabled.
+     */
     public String arn(URI endpoint, String region) throws IOException {
-        try (StsClient sts = StsClient.builder()
-                .httpClient(AwsClients.http())
-                .region(Region.of(region))
-                .endpointOverride(endpoint)
-                .credentialsProvider(StaticCredentialsProvider.create(credentials))
-                .overrideConfiguration(all -> all.apiCallTimeout(TIMEOUT))
-                .build()) {
-            return Objects.requireNonNullElse(sts.getCallerIdentity().arn(), "");
-        } catch (SdkException failure) {
-            throw new IOException(endpoint + " did not return the caller identity: " + failure.getMessage(), failure);
+        Connector connector = new Connector(ProxySettings.of(System.getenv()), SharedTls.system(), TIMEOUT, TIMEOUT);
+        try (Deadline connection = Deadline.none()) {
+            Url url = Url.parse(endpoint.toString());
+            WebRequest request =
+                    WebRequest.post(url, sign(endpoint, "sts", region, IDENTITY_FORM, Map.of()), IDENTITY_FORM);
+            WebResponse response = WebResponse.read(
+                    connector.open(url, connection).send(request, ResponseLimits.DEFAULT), WebResponse.MAX_BODY_BYTES);
+            Matcher arn = ARN.matcher(response.text());
+            if (response.code() != 200 || !arn.find()) {
+                throw new IOException(
+                        "status " + response.code() + ", " + response.excerpt().strip());
+            }
+            return arn.group(1);
+        } catch (IOException failure) {
+            throw new IOException(
+                    endpoint + " did not return the caller identity: " + Connector.describe(failure), failure);
         }
     }
 }

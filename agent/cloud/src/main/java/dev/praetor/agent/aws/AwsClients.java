@@ -94,7 +94,11 @@ public final class AwsClients {
 
     static AwsCredentialsProvider keyOrDefault(AwsAccess access, @Nullable String profile) {
         if (!access.hasKey()) {
-            return DefaultCredentialsProvider.builder().profileName(profile).build();
+            DefaultCredentialsProvider.Builder chain = DefaultCredentialsProvider.builder();
+            if (profile != null) {
+                chain.profileName(profile).profileFile(SharedProfiles.load());
+            }
+            return chain.build();
         }
         return StaticCredentialsProvider.create(
                 access.sessionToken().isEmpty()

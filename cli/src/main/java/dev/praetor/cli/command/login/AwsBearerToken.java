@@ -16,8 +16,6 @@ import java.util.TreeMap;
  */
 final class AwsBearerToken {
 
-    private static final String CALLER_IDENTITY_ACTION = "Action=GetCallerIdentity&Version=2011-06-15";
-
     private static final String ENTITY = "X-Consul-Iam-Getentity-";
 
     private final AwsCaller caller;
@@ -58,11 +56,11 @@ final class AwsBearerToken {
 
     private String sign(Map<String, String> extraHeaders) {
         Map<String, List<String>> headers =
-                caller.sign(region.endpoint(), "sts", region.name(), CALLER_IDENTITY_ACTION, extraHeaders);
+                caller.sign(region.endpoint(), "sts", region.name(), AwsCaller.IDENTITY_FORM, extraHeaders);
         Map<String, String> token = new TreeMap<>();
         token.put("iam_http_request_method", "POST");
         token.put("iam_request_url", base64(region.endpoint().toString().getBytes(StandardCharsets.UTF_8)));
-        token.put("iam_request_body", base64(CALLER_IDENTITY_ACTION.getBytes(StandardCharsets.UTF_8)));
+        token.put("iam_request_body", base64(AwsCaller.IDENTITY_FORM.getBytes(StandardCharsets.UTF_8)));
         token.put("iam_request_headers", base64(IndentedJson.compact(headers)));
         return new String(IndentedJson.compact(token), StandardCharsets.UTF_8);
     }

@@ -2,7 +2,6 @@ package dev.praetor.cli.command.login;
 
 import dev.praetor.agent.aws.AwsCaller;
 import dev.praetor.cli.terminal.Terminal;
-import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 
@@ -19,8 +18,7 @@ record AwsRegion(String name, URI endpoint) {
      *
      * @param endpoint a custom STS endpoint, or empty for the default
      */
-    static AwsRegion of(String regionFlag, String endpoint, String profile, Terminal terminal)
-            throws LoginException, IOException {
+    static AwsRegion of(String regionFlag, String endpoint, String profile, Terminal terminal) throws LoginException {
         String region = regionFlag;
         for (String variable : new String[] {"AWS_REGION", "AWS_DEFAULT_REGION"}) {
             region = region.isEmpty() ? terminal.variable(variable) : region;

@@ -1,0 +1,61 @@
+package dev.praetor.agent.aws;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.profiles.ProfileFileLocation;
+
+/**
+ * Reads the shared AWS credentials and config files. Other AWS tools accept uppercase names, {@code name: value} and
+ * indented settings. The SDK for Java does not, and would use the instance role instead of such a profile's keys.
+ */
+final class SharedProfiles {
+
+    private static final Pattern SECTION = Pattern.compile("\\s*(\\[[^]#;]*]).*");
+    private static final Pattern SETTING = Pattern.compile("(\\s*)([\\w.-]+)\\s*[=:](.*?)(\\s[#;].*)?");
+
+    private SharedProfiles() {}
+
+    /** A missing or unreadable file has no settings. */
+    static ProfileFile load() {
+        return ProfileFile.aggregator()
+                .addFile(read(ProfileFileLocation.credentialsFilePath(), ProfileFile.Type.CREDENTIALS))
+                .addFile(read(ProfileFileLocation.configurationFilePath(), ProfileFile.Type.CONFIGURATION))
+                .build();
+    }
+
+    private static ProfileFile read(Path file, ProfileFile.Type type) {
+        try {
+            String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            return ProfileFile.builder().type(type).content(normalize(text)).build();
+        } catch (IOException unreadable) {
+            return ProfileFile.aggregator().build();
+        }
+    }
+
+    /** Drops comments, invalid lines, and the nested settings that are indented below a line such as {@code s3 =}. */
+    private static String normalize(String file) {
+        StringBuilder out = new StringBuilder();
+        int parentIndent = Integer.MAX_VALUE;
+        for (String line : file.lines().toList()) {
+            Matcher section = SECTION.matcher(line);
+            Matcher setting = SETTING.matcher(line);
+            if (section.matches()) {
+                out.append(section.group(1).replaceAll("[\"']", "")).append('\n');
+                parentIndent = Integer.MAX_VALUE;
+            } else if (!out.isEmpty() && setting.matches() && setting.end(1) <= parentIndent) {
+                String value = setting.group(3);
+                if (!value.isBlank()) {
+                    out.append(setting.group(2).toLowerCase(Locale.ROOT) + "=" + value + "\n");
+                }
+                parentIndent = value.isBlank() ? setting.end(1) : Integer.MAX_VALUE;
+            }
+        }
+        return out.toString();
+    }
+}
