@@ -27,7 +27,6 @@ final class StreamReceiver {
     /** Handles the message of a stream. Thread-safe. */
     void receive(Transport.IncomingStream stream, byte[] bytes) {
         context.observer.count(MemberlistObserver.Counter.STREAMS_ACCEPTED, 1);
-        context.observer.stateSize(true, bytes.length);
         context.log.debug("Stream connection " + PoolLog.from(stream.from()));
         try {
             handle(stream, streams.read(bytes));

@@ -3,6 +3,7 @@ package dev.praetor.gossip.swim;
 import dev.praetor.gossip.codec.CodecException;
 import dev.praetor.gossip.codec.ErrorMessage;
 import dev.praetor.gossip.codec.Message;
+import dev.praetor.gossip.codec.PushPull;
 import dev.praetor.gossip.codec.StreamReader;
 import dev.praetor.gossip.codec.StreamWriter;
 import java.net.InetSocketAddress;
@@ -41,6 +42,9 @@ final class Streams {
     byte[] write(Message message) {
         byte[] bytes = writer.write(message);
         context.observer.count(MemberlistObserver.Counter.STREAM_BYTES_SENT, bytes.length);
+        if (message instanceof PushPull) {
+            context.observer.stateSize(false, bytes.length);
+        }
         return bytes;
     }
 
@@ -50,7 +54,11 @@ final class Streams {
             context.log.warn(
                     "Remote node state size is (" + bytes.length + ") limit is (" + StreamReader.MAX_BYTES + ")");
         }
-        return reader.read(bytes);
+        Message message = reader.read(bytes);
+        if (message instanceof PushPull) {
+            context.observer.stateSize(true, bytes.length);
+        }
+        return message;
     }
 
     /** Sends a message and passes the response to {@code done}. */

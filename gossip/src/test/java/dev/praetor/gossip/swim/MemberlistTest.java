@@ -36,10 +36,12 @@ final class MemberlistTest {
     private final SimulatedNetwork network = new SimulatedNetwork(1);
 
     /** A node with its host and delegate. */
-    private final class Member {
+    private final class Member implements MemberlistObserver {
         final SimulatedHost host;
         final RecordingDelegate delegate = new RecordingDelegate();
         final Memberlist memberlist;
+        final List<Long> sentStateSizes = new ArrayList<>();
+        final List<Long> receivedStateSizes = new ArrayList<>();
 
         Member(String name, int number, @Nullable Keyring keyring) {
             this(number, keyring, MemberlistSettings.lan(name, address(number), "test.memberlist." + name));
@@ -47,9 +49,13 @@ final class MemberlistTest {
 
         Member(int number, @Nullable Keyring keyring, MemberlistSettings settings) {
             host = network.host(address(number));
-            memberlist = new Memberlist(
-                    settings, delegate, keyring, host, host, new SplittableRandom(number), MemberlistObserver.NONE);
+            memberlist = new Memberlist(settings, delegate, keyring, host, host, new SplittableRandom(number), this);
             memberlist.start();
+        }
+
+        @Override
+        public void stateSize(boolean remote, long bytes) {
+            (remote ? receivedStateSizes : sentStateSizes).add(bytes);
         }
 
         JoinResult join(Member... others) {
@@ -100,6 +106,18 @@ final class MemberlistTest {
             assertThat(member.delegate.events).hasSize(5).allMatch(event -> event.startsWith("joined"));
             assertThat(member.delegate.roundTrips).isNotEmpty();
         }
+    }
+
+    @Test
+    void bothSidesReportTheSizesOfExchangedStates() {
+        Member seed = seedOfPool(5, 1);
+        Member joiner = new Member("joiner", 9, null);
+
+        joiner.join(seed);
+
+        assertThat(joiner.sentStateSizes).hasSize(1).isEqualTo(seed.receivedStateSizes);
+        assertThat(seed.sentStateSizes).hasSize(1).isEqualTo(joiner.receivedStateSizes);
+        assertThat(seed.sentStateSizes.getFirst()).isGreaterThan(joiner.sentStateSizes.getFirst());
     }
 
     /** Returns a node whose member list has the given size. The other members are not running. */
