@@ -201,15 +201,15 @@
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
-    <netty.version>4.2.18.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <!-- The classes and the native library must have the same version, or the first handshake fails. -->
-    <tcnative.version>2.0.84.Final</tcnative.version>
+    <tcnative.version>2.0.87.Final</tcnative.version>
     <slf4j.version>2.0.20</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <re2j.version>1.8</re2j.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <bouncycastle.version>1.86</bouncycastle.version>
