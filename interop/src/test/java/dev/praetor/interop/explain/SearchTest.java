@@ -80,7 +80,7 @@ final class SearchTest {
                 TestAgent client = DefaultDenyAgents.client(null, directory, data, server)) {
             HttpResponse<String> response = client.get("/v1/praetor/search" + AS_ROOT + "&q=x");
             assertThat(response.statusCode()).isEqualTo(501);
-            assertThat(response.body()).contains("do not have Praetor.Search");
+            assertThat(response.body()).contains("do not support Praetor.Search");
         }
     }
 }
