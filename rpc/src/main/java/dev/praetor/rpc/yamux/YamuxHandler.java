@@ -152,7 +152,8 @@ public final class YamuxHandler extends ChannelInboundHandlerAdapter implements 
         outbox = null;
         ChannelHandlerContext current = context();
         current.writeAndFlush(out);
-        if (!current.channel().isWritable() && current.channel().bytesBeforeWritable() > MAX_QUEUED_BYTES) {
+        // A failed write closes the channel, which then reports Long.MAX_VALUE queued bytes.
+        if (current.channel().isOpen() && current.channel().bytesBeforeWritable() > MAX_QUEUED_BYTES) {
             session().end("peer is not reading");
         }
     }
