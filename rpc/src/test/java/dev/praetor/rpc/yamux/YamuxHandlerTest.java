@@ -2,6 +2,7 @@ package dev.praetor.rpc.yamux;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
@@ -21,8 +22,12 @@ class YamuxHandlerTest {
             }
         };
 
-        handler.header(Frames.PING, Frames.ACK, 0, 1);
-        channel.runPendingTasks();
+        channel.writeInbound(Unpooled.buffer()
+                .writeByte(Frames.VERSION)
+                .writeByte(Frames.PING)
+                .writeShort(Frames.SYN)
+                .writeInt(0)
+                .writeInt(1));
 
         assertThat(log.drain()).containsExactly("ended EOF");
     }
