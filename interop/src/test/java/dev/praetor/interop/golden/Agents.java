@@ -21,7 +21,6 @@ final class Agents implements AutoCloseable {
     private final Path directory;
     private final Map<String, String> environment;
     private final Transcript transcript;
-    private final String transcriptText;
     private final Variables variables;
     private final Map<String, Agent> agents = new LinkedHashMap<>();
 
@@ -31,7 +30,6 @@ final class Agents implements AutoCloseable {
         this.directory = directory;
         this.environment = environment;
         this.transcript = transcript;
-        this.transcriptText = transcript.toString();
         this.variables = new Variables(new LinkedHashMap<>(), directory.toString());
     }
 
@@ -62,7 +60,7 @@ final class Agents implements AutoCloseable {
     /** The agents' ports are masked in responses, so a port must differ from every number in the transcript. */
     private int freePort() {
         int port = Ports.free();
-        return transcriptText.contains(Integer.toString(port)) ? freePort() : port;
+        return transcript.text().contains(Integer.toString(port)) ? freePort() : port;
     }
 
     /** Kills an agent without a graceful leave. */

@@ -13,19 +13,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param config the configuration of the first agent, applied over the defaults
  * @param steps the requests, commands and DNS queries, each with Consul's response
+ * @param text the JSON source
  */
-record Transcript(String name, @Nullable Object config, List<Map<String, @Nullable Object>> steps) {
+record Transcript(String name, @Nullable Object config, List<Map<String, @Nullable Object>> steps, String text) {
 
     /** Reads the resource {@code golden/NAME.json}. */
     static Transcript read(String name) {
         String resource = "/golden/" + name + ".json";
         try (InputStream in = Objects.requireNonNull(Transcript.class.getResourceAsStream(resource), resource)) {
-            Map<String, @Nullable Object> json =
-                    Paths.map(Json.parse(Rewording.applyAll(new String(in.readAllBytes(), StandardCharsets.UTF_8))));
+            String text = Rewording.applyAll(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            Map<String, @Nullable Object> json = Paths.map(Json.parse(text));
             return new Transcript(
                     name,
                     json.get("config"),
-                    Paths.list(json.get("steps")).stream().map(Paths::map).toList());
+                    Paths.list(json.get("steps")).stream().map(Paths::map).toList(),
+                    text);
         } catch (IOException | Json.Malformed e) {
             throw new IllegalStateException("cannot read " + resource, e);
         }

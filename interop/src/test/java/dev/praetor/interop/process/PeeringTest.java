@@ -3,11 +3,10 @@ package dev.praetor.interop.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.RealConsul;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -171,10 +170,7 @@ final class PeeringTest {
 
     private TestAgent server(String name, boolean consul) throws IOException {
         Path home = Files.createDirectories(directory.resolve(name));
-        int port;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
+        int port = Ports.free();
         String datacenter = name.equals("after") ? "before" : name;
         // Consul's dev mode cannot save snapshots.
         List<String> flags = List.of(
