@@ -126,7 +126,7 @@ final class InboundConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         channel.flush();
-        if (channel.bytesBeforeWritable() > MAX_UNREAD_BYTES) {
+        if (channel.isOpen() && channel.bytesBeforeWritable() > MAX_UNREAD_BYTES) {
             reject("peer is not reading responses");
         }
     }
