@@ -10,9 +10,11 @@ ip address add 127.0.0.1/32 dev lo
 mount -t tmpfs none /proc
 mount -t tmpfs none /sys
 
-# Without /proc, the dynamic linker cannot find the JDK's own libraries. With another system's name, Netty and RocksDB
-# find no native code. -Xrs makes signal handlers fail.
-options="-Xrs -Dos.name=MacOSX -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --patch-module=java.base=$PWD/patch"
+# Without /proc, the dynamic linker cannot find the JDK's own libraries. With another system's name, Netty finds no
+# native code; without "Linux" in that name, it would pass a constant of macOS to glibc and crash. -Xrs makes signal
+# handlers fail.
+options="-Xrs -Dos.name=MacOSX-on-Linux -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --patch-module=java.base=$PWD/patch"
+options+=" -Xlog:library:file=$PWD/libraries-%p.log"
 restricted() {
     env -i PATH=/nowhere JAVA_HOME="$JAVA_HOME" LD_LIBRARY_PATH="$JAVA_HOME/lib" PRAETOR_JAVA_OPTIONS="$options" "$@"
 }
@@ -61,3 +63,5 @@ wait "$agent"
 
 contains "$(praetor agent -server -bind=127.0.0.1 -data-dir=durable 2>&1 || true)" 'runs only on Linux'
 java -cp "$2" "$3"
+grep -h 'Loaded library' libraries-*.log >loaded.txt
+if grep -E 'rocksdb|netty' loaded.txt; then false; fi
