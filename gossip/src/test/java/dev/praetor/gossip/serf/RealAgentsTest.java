@@ -106,7 +106,11 @@ final class RealAgentsTest {
     }
 
     private Pool open(String host, Map<String, String> tags, @Nullable Keyring keyring) throws IOException {
-        InetSocketAddress address = new InetSocketAddress(InetAddress.ofLiteral(host), 0);
+        return open(new InetSocketAddress(InetAddress.ofLiteral(host), 0), tags, keyring);
+    }
+
+    private Pool open(InetSocketAddress address, Map<String, String> tags, @Nullable Keyring keyring)
+            throws IOException {
         PoolSettings settings = new PoolSettings(
                 "lan",
                 address,
@@ -218,9 +222,11 @@ final class RealAgentsTest {
         Pool ours = open("127.0.0.84", client(), null);
         value(ours.join(List.of(server.address()), true));
         until(() -> assertThat(server.cli("members")).containsPattern("praetor\\s.*alive"));
+        InetSocketAddress address = ours.self().address();
         ours.close();
         until(() -> assertThat(server.cli("members")).containsPattern("praetor\\s.*failed"));
-        Pool restarted = open("127.0.0.84", client(), null);
+        // Consul would reject another address for 30 seconds, and then wait for the next state exchange.
+        Pool restarted = open(address, client(), null);
         // It finds the server through its snapshot.
         until(() -> assertThat(status(restarted, "peer")).isEqualTo(MemberStatus.ALIVE));
         until(() -> assertThat(server.cli("members")).containsPattern("praetor\\s.*alive"));
