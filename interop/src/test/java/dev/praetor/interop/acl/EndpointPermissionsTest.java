@@ -44,6 +44,10 @@ class EndpointPermissionsTest {
     /** The prefix of Praetor-only endpoints. */
     private static final String PRAETOR_PREFIX = " /v1/praetor/";
 
+    /** Consul serves a cached leaf to any token, and validates a peering token before it checks permissions. */
+    private static final Set<String> STRICTER_THAN_CONSUL =
+            Set.of("GET /v1/agent/connect/ca/leaf/", "POST /v1/peering/establish");
+
     private static final String LEAVE = "PUT /v1/agent/leave";
     private static final Set<String> FILTERED_OUTCOMES = Set.of("hidden", "silent");
     private static final Pattern OPERATION_ERROR =
@@ -103,6 +107,7 @@ class EndpointPermissionsTest {
         resetData();
         return PermissionRow.of("endpoint-rights.txt").stream()
                 .filter(row -> consul == null || !row.subject().contains(PRAETOR_PREFIX))
+                .filter(row -> consul == null || !STRICTER_THAN_CONSUL.contains(row.subject()))
                 .map(row -> row.test(consul, this::check));
     }
 

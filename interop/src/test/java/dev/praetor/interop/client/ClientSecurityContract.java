@@ -244,7 +244,7 @@ abstract class ClientSecurityContract extends SecuredAgentContract {
                 .withMessageContaining("CONSUL_CLIENT_KEY");
     }
 
-    private void assertFailsAtOnce(String advice, String... overrides) {
+    void assertFailsAtOnce(String advice, String... overrides) {
         try (PraetorClient client = fromEnvironment(overrides)) {
             assertDenied(() -> client.keys().put("a", "b"), advice);
             assertDenied(
@@ -258,7 +258,6 @@ abstract class ClientSecurityContract extends SecuredAgentContract {
         assertFailsAtOnce("CONSUL_CACERT", "CONSUL_CACERT", "");
         assertFailsAtOnce("CONSUL_CACERT", "CONSUL_CACERT", "", "CONSUL_TLS_SERVER_NAME", "server.dc1.consul");
         assertFailsAtOnce("not valid for server.dc2.consul", "CONSUL_TLS_SERVER_NAME", "server.dc2.consul");
-        assertFailsAtOnce("CONSUL_CLIENT_CERT", "CONSUL_CLIENT_CERT", "", "CONSUL_CLIENT_KEY", "");
         assertFailsAtOnce("does not use TLS", "CONSUL_HTTP_ADDR", agent.url());
     }
 

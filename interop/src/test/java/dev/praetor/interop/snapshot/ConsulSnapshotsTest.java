@@ -84,7 +84,7 @@ final class ConsulSnapshotsTest {
     }
 
     /** Removes the virtual IPs, and the modify indexes that their assignment raises. */
-    private static @Nullable Object withoutVirtualIps(@Nullable Object json) {
+    static @Nullable Object withoutVirtualIps(@Nullable Object json) {
         if (json instanceof List<?> list) {
             List<@Nullable Object> items = new ArrayList<>();
             list.forEach(item -> items.add(withoutVirtualIps(item)));

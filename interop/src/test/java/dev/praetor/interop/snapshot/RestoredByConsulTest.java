@@ -38,6 +38,11 @@ final class RestoredByConsulTest {
                 Map<String, @Nullable Object> expected = consul.responsesAfter(original, paths);
 
                 Map<String, @Nullable Object> found = consul.responsesAfter(throughPraetor(original), paths);
+                if (release.equals("full-1.10.11")) {
+                    // Unlike Consul, Praetor gives virtual IPs to the instances in a snapshot that predates them.
+                    expected.replaceAll((_, response) -> ConsulSnapshotsTest.withoutVirtualIps(response));
+                    found.replaceAll((_, response) -> ConsulSnapshotsTest.withoutVirtualIps(response));
+                }
                 for (String path : paths) {
                     assertThat(found.get(path)).as("%s %s", release, path).isEqualTo(expected.get(path));
                 }
