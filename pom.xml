@@ -38,6 +38,7 @@
     <module>grpc/transport</module>
     <module>check</module>
     <module>server</module>
+    <module>migration</module>
     <module>grpc/services</module>
     <module>mesh</module>
     <module>ui</module>

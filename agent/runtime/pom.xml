@@ -20,6 +20,11 @@
     </dependency>
     <dependency>
       <groupId>dev.praetor</groupId>
+      <artifactId>praetor-migration</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.praetor</groupId>
       <artifactId>praetor-mesh</artifactId>
       <version>${project.version}</version>
     </dependency>

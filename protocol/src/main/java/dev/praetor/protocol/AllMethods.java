@@ -33,6 +33,7 @@ public final class AllMethods {
                     InternalMethods.class,
                     JoinMethods.class,
                     KvMethods.class,
+                    MigrationMethods.class,
                     OidcMethods.class,
                     OperatorMethods.class,
                     PeeringMethods.class,

@@ -46,6 +46,7 @@ import dev.praetor.server.endpoint.join.JoinModule;
 import dev.praetor.server.endpoint.keyring.KeyringModule;
 import dev.praetor.server.endpoint.kv.KvModule;
 import dev.praetor.server.endpoint.mesh.SidecarModule;
+import dev.praetor.server.endpoint.migration.MigrationEndpoints;
 import dev.praetor.server.endpoint.operator.OperatorModule;
 import dev.praetor.server.endpoint.peering.PeeringModule;
 import dev.praetor.server.endpoint.praetor.PraetorModule;
@@ -103,6 +104,7 @@ public final class ServerNode implements AutoCloseable {
     private final OperatorModule operator = new OperatorModule();
     private final BackupModule backups = new BackupModule();
     private final PeeringModule peering = new PeeringModule();
+    private final MigrationEndpoints migrationEndpoints = new MigrationEndpoints();
     private final RequestRouting routing;
     private final Registrations registrations;
     private final Router router;
@@ -242,6 +244,7 @@ public final class ServerNode implements AutoCloseable {
                 new InternalModule(),
                 new JoinModule(),
                 new KeyringModule(),
+                migrationEndpoints,
                 peering,
                 new PraetorModule(tools.clock(), tools.timers(), ConsensusFactories.directory(settings)),
                 new QueryModule(),
@@ -379,6 +382,10 @@ public final class ServerNode implements AutoCloseable {
 
     public PeeringModule peering() {
         return peering;
+    }
+
+    public MigrationEndpoints migrationEndpoints() {
+        return migrationEndpoints;
     }
 
     /** Returns the mesh CA. */

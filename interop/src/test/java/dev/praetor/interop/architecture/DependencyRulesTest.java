@@ -27,7 +27,8 @@ final class DependencyRulesTest {
             .resideInAnyPackage("dev.praetor.agent.http..", "dev.praetor.agent.dns..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("dev.praetor.server..", "dev.praetor.mesh..", "dev.praetor.consensus..");
+            .resideInAnyPackage(
+                    "dev.praetor.server..", "dev.praetor.mesh..", "dev.praetor.migration..", "dev.praetor.consensus..");
 
     @ArchTest
     static final ArchRule dependenciesPointDown = layeredArchitecture()
@@ -40,6 +41,8 @@ final class DependencyRulesTest {
             .definedBy("dev.praetor.cli..")
             .layer("agent")
             .definedBy("dev.praetor.agent..")
+            .layer("migration")
+            .definedBy("dev.praetor.migration..")
             .layer("mesh")
             .definedBy("dev.praetor.mesh..")
             .layer("envoy")
@@ -84,6 +87,8 @@ final class DependencyRulesTest {
             .mayOnlyAccessLayers("rpc", "state", "model", "base")
             .whereLayer("server")
             .mayOnlyAccessLayers("check", "consensus", "gossip", "rpc", "protocol", "state", "model", "base")
+            .whereLayer("migration")
+            .mayOnlyAccessLayers("server", "consensus", "gossip", "rpc", "protocol", "state", "model", "base")
             .whereLayer("transport")
             .mayOnlyAccessLayers("rpc", "protocol", "model", "base")
             .whereLayer("check")
@@ -99,6 +104,7 @@ final class DependencyRulesTest {
                     "envoy", "grpc", "transport", "server", "consensus", "rpc", "protocol", "state", "model", "base")
             .whereLayer("agent")
             .mayOnlyAccessLayers(
+                    "migration",
                     "mesh",
                     "envoy",
                     "grpc",
@@ -115,6 +121,7 @@ final class DependencyRulesTest {
             .whereLayer("cli")
             .mayOnlyAccessLayers(
                     "agent",
+                    "migration",
                     "mesh",
                     "envoy",
                     "grpc",

@@ -3,6 +3,7 @@ package dev.praetor.model.error;
 import dev.praetor.model.connect.CaErrors;
 import dev.praetor.model.feature.FeatureErrors;
 import dev.praetor.model.join.JoinErrors;
+import dev.praetor.model.migration.MigrationStatus;
 import dev.praetor.model.peering.PeeringErrors;
 import dev.praetor.model.recovery.RecoveryPlan;
 import java.util.List;
@@ -50,7 +51,7 @@ public enum ErrorCode {
     TOKEN_WITHOUT_PRIVILEGES("Token has no privileges"),
 
     INVALID_REQUEST(JoinErrors.INVALID + "*", "Invalid OIDC login request: *"),
-    CONFLICT(JoinErrors.CONFLICT + "*", RecoveryPlan.CONFLICT + "*"),
+    CONFLICT(JoinErrors.CONFLICT + "*", RecoveryPlan.CONFLICT + "*", MigrationStatus.CONFLICT + "*"),
     QUERY_NOT_FOUND("Query not found"),
     INTENTION_NOT_FOUND("Intention not found"),
     INVALID_INTENTION_ID(

@@ -1,0 +1,56 @@
+package dev.praetor.server.endpoint.migration;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.migration.MigrationRequest;
+import dev.praetor.model.migration.MigrationStatus;
+import dev.praetor.protocol.MigrationMethods;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
+import dev.praetor.server.module.ModuleRegistry;
+import dev.praetor.server.module.ServerContext;
+import dev.praetor.server.module.ServerModule;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Passes migration requests to the coordinator, which exists only if a migration is configured. Thread-safe. */
+public final class MigrationEndpoints implements ServerModule {
+
+    private volatile @Nullable MigrationControl control;
+
+    public void attach(MigrationControl coordinator) {
+        control = coordinator;
+    }
+
+    @Override
+    public void register(ModuleRegistry registry, ServerContext context) {
+        registry.method(MigrationMethods.STATUS, (_, _) -> Reply.of(response(status())));
+        registry.method(
+                MigrationMethods.RUN,
+                (request, _) -> controlFor(request).run(request).map(MigrationEndpoints::response));
+        registry.method(
+                MigrationMethods.BACK,
+                (request, _) -> controlFor(request).back(request).map(MigrationEndpoints::response));
+    }
+
+    private static RpcResponse<MigrationStatus> response(MigrationStatus status) {
+        return RpcResponse.written(status, 0);
+    }
+
+    private MigrationStatus status() {
+        MigrationControl current = control;
+        return current == null ? new MigrationStatus("none", 0, List.of(), "", "") : current.status();
+    }
+
+    private MigrationControl controlFor(MigrationRequest request) {
+        if (request.maxPauseMs() < 0 || request.maxPauseMs() > MigrationRequest.LONGEST_PAUSE_MS) {
+            throw new RpcException(MigrationStatus.CONFLICT + "MaxPause must be between 0 and "
+                    + MigrationRequest.LONGEST_PAUSE_MS + " ms, but is " + request.maxPauseMs() + " ms");
+        }
+        MigrationControl current = control;
+        if (current == null) {
+            throw new RpcException(
+                    MigrationStatus.CONFLICT + "the leader was not started with migration { from_consul = true }");
+        }
+        return current;
+    }
+}
