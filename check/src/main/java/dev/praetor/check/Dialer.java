@@ -1,24 +1,56 @@
 package dev.praetor.check;
 
+import dev.praetor.base.proxy.ProxySettings;
+import dev.praetor.base.socket.AddressFilter;
 import dev.praetor.base.socket.Deadline;
+import dev.praetor.base.socket.Dial;
 import dev.praetor.base.socket.HostPort;
+import dev.praetor.base.socket.Lookup;
 import dev.praetor.base.tls.ServerName;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.List;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
-/** Performs TLS handshakes for checks and reports failures with Go's error messages. Stateless. */
-final class Dialer {
+/**
+ * Opens every network connection of a check, and reports failures with Go's error messages. Thread-safe.
+ *
+ * @param tls called for each TLS connection
+ * @param proxies selects the HTTP requests that use a proxy
+ */
+public record Dialer(Supplier<CheckTls> tls, ProxySettings proxies, AddressFilter filter) {
 
-    private Dialer() {}
+    /** Connects to any address, without a proxy or a client certificate. */
+    public static final Dialer PLAIN = restrictedTo(AddressFilter.ALLOW_ALL);
+
+    /** Creates a dialer that connects to any address. */
+    public Dialer(Supplier<CheckTls> tls, ProxySettings proxies) {
+        this(tls, proxies, AddressFilter.ALLOW_ALL);
+    }
+
+    /** Returns a dialer that connects only to allowed addresses, without a proxy or a client certificate. */
+    public static Dialer restrictedTo(AddressFilter filter) {
+        return new Dialer(() -> CheckTls.PLAIN, ProxySettings.NONE, filter);
+    }
+
+    /** Returns the target's allowed addresses; at least one. */
+    List<InetSocketAddress> resolve(HostPort target, Deadline deadline) throws IOException {
+        return filter.allowed(List.of(Lookup.resolve(target, deadline)));
+    }
+
+    /** Opens a TCP connection, which the deadline closes. */
+    Socket connect(HostPort target, Deadline deadline) throws IOException {
+        return Dial.firstReachable(target.host(), resolve(target, deadline), 0, deadline);
+    }
 
     /** Performs a TLS handshake for HTTP/2, using the check's TLS settings. */
-    static SSLSocket secureHttp2(Socket socket, HostPort target, Probe probe, CheckTls tls, Deadline deadline)
-            throws IOException {
+    SSLSocket secureHttp2(Socket socket, HostPort target, Probe probe, Deadline deadline) throws IOException {
         String name = probe.tlsServerName().isEmpty() ? target.host() : probe.tlsServerName();
-        return secure(socket, name, probe.tlsSkipVerify(), tls, deadline, "h2");
+        return secure(socket, name, probe.tlsSkipVerify(), deadline, "h2");
     }
 
     /**
@@ -26,17 +58,15 @@ final class Dialer {
      *
      * @param serverName the name to send with SNI and to verify
      * @param skipVerify whether to accept any certificate
-     * @param tls the client certificate and trusted CAs
      * @param protocols the ALPN protocols; empty for HTTP/1 and plain TCP
      * @throws SSLException if either side rejects the other's certificate; format it with
      *     {@link dev.praetor.base.tls.TlsFailure}
      */
-    static SSLSocket secure(
-            Socket socket, String serverName, boolean skipVerify, CheckTls tls, Deadline deadline, String... protocols)
+    SSLSocket secure(Socket socket, String serverName, boolean skipVerify, Deadline deadline, String... protocols)
             throws IOException {
         // The handshake sends many small messages, whereas a plaintext request is a single write.
         socket.setTcpNoDelay(true);
-        SSLSocket tlsSocket = deadline.guardWrapper(tls.wrap(socket, serverName, skipVerify));
+        SSLSocket tlsSocket = deadline.guardWrapper(tls.get().wrap(socket, serverName, skipVerify));
         SSLParameters parameters = tlsSocket.getSSLParameters();
         ServerName.configure(parameters, serverName, !skipVerify);
         parameters.setApplicationProtocols(protocols);

@@ -1,7 +1,6 @@
 package dev.praetor.check;
 
 import dev.praetor.base.socket.Deadline;
-import dev.praetor.base.socket.Dial;
 import dev.praetor.base.socket.HostPort;
 import dev.praetor.base.time.Timers;
 import dev.praetor.base.tls.TlsFailure;
@@ -12,7 +11,6 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 
 /**
@@ -28,17 +26,17 @@ public final class GrpcProber implements Prober {
     private final byte[] request;
     private final Probe probe;
     private final Timers timers;
-    private final Supplier<CheckTls> tls;
+    private final Dialer dialer;
     private final Duration timeout;
 
-    public GrpcProber(Probe probe, Timers timers, Supplier<CheckTls> tls) {
+    public GrpcProber(Probe probe, Timers timers, Dialer dialer) {
         this.target = probe.grpc();
         int slash = target.indexOf('/');
         this.server = slash < 0 ? target : target.substring(0, slash);
         this.request = GrpcHealth.request(slash < 0 ? "" : target.substring(slash + 1));
         this.probe = probe;
         this.timers = timers;
-        this.tls = tls;
+        this.dialer = dialer;
         this.timeout = probe.timeout().isPositive() ? probe.timeout() : DEFAULT_TIMEOUT;
     }
 
@@ -56,13 +54,13 @@ public final class GrpcProber implements Prober {
     private String check(Deadline deadline) {
         Socket socket;
         try {
-            socket = Dial.connect(HostPort.parse(server), deadline);
+            socket = dialer.connect(HostPort.parse(server), deadline);
         } catch (IOException cause) {
             return unavailable("transport: Error while dialing: " + cause.getMessage(), deadline);
         }
         if (probe.grpcUseTLS()) {
             try {
-                socket = Dialer.secureHttp2(socket, HostPort.parse(server), probe, tls.get(), deadline);
+                socket = dialer.secureHttp2(socket, HostPort.parse(server), probe, deadline);
             } catch (SSLException cause) {
                 return unavailable(
                         "transport: authentication handshake failed: " + TlsFailure.describe(cause), deadline);

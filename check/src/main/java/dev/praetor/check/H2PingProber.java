@@ -1,7 +1,6 @@
 package dev.praetor.check;
 
 import dev.praetor.base.socket.Deadline;
-import dev.praetor.base.socket.Dial;
 import dev.praetor.base.socket.HostPort;
 import dev.praetor.base.time.Timers;
 import dev.praetor.base.tls.TlsFailure;
@@ -9,7 +8,6 @@ import dev.praetor.grpc.http2.BlockingClient;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 
 /** Sends an HTTP/2 ping, over TLS unless the definition disables it. */
@@ -19,13 +17,13 @@ public final class H2PingProber implements Prober {
 
     private final Probe probe;
     private final Timers timers;
-    private final Supplier<CheckTls> tls;
+    private final Dialer dialer;
     private final Duration timeout;
 
-    public H2PingProber(Probe probe, Timers timers, Supplier<CheckTls> tls) {
+    public H2PingProber(Probe probe, Timers timers, Dialer dialer) {
         this.probe = probe;
         this.timers = timers;
-        this.tls = tls;
+        this.dialer = dialer;
         this.timeout = probe.timeout().isPositive() ? probe.timeout() : DEFAULT_TIMEOUT;
     }
 
@@ -49,11 +47,11 @@ public final class H2PingProber implements Prober {
 
     private Socket connect(Deadline deadline) throws IOException {
         HostPort target = HostPort.parse(probe.h2Ping());
-        Socket socket = Dial.connect(target, deadline);
+        Socket socket = dialer.connect(target, deadline);
         if (Boolean.FALSE.equals(probe.h2PingUseTLS())) {
             return socket;
         }
-        return Dialer.secureHttp2(socket, target, probe, tls.get(), deadline);
+        return dialer.secureHttp2(socket, target, probe, deadline);
     }
 
     private static String reason(IOException cause, Deadline deadline) {

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /**
  * Sends the request of a check or watch handler and follows redirects. Error messages match Go's. Thread-safe. Calls
@@ -20,22 +19,16 @@ import java.util.function.Supplier;
 public final class HttpCaller {
 
     private final Timers timers;
-    private final Supplier<CheckTls> tls;
-    private final ProxySettings proxies;
+    private final Dialer dialer;
 
     /** Creates a client that presents no client certificate. */
     public HttpCaller(Timers timers, ProxySettings proxies) {
-        this(timers, () -> CheckTls.PLAIN, proxies);
+        this(timers, new Dialer(() -> CheckTls.PLAIN, proxies));
     }
 
-    /**
-     * @param tls supplies the TLS settings for each connection
-     * @param proxies selects the requests that use a proxy
-     */
-    HttpCaller(Timers timers, Supplier<CheckTls> tls, ProxySettings proxies) {
+    HttpCaller(Timers timers, Dialer dialer) {
         this.timers = timers;
-        this.tls = tls;
-        this.proxies = proxies;
+        this.dialer = dialer;
     }
 
     /**
@@ -81,10 +74,11 @@ public final class HttpCaller {
     }
 
     private Result follow(Call call, Deadline deadline) {
-        Connector connector = new Connector(proxies, (socket, host, isProxy) -> {
+        Connector.Tls tls = (socket, host, isProxy) -> {
             String name = isProxy || call.tlsServerName().isEmpty() ? host : call.tlsServerName();
-            return Dialer.secure(socket, name, !isProxy && call.tlsSkipVerify(), tls.get(), deadline);
-        });
+            return dialer.secure(socket, name, !isProxy && call.tlsSkipVerify(), deadline);
+        };
+        Connector connector = new Connector(dialer.proxies(), tls, dialer.filter());
         String method = call.method();
         String displayUrl = call.url();
         try {

@@ -1,12 +1,10 @@
 package dev.praetor.check;
 
-import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.text.RedactedUrl;
 import dev.praetor.base.time.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /** Runs an HTTP check: 2xx is passing, 429 is warning, and anything else is critical (semantics.md 5.2). */
 public final class HttpProber implements Prober {
@@ -18,11 +16,11 @@ public final class HttpProber implements Prober {
     private final HttpCaller.Call call;
     private final String displayUrl;
 
-    public HttpProber(CheckType type, int outputMaximum, Timers timers, Supplier<CheckTls> tls, ProxySettings proxies) {
+    public HttpProber(CheckType type, int outputMaximum, Timers timers, Dialer dialer) {
         Probe probe = type.probe();
         Map<String, List<String>> headers = probe.header() == null ? Map.of() : probe.header();
         displayUrl = RedactedUrl.of(probe.http());
-        caller = new HttpCaller(timers, tls, proxies);
+        caller = new HttpCaller(timers, dialer);
         call = new HttpCaller.Call(
                 probe.method().isEmpty() ? "GET" : probe.method(),
                 probe.http(),

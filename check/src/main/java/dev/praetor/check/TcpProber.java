@@ -1,14 +1,12 @@
 package dev.praetor.check;
 
 import dev.praetor.base.socket.Deadline;
-import dev.praetor.base.socket.Dial;
 import dev.praetor.base.socket.HostPort;
 import dev.praetor.base.time.Timers;
 import dev.praetor.base.tls.TlsFailure;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import org.slf4j.event.Level;
 
@@ -19,14 +17,14 @@ public final class TcpProber implements Prober {
 
     private final Probe probe;
     private final Timers timers;
-    private final Supplier<CheckTls> tls;
+    private final Dialer dialer;
     private final Duration timeout;
     private final CheckLog log;
 
-    public TcpProber(Probe probe, Timers timers, Supplier<CheckTls> tls, CheckLog log) {
+    public TcpProber(Probe probe, Timers timers, Dialer dialer, CheckLog log) {
         this.probe = probe;
         this.timers = timers;
-        this.tls = tls;
+        this.dialer = dialer;
         this.timeout = probe.timeout().isPositive() ? probe.timeout() : DEFAULT_TIMEOUT;
         this.log = log;
     }
@@ -35,12 +33,12 @@ public final class TcpProber implements Prober {
     public CheckResult probe() {
         try (Deadline deadline = new Deadline(timers, timeout)) {
             HostPort target = HostPort.parse(probe.tcp());
-            Socket socket = Dial.connect(target, deadline);
+            Socket socket = dialer.connect(target, deadline);
             if (!probe.tcpUseTLS()) {
                 return CheckResult.passing("TCP connect " + probe.tcp() + ": Success");
             }
             String name = probe.tlsServerName().isEmpty() ? target.host() : probe.tlsServerName();
-            Dialer.secure(socket, name, probe.tlsSkipVerify(), tls.get(), deadline);
+            dialer.secure(socket, name, probe.tlsSkipVerify(), deadline);
             return CheckResult.passing("TCP+TLS connect " + probe.tcp() + ": Success");
         } catch (SSLException cause) {
             return failed(TlsFailure.describe(cause));

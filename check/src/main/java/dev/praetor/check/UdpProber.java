@@ -3,7 +3,6 @@ package dev.praetor.check;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.socket.Deadline;
 import dev.praetor.base.socket.HostPort;
-import dev.praetor.base.socket.Lookup;
 import dev.praetor.base.time.Timers;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -27,12 +26,14 @@ public final class UdpProber implements Prober {
 
     private final Probe probe;
     private final Timers timers;
+    private final Dialer dialer;
     private final Duration timeout;
     private final CheckLog log;
 
-    public UdpProber(Probe probe, Timers timers, CheckLog log) {
+    public UdpProber(Probe probe, Timers timers, Dialer dialer, CheckLog log) {
         this.probe = probe;
         this.timers = timers;
+        this.dialer = dialer;
         this.log = log;
         this.timeout = probe.timeout().isPositive() ? probe.timeout() : DEFAULT_TIMEOUT;
     }
@@ -41,7 +42,8 @@ public final class UdpProber implements Prober {
     public CheckResult probe() {
         try (Deadline deadline = new Deadline(timers, timeout);
                 DatagramSocket socket = new DatagramSocket()) {
-            InetSocketAddress target = Lookup.resolve(HostPort.parse(probe.udp()), deadline)[0];
+            InetSocketAddress target =
+                    dialer.resolve(HostPort.parse(probe.udp()), deadline).getFirst();
             socket.connect(target);
             socket.setSoTimeout(Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE));
             socket.send(new DatagramPacket(PAYLOAD, PAYLOAD.length));

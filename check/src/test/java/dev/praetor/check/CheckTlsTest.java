@@ -74,12 +74,18 @@ class CheckTlsTest {
 
     private CheckResult http(CheckTls tls, String extraFields) {
         String fields = "\"Interval\":\"1s\",\"HTTP\":\"https://" + base + "/\"" + extraFields;
-        return new HttpProber(Definitions.of(fields).type(), 4096, timers, () -> tls, ProxySettings.NONE).probe();
+        return new HttpProber(Definitions.of(fields).type(), 4096, timers, new Dialer(() -> tls, ProxySettings.NONE))
+                .probe();
     }
 
     private CheckResult tcp(CheckTls tls, String extraFields) {
         String fields = "\"Interval\":\"1s\",\"TCPUseTLS\":true,\"TCP\":\"" + base + "\"" + extraFields;
-        return new TcpProber(Definitions.of(fields).probe(), timers, () -> tls, new CheckLog("test")).probe();
+        return new TcpProber(
+                        Definitions.of(fields).probe(),
+                        timers,
+                        new Dialer(() -> tls, ProxySettings.NONE),
+                        new CheckLog("test"))
+                .probe();
     }
 
     @Test

@@ -49,13 +49,13 @@ class Http2ProbersTest {
 
     private CheckResult grpc(String target) {
         String fields = "\"Interval\":\"1s\",\"Timeout\":\"" + timeout + "\",\"GRPC\":\"" + target + "\"";
-        return new GrpcProber(Definitions.of(fields).probe(), timers, () -> CheckTls.PLAIN).probe();
+        return new GrpcProber(Definitions.of(fields).probe(), timers, Dialer.PLAIN).probe();
     }
 
     private CheckResult ping(String target) {
         String fields = "\"Interval\":\"1s\",\"Timeout\":\"" + timeout + "\",\"H2PingUseTLS\":false,\"H2PING\":\""
                 + target + "\"";
-        return new H2PingProber(Definitions.of(fields).probe(), timers, () -> CheckTls.PLAIN).probe();
+        return new H2PingProber(Definitions.of(fields).probe(), timers, Dialer.PLAIN).probe();
     }
 
     /** A health response with the given status. */

@@ -101,8 +101,7 @@ class ProbersTest {
 
     private CheckResult http(String path, String... fields) {
         String all = "\"Interval\":\"1s\",\"HTTP\":\"http://" + base + path + "\"" + String.join("", fields);
-        return new HttpProber(Definitions.of(all).type(), 4096, timers, () -> CheckTls.PLAIN, ProxySettings.NONE)
-                .probe();
+        return new HttpProber(Definitions.of(all).type(), 4096, timers, Dialer.PLAIN).probe();
     }
 
     private String get(String path) {
@@ -184,15 +183,14 @@ class ProbersTest {
                                 .type(),
                         4096,
                         timers,
-                        () -> CheckTls.PLAIN,
-                        ProxySettings.NONE)
+                        Dialer.PLAIN)
                 .probe();
     }
 
     @Test
     void keepsTheEndOfALongBody() {
         String fields = "\"Interval\":\"1s\",\"HTTP\":\"http://" + base + "/ok\"";
-        assertThat(new HttpProber(Definitions.of(fields).type(), 2, timers, () -> CheckTls.PLAIN, ProxySettings.NONE)
+        assertThat(new HttpProber(Definitions.of(fields).type(), 2, timers, Dialer.PLAIN)
                         .probe()
                         .output())
                 .endsWith("Output: ne");
@@ -201,7 +199,8 @@ class ProbersTest {
     private CheckResult viaProxy(String variable, String proxy, String url) {
         String fields = "\"Interval\":\"1s\",\"HTTP\":\"" + url + "\"";
         ProxySettings proxies = ProxySettings.of(Map.of(variable, proxy, "NO_PROXY", "inside.example"));
-        return new HttpProber(Definitions.of(fields).type(), 4096, timers, () -> CheckTls.PLAIN, proxies).probe();
+        return new HttpProber(Definitions.of(fields).type(), 4096, timers, new Dialer(Dialer.PLAIN.tls(), proxies))
+                .probe();
     }
 
     @Test
@@ -222,8 +221,7 @@ class ProbersTest {
 
     private CheckResult tcp(String address) {
         String fields = "\"Interval\":\"1s\",\"TCP\":\"" + address + "\"";
-        return new TcpProber(Definitions.of(fields).probe(), timers, () -> CheckTls.PLAIN, new CheckLog("test"))
-                .probe();
+        return new TcpProber(Definitions.of(fields).probe(), timers, Dialer.PLAIN, new CheckLog("test")).probe();
     }
 
     @Test
@@ -246,7 +244,7 @@ class ProbersTest {
 
     private CheckResult udp(String address, String timeout) {
         String fields = "\"Interval\":\"1s\",\"UDP\":\"" + address + "\",\"Timeout\":\"" + timeout + "\"";
-        return new UdpProber(Definitions.of(fields).probe(), timers, new CheckLog("test")).probe();
+        return new UdpProber(Definitions.of(fields).probe(), timers, Dialer.PLAIN, new CheckLog("test")).probe();
     }
 
     private static CheckResult script(String arguments, String... fields) throws InterruptedException {

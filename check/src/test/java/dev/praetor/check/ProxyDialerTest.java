@@ -56,7 +56,8 @@ class ProxyDialerTest {
             ProxySettings proxies =
                     ProxySettings.of(Map.of("HTTP_PROXY", "socks5://" + user + "127.0.0.1:" + proxy.getLocalPort()));
             String fields = "\"Interval\":\"1s\",\"HTTP\":\"http://web.example:8080/\"";
-            return new HttpProber(Definitions.of(fields).type(), 4096, timers, () -> CheckTls.PLAIN, proxies).probe();
+            return new HttpProber(Definitions.of(fields).type(), 4096, timers, new Dialer(Dialer.PLAIN.tls(), proxies))
+                    .probe();
         }
     }
 

@@ -128,14 +128,12 @@ class TlsProbersTest {
 
     private CheckResult tcp(String address, String extraFields) {
         String fields = "\"Interval\":\"1s\",\"TCPUseTLS\":true,\"TCP\":\"" + address + "\"" + extraFields;
-        return new TcpProber(Definitions.of(fields).probe(), timers, () -> CheckTls.PLAIN, new CheckLog("test"))
-                .probe();
+        return new TcpProber(Definitions.of(fields).probe(), timers, Dialer.PLAIN, new CheckLog("test")).probe();
     }
 
     private CheckResult http(String extraFields) {
         String fields = "\"Interval\":\"1s\",\"HTTP\":\"https://" + base + "/x\"" + extraFields;
-        return new HttpProber(Definitions.of(fields).type(), 4096, timers, () -> CheckTls.PLAIN, ProxySettings.NONE)
-                .probe();
+        return new HttpProber(Definitions.of(fields).type(), 4096, timers, Dialer.PLAIN).probe();
     }
 
     @Test
@@ -164,7 +162,7 @@ class TlsProbersTest {
                             .output())
                     .startsWith("Failed to dial to " + http2.address() + ": tls: failed to verify certificate: x509: ");
             String grpc = "\"GRPCUseTLS\":true,\"GRPC\":\"" + http2.address() + "\"" + skip;
-            assertThat(new GrpcProber(Definitions.of(grpc).probe(), timers, () -> CheckTls.PLAIN)
+            assertThat(new GrpcProber(Definitions.of(grpc).probe(), timers, Dialer.PLAIN)
                             .probe()
                             .output())
                     .startsWith("rpc error: code = Unimplemented desc = ");
@@ -172,7 +170,7 @@ class TlsProbersTest {
     }
 
     private CheckResult ping(String fields) {
-        return new H2PingProber(Definitions.of(fields).probe(), timers, () -> CheckTls.PLAIN).probe();
+        return new H2PingProber(Definitions.of(fields).probe(), timers, Dialer.PLAIN).probe();
     }
 
     /** A resumed session presents no certificate, so it would keep passing after the certificate expires. */
@@ -197,8 +195,8 @@ class TlsProbersTest {
                 expiring.getServerSocketFactory().createServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
             Thread.ofVirtual().start(() -> serve(shortLived));
             String fields = "\"Interval\":\"1s\",\"HTTP\":\"https://127.0.0.1:" + shortLived.getLocalPort() + "/x\"";
-            HttpProber prober =
-                    new HttpProber(Definitions.of(fields).type(), 4096, timers, () -> tls, ProxySettings.NONE);
+            HttpProber prober = new HttpProber(
+                    Definitions.of(fields).type(), 4096, timers, new Dialer(() -> tls, ProxySettings.NONE));
             boolean passed = prober.probe().output().endsWith("200 OK Output: fine");
             await().pollInterval(Duration.ofSeconds(1))
                     .atMost(Duration.ofSeconds(seconds + 20))
@@ -214,8 +212,8 @@ class TlsProbersTest {
             Thread.ofVirtual().start(() -> tunnel(proxy, requested));
             ProxySettings proxies = ProxySettings.of(Map.of("https_proxy", "127.0.0.1:" + proxy.getLocalPort()));
             String fields = "\"Interval\":\"1s\",\"TLSSkipVerify\":true,\"HTTP\":\"https://web.example/x\"";
-            HttpProber prober =
-                    new HttpProber(Definitions.of(fields).type(), 4096, timers, () -> CheckTls.PLAIN, proxies);
+            HttpProber prober = new HttpProber(
+                    Definitions.of(fields).type(), 4096, timers, new Dialer(Dialer.PLAIN.tls(), proxies));
             assertThat(prober.probe().output()).isEqualTo("HTTP GET https://web.example/x: 200 OK Output: fine");
             assertThat(requested.poll()).startsWith("CONNECT web.example:443 HTTP/1.1\r\nHost: web.example:443\r\n");
             assertThat(prober.probe().output()).isEqualTo("Get \"https://web.example/x\": Forbidden");

@@ -4,6 +4,7 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.go.SocketErrors;
 import dev.praetor.base.proxy.ProxyAddress;
 import dev.praetor.base.proxy.ProxySettings;
+import dev.praetor.base.socket.AddressFilter;
 import dev.praetor.base.socket.Deadline;
 import dev.praetor.base.socket.Dial;
 import dev.praetor.base.socket.HostPort;
@@ -17,7 +18,7 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -40,6 +41,7 @@ public final class Connector {
 
     private final ProxySettings proxies;
     private final Tls tls;
+    private final AddressFilter filter;
     private final int connectMillis;
     private final int readMillis;
 
@@ -52,6 +54,17 @@ public final class Connector {
     }
 
     public Connector(ProxySettings proxies, Tls tls, Duration connectTimeout, Duration readTimeout) {
+        this(proxies, tls, AddressFilter.ALLOW_ALL, connectTimeout, readTimeout);
+    }
+
+    /** Creates a connector that dials only the addresses that the filter allows. */
+    public Connector(ProxySettings proxies, Tls tls, AddressFilter filter) {
+        this(proxies, tls, filter, Duration.ZERO, Duration.ZERO);
+    }
+
+    private Connector(
+            ProxySettings proxies, Tls tls, AddressFilter filter, Duration connectTimeout, Duration readTimeout) {
+        this.filter = filter;
         this.proxies = proxies;
         this.tls = tls;
         this.connectMillis = Math.toIntExact(connectTimeout.toMillis());
@@ -115,7 +128,8 @@ public final class Connector {
     }
 
     private Socket dial(String host, int port, Deadline deadline) throws IOException {
-        List<InetSocketAddress> addresses = Arrays.asList(Lookup.resolve(new HostPort(host, port), deadline));
+        List<InetSocketAddress> addresses =
+                new ArrayList<>(filter.allowed(List.of(Lookup.resolve(new HostPort(host, port), deadline))));
         Collections.rotate(addresses, -Math.max(0, addresses.indexOf(lastReached)));
         Socket socket = Dial.firstReachable(host, addresses, connectMillis, deadline);
         lastReached = (InetSocketAddress) socket.getRemoteSocketAddress();

@@ -3,6 +3,7 @@ package dev.praetor.base.proxy;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.GoHostPort;
 import dev.praetor.base.go.GoParseException;
+import dev.praetor.base.socket.Subnet;
 import java.net.IDN;
 import java.net.InetAddress;
 import java.util.ArrayList;

@@ -15,15 +15,12 @@ import dev.praetor.check.CheckKind;
 import dev.praetor.check.CheckLog;
 import dev.praetor.check.CheckSettings;
 import dev.praetor.check.CheckType;
+import dev.praetor.check.Dialer;
 import dev.praetor.check.DockerProber;
-import dev.praetor.check.GrpcProber;
-import dev.praetor.check.H2PingProber;
-import dev.praetor.check.HttpProber;
+import dev.praetor.check.NetworkProbers;
 import dev.praetor.check.Probe;
 import dev.praetor.check.Prober;
 import dev.praetor.check.ScriptProber;
-import dev.praetor.check.TcpProber;
-import dev.praetor.check.UdpProber;
 import dev.praetor.protocol.Router;
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +51,7 @@ public final class CheckFactory {
     private final Executor executor;
     private final RandomGenerator random;
     private final Map<String, String> environment = System.getenv();
-    private final ProxySettings proxies = ProxySettings.of(environment);
+    private final NetworkProbers network;
 
     /**
      * Creates a factory whose checks write to the given local state.
@@ -84,6 +81,7 @@ public final class CheckFactory {
         this.clock = clock;
         this.executor = executor;
         this.random = random;
+        this.network = new NetworkProbers(timers, new Dialer(settings.tls(), ProxySettings.of(environment)));
     }
 
     /** Sets whether to discard the output of future results. */
@@ -102,12 +100,9 @@ public final class CheckFactory {
             case TTL ->
                 new TtlCheck(check, resumed, maximum, results, timers, clock, saved -> persist(check.origin(), saved));
             case ALIAS -> alias(check);
-            case HTTP -> exposable(check, type -> new HttpProber(type, maximum, timers, settings.tls(), proxies));
-            case TCP -> periodic(check, new TcpProber(probe, timers, settings.tls(), checkLog));
-            case UDP -> periodic(check, new UdpProber(probe, timers, checkLog));
+            case HTTP, GRPC -> exposable(check, type -> network.create(type, maximum, checkLog));
+            case TCP, UDP, H2PING -> periodic(check, network.create(check.type(), maximum, checkLog));
             case SCRIPT -> periodic(check, new ScriptProber(probe, maximum, checkLog));
-            case GRPC -> exposable(check, type -> new GrpcProber(type.probe(), timers, settings.tls()));
-            case H2PING -> periodic(check, new H2PingProber(probe, timers, settings.tls()));
             case DOCKER -> periodic(check, new DockerProber(probe, maximum, timers, environment, checkLog));
             case OS_SERVICE, MAINTENANCE -> null;
         };

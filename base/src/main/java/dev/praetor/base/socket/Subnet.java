@@ -1,4 +1,4 @@
-package dev.praetor.base.proxy;
+package dev.praetor.base.socket;
 
 import dev.praetor.base.go.GoAddress;
 import java.net.InetAddress;
@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param bits the prefix length
  */
-record Subnet(InetAddress address, int bits) {
+public record Subnet(InetAddress address, int bits) {
 
     /** Parses a network such as {@code 10.0.0.0/8}, or returns {@code null} if it is invalid. */
-    static @Nullable Subnet parse(String text) {
+    public static @Nullable Subnet parse(String text) {
         int slash = text.indexOf('/');
         if (slash < 0 || !text.substring(slash + 1).matches("[0-9]{1,3}")) {
             return null;
@@ -22,7 +22,7 @@ record Subnet(InetAddress address, int bits) {
         return address == null || bits > address.getAddress().length * 8 ? null : new Subnet(address, bits);
     }
 
-    boolean contains(InetAddress other) {
+    public boolean contains(InetAddress other) {
         byte[] network = address.getAddress();
         byte[] candidate = other.getAddress();
         if (network.length != candidate.length) {
