@@ -128,6 +128,12 @@ public interface Consensus extends AutoCloseable {
     long lastContactMillis();
 
     /**
+     * Returns whether this follower has applied the writes that were acknowledged before it started. Until then, its
+     * state may be empty or arbitrarily old. Meaningful once it has seen a leader, and never reverts to false.
+     */
+    boolean hasCaughtUp();
+
+    /**
      * Stops this member. Pending replies complete with {@link Submission.Unknown}. Blocks until all files are closed.
      * Idempotent.
      */

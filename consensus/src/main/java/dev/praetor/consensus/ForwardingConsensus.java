@@ -114,6 +114,11 @@ public abstract class ForwardingConsensus implements Consensus {
     }
 
     @Override
+    public boolean hasCaughtUp() {
+        return raft.hasCaughtUp();
+    }
+
+    @Override
     public long lastContactMillis() {
         return raft.lastContactMillis();
     }

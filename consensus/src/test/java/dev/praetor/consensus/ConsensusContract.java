@@ -96,6 +96,24 @@ abstract class ConsensusContract {
     }
 
     @Test
+    void lateMemberHasEveryEarlierWriteOnceItHasCaughtUp() {
+        TestCluster cluster = open("a", "b", "c");
+        TestNode leader = awaitLeader(List.of(cluster.start("a"), cluster.start("b")));
+        List<Reply<Submission>> replies = new ArrayList<>();
+        for (int number = 0; number < 2_000; number++) {
+            replies.add(leader.consensus().apply(set("key/" + number, "v"), Consensus.ANY_TERM));
+        }
+        long written = awaitApplied(replies.getLast());
+
+        Consensus late = cluster.start("c").consensus();
+        await().pollInterval(Duration.ofMillis(1))
+                .until(() -> late.leadership().leading()
+                        || (!late.leadership().leaderId().isEmpty() && late.hasCaughtUp()));
+
+        assertThat(late.snapshot().index()).isGreaterThanOrEqualTo(written);
+    }
+
+    @Test
     void appliesCommandsInProposalOrder() {
         TestNode node = startSingleNode();
         List<Reply<Submission>> replies = new ArrayList<>();

@@ -63,7 +63,13 @@ final class RequestRouting implements AutoCloseable {
         ServerLinks links = tools.links();
         ServerTimings timings = settings.timings();
         leader = links == null ? null : new RemoteLeader(consensus, settings.nodeId(), links.servers());
-        hold = new LeaderHold(timings.rpcHold(), tools.timers(), tools.watchExecutor(), tools.random(), leader != null);
+        hold = new LeaderHold(
+                timings.rpcHold(),
+                tools.timers(),
+                tools.watchExecutor(),
+                tools.random(),
+                leader != null,
+                consensus::hasCaughtUp);
         reads = new ForwardedReads(tools.watchExecutor());
         placement = new Placement(settings.datacenter(), hold);
         tokens = settings.acl().enabled() ? createTokenResolver() : TokenResolver.OFF;

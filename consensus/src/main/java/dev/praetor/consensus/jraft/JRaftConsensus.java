@@ -30,6 +30,7 @@ import dev.praetor.consensus.jraft.rpc.LeadershipCheck;
 import dev.praetor.consensus.jraft.rpc.Peers;
 import dev.praetor.consensus.jraft.rpc.RaftTransport;
 import dev.praetor.consensus.jraft.rpc.RequestDispatcher;
+import dev.praetor.consensus.jraft.rpc.StartupBacklog;
 import dev.praetor.consensus.jraft.rpc.TransportOptions;
 import dev.praetor.consensus.jraft.storage.MeasuredLog;
 import dev.praetor.consensus.jraft.storage.MetaFile;
@@ -80,6 +81,7 @@ public final class JRaftConsensus implements Consensus {
     private final Generation generation;
     private final JRaftRecovery recovery;
     private final LeaderContact contact;
+    private final StartupBacklog backlog = new StartupBacklog();
     private final LeadershipTransfer transfer;
     private final CatchUp catchUp;
     private final ConfirmedReads reads;
@@ -160,7 +162,7 @@ public final class JRaftConsensus implements Consensus {
         reads = new ConfirmedReads(feed, meta, membership, check, observer);
         FastFailover failover = new FastFailover(
                 node, self, meta, membership, transport, timers, settings.self().id(), () -> electionTimeout);
-        contact = new LeaderContact(new RequestDispatcher(meta::getTerm), feed, failover::leaderClosed);
+        contact = new LeaderContact(new RequestDispatcher(meta::getTerm, backlog), feed, failover::leaderClosed);
         cluster.connect(this::bootstrapVoters, voters -> events.execute(() -> applyBootstrap(voters)));
         registration = transport.serve(id, cluster, contact);
         proposer = new Proposer(node, registration.dataExecutor(), options.followers());
@@ -345,6 +347,11 @@ public final class JRaftConsensus implements Consensus {
             stalls.reset();
             node.resetElectionTimeoutMs((int) timeout.toMillis());
         }
+    }
+
+    @Override
+    public boolean hasCaughtUp() {
+        return backlog.isApplied(() -> logPositions().applied());
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.praetor.state.StateSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -296,6 +297,10 @@ public final class LocalCluster {
 
     synchronized List<Member> members() {
         return List.copyOf(members.values());
+    }
+
+    synchronized long highestCommitIndex() {
+        return commitIndexes.isEmpty() ? 0 : Collections.max(commitIndexes.values());
     }
 
     /** Returns the commit index known to a member. */

@@ -64,6 +64,7 @@ public final class LocalConsensus implements Consensus {
     private final SerialLoop loop;
     private final LeadershipFeed feed;
     private final Runnable stopExecutor;
+    private final long committedAtStart;
 
     private final Queue<Proposal> queue = new ConcurrentLinkedQueue<>();
     private final AtomicInteger inFlight = new AtomicInteger();
@@ -90,6 +91,7 @@ public final class LocalConsensus implements Consensus {
         this.machine = machine;
         this.listener = new GuardedListener(listener);
         this.stopExecutor = stopExecutor;
+        committedAtStart = cluster.highestCommitIndex();
         Executor whileOpen = task -> execute(executor, task);
         loop = new SerialLoop(whileOpen, this::work);
         feed = new LeadershipFeed(whileOpen);
@@ -146,6 +148,11 @@ public final class LocalConsensus implements Consensus {
     @Override
     public boolean bootstrap(List<Member> voters) {
         return false;
+    }
+
+    @Override
+    public boolean hasCaughtUp() {
+        return appliedIndex() >= committedAtStart;
     }
 
     @Override

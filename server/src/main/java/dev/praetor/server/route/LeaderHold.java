@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -31,9 +32,11 @@ public final class LeaderHold {
     private final RandomGenerator random;
     private final Set<HeldCall<?>> parked = new HashSet<>();
     private final boolean forwards;
+    private final BooleanSupplier caughtUp;
     private volatile boolean leading;
     private volatile boolean leaderKnown;
     private volatile boolean leaderSeen;
+    private volatile boolean hasLed;
     private volatile boolean closed;
 
     /**
@@ -42,13 +45,21 @@ public final class LeaderHold {
      * @param random the source of jitter; must be thread-safe
      * @param forwards whether RPCs can be forwarded to a remote leader instead of waiting for this server to become
      *     leader
+     * @param caughtUp whether this follower's state is complete enough for stale reads; until then they are forwarded
      */
-    public LeaderHold(Duration timeout, Timers timers, Executor executor, RandomGenerator random, boolean forwards) {
+    public LeaderHold(
+            Duration timeout,
+            Timers timers,
+            Executor executor,
+            RandomGenerator random,
+            boolean forwards,
+            BooleanSupplier caughtUp) {
         this.timeout = timeout;
         this.timers = timers;
         this.executor = executor;
         this.random = random;
         this.forwards = forwards;
+        this.caughtUp = caughtUp;
     }
 
     /**
@@ -56,7 +67,7 @@ public final class LeaderHold {
      * the same parameters as the constructor.
      */
     public static LeaderHold ofClient(Duration timeout, Timers timers, Executor executor, RandomGenerator random) {
-        LeaderHold hold = new LeaderHold(timeout, timers, executor, random, true);
+        LeaderHold hold = new LeaderHold(timeout, timers, executor, random, true, () -> false);
         hold.leaderKnown = true;
         return hold;
     }
@@ -64,7 +75,7 @@ public final class LeaderHold {
     /**
      * Runs an RPC as soon as this server or the leader can handle it.
      *
-     * @param stale whether any server that has ever seen a leader may respond
+     * @param stale whether any server that has caught up with a leader may respond
      * @param call runs the RPC; called again only after an attempt that had no effect
      * @return fails with {@code No cluster leader} on timeout
      */
@@ -97,6 +108,7 @@ public final class LeaderHold {
             leading = leadership.leading();
             leaderKnown = leadership.leading() || !leadership.leaderId().isEmpty();
             leaderSeen |= leaderKnown;
+            hasLed |= leading;
             for (HeldCall<?> call : parked) {
                 if (canCall(call.stale())) {
                     released.add(call);
@@ -116,7 +128,7 @@ public final class LeaderHold {
 
     /** Returns whether this server may handle an RPC itself. */
     boolean canServe(boolean stale) {
-        return (leading || (stale && leaderSeen)) && !closed;
+        return (leading || (stale && leaderSeen && (hasLed || caughtUp.getAsBoolean()))) && !closed;
     }
 
     /** Returns whether an RPC can run now, either locally or on the leader. */

@@ -7,12 +7,13 @@ import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.protocol.Routing;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.TryAgainException;
 import dev.praetor.server.dispatch.GuardedCalls;
 import dev.praetor.server.dispatch.HeldPermissions;
 import dev.praetor.server.dispatch.StreamTokens;
 import java.util.function.Supplier;
 
-/** Admits change streams. Any server serves them from its own state once it has seen a leader. Thread-safe. */
+/** Admits change streams. Any server serves them from its own state once it has caught up. Thread-safe. */
 public final class StreamAdmission {
 
     private static final QueryOptions STALE =
@@ -42,6 +43,10 @@ public final class StreamAdmission {
         Supplier<Reply<HeldPermissions>> local = () -> tokens.hold(guard, token, endListener);
         DCSpecificRequest request = new DCSpecificRequest(datacenter, null, QuerySourceCodec.ZERO, "", STALE);
         return placement.dispatch(
-                ROUTING, request, local, local, other -> Reply.failed(new RpcException(DatacenterCalls.NO_PATH)));
+                ROUTING,
+                request,
+                local,
+                () -> Reply.failed(new TryAgainException(LeaderHold.NO_LEADER)),
+                other -> Reply.failed(new RpcException(DatacenterCalls.NO_PATH)));
     }
 }

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class PlacementTest {
@@ -23,7 +24,8 @@ class PlacementTest {
     private static final Routing<QueryOptions> READ = Routing.read(request -> "", request -> request);
 
     private final ManualTimers timers = new ManualTimers(new ManualClock());
-    private final LeaderHold hold = new LeaderHold(Duration.ofSeconds(7), timers, Runnable::run, new Random(1), false);
+    private final LeaderHold hold =
+            new LeaderHold(Duration.ofSeconds(7), timers, Runnable::run, new Random(1), false, () -> true);
     private final Placement placement = new Placement("dc1", hold);
     private final List<Outcome<String>> outcomes = new ArrayList<>();
     private int attempts;
@@ -47,6 +49,29 @@ class PlacementTest {
     }
 
     @Test
+    void forwardsStaleReadsUntilTheServerHasCaughtUp() {
+        AtomicBoolean caughtUp = new AtomicBoolean();
+        LeaderHold joining =
+                new LeaderHold(Duration.ofSeconds(7), timers, Runnable::run, new Random(1), true, caughtUp::get);
+        Runnable read = () -> new Placement("dc1", joining)
+                .dispatch(
+                        READ,
+                        new QueryOptionsBuilder().allowStale(true).build(),
+                        () -> Reply.of("local"),
+                        () -> Reply.of("leader"),
+                        Reply::of)
+                .whenDone(outcomes::add);
+
+        read.run();
+        joining.leadership(new Leadership(1, "other", false));
+        caughtUp.set(true);
+        joining.leadership(new Leadership(2, "", false));
+        read.run();
+
+        assertThat(outcomes).containsExactly(new Outcome.Success<>("leader"), new Outcome.Success<>("local"));
+    }
+
+    @Test
     void retriesReadThatCannotBeServedYet() {
         hold.leadership(new Leadership(1, "me", true));
         for (boolean stale : new boolean[] {true, false}) {
@@ -64,7 +89,8 @@ class PlacementTest {
 
     @Test
     void forwardsDefaultReadWhoseLeadershipCheckFails() {
-        LeaderHold forwarding = new LeaderHold(Duration.ofSeconds(7), timers, Runnable::run, new Random(1), true);
+        LeaderHold forwarding =
+                new LeaderHold(Duration.ofSeconds(7), timers, Runnable::run, new Random(1), true, () -> true);
         forwarding.leadership(new Leadership(1, "me", true));
         new Placement("dc1", forwarding)
                 .dispatch(

@@ -91,7 +91,8 @@ class LocalSnapshotsTest {
     }
 
     private SnapshotService service(long maxStateBytes, long minFreeBytes) {
-        LeaderHold hold = new LeaderHold(Duration.ofSeconds(7), timers, Runnable::run, new Random(1), false);
+        LeaderHold hold =
+                new LeaderHold(Duration.ofSeconds(7), timers, Runnable::run, new Random(1), false, () -> true);
         consensus.onLeadership(hold::leadership);
         LocalSnapshots local = new LocalSnapshots(
                 consensus,

@@ -17,13 +17,15 @@ import org.jspecify.annotations.Nullable;
 final class AppendProcessor extends NodeRequestProcessor<AppendEntriesRequest> {
 
     private final LongSupplier term;
+    private final StartupBacklog backlog;
 
     /**
      * @param term supplies the latest term that this member knows
      */
-    AppendProcessor(LongSupplier term) {
+    AppendProcessor(LongSupplier term, StartupBacklog backlog) {
         super(null, AppendEntriesResponse.getDefaultInstance());
         this.term = term;
+        this.backlog = backlog;
     }
 
     @Override
@@ -36,6 +38,7 @@ final class AppendProcessor extends NodeRequestProcessor<AppendEntriesRequest> {
     @Override
     protected @Nullable Message processRequest0(
             RaftServerService service, AppendEntriesRequest request, RpcRequestClosure done) {
+        backlog.observe(request.getTerm(), request.getPrevLogIndex(), request.getCommittedIndex());
         return service.handleAppendEntriesRequest(request, done);
     }
 

@@ -27,8 +27,8 @@ public final class RequestDispatcher implements RaftTransport.Handler {
     /**
      * @param term supplies the latest known term; it must report a term before this member sends any vote in it
      */
-    public RequestDispatcher(LongSupplier term) {
-        AppendProcessor append = new AppendProcessor(term);
+    public RequestDispatcher(LongSupplier term, StartupBacklog backlog) {
+        AppendProcessor append = new AppendProcessor(term, backlog);
         processors.put(RaftMessage.APPEND, append);
         processors.put(RaftMessage.HEARTBEAT, append);
         processors.put(RaftMessage.GET_FILE, new GetFileRequestProcessor(null));
