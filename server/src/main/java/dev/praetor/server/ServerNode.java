@@ -23,6 +23,7 @@ import dev.praetor.server.autopilot.AutopilotOverview;
 import dev.praetor.server.backup.BackupModule;
 import dev.praetor.server.ca.CaTools;
 import dev.praetor.server.ca.MeshCa;
+import dev.praetor.server.cleanup.CleanupModule;
 import dev.praetor.server.clock.ClockModule;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.dispatch.AclChanges;
@@ -102,6 +103,7 @@ public final class ServerNode implements AutoCloseable {
     private final SessionModule sessions;
     private final HistoryModule history;
     private final OperatorModule operator = new OperatorModule();
+    private final CleanupModule cleanup = new CleanupModule();
     private final BackupModule backups = new BackupModule();
     private final PeeringModule peering = new PeeringModule();
     private final MigrationEndpoints migrationEndpoints = new MigrationEndpoints();
@@ -228,6 +230,7 @@ public final class ServerNode implements AutoCloseable {
                 new KvModule(sessions.lockDelays()),
                 sessions,
                 operator,
+                cleanup,
                 new MembershipModule(),
                 new ReplicationModule(),
                 backups,
@@ -386,6 +389,10 @@ public final class ServerNode implements AutoCloseable {
 
     public MigrationEndpoints migrationEndpoints() {
         return migrationEndpoints;
+    }
+
+    public CleanupModule cleanup() {
+        return cleanup;
     }
 
     /** Returns the mesh CA. */

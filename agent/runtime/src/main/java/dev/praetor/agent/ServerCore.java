@@ -6,6 +6,7 @@ import dev.praetor.agent.autoconfig.ServerEnrollment;
 import dev.praetor.agent.cluster.GatewayFederation;
 import dev.praetor.agent.cluster.GossipPools;
 import dev.praetor.agent.cluster.ServerNetwork;
+import dev.praetor.agent.config.CleanupConfig;
 import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.ServerConfig;
@@ -131,6 +132,7 @@ record ServerCore(
         ServerCore core =
                 new ServerCore(node, network, router, limiter, new PeerPort(node, limited, agent.clock, agent.timers));
         node.peering().attach(config.settings().get(MeshKeys.PEERING_ENABLED), LeaderStreams::new);
+        node.cleanup().configure(CleanupConfig.of(config.settings()));
         node.consensus().onLeadership(new LeadershipTelemetry(metrics));
         if (config.node().devMode()) {
             // An in-memory log is never shared with another process.

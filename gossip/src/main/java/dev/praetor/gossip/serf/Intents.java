@@ -60,7 +60,9 @@ final class Intents {
         core.clock.witness(intent.lTime());
         KnownMember known = core.members.get(intent.node());
         if (known == null) {
-            return recent.add(intent.node(), true, intent.lTime(), core.thread.nanoTime());
+            // A prune usually arrives again after it has removed the member. Buffering it as a leave would keep a
+            // member that returns without a restart, and so without a join intent, in the leaving state.
+            return recent.add(intent.node(), !intent.prune(), intent.lTime(), core.thread.nanoTime());
         }
         if (!LamportClock.isBefore(known.statusTime, intent.lTime())) {
             return false;

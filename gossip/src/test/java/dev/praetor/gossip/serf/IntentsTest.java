@@ -129,6 +129,17 @@ class IntentsTest {
     }
 
     @Test
+    void prunedMemberReturnsAliveWithoutJoinIntent() {
+        me.join("a", 7001);
+        me.lose("a");
+        me.leaveIntent("a", 5, true);
+        me.leaveIntent("a", 5, true);
+        me.join("a", 7001);
+        me.leaveIntent("a", 5, true);
+        assertThat(me.status("a")).isEqualTo(MemberStatus.ALIVE);
+    }
+
+    @Test
     void forceLeaveReportsWhetherMemberExists() {
         List<Object> outcomes = new ArrayList<>();
         me.pool.forceLeave("ghost", false).whenDone(outcomes::add);

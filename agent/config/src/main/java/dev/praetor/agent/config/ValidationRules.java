@@ -68,6 +68,7 @@ final class ValidationRules {
         MeshRules.check(settings, node, server);
         AuditConfig.of(settings, warnings::add);
         if (server) {
+            CleanupConfig.validate(settings);
             checkLogStore();
             HistoryConfig.validate(settings);
         }

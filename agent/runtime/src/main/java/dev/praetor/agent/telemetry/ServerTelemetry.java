@@ -34,6 +34,7 @@ public final class ServerTelemetry implements Runnable {
     private final Gauge activeSessionTtls;
     private final Metrics metrics;
     private final StateTelemetry state;
+    private boolean reportsCleanup;
 
     /**
      * Registers the gauges.
@@ -79,6 +80,7 @@ public final class ServerTelemetry implements Runnable {
         blockingQueries.set(server.watches().metrics().waiters());
         activeSessionTtls.set(server.expiringSessions());
         state.collect(log.snapshot(), server.storeUsage());
+        collectCleanup();
         collectCaExpiry();
         collectPeerings();
     }
@@ -95,6 +97,14 @@ public final class ServerTelemetry implements Runnable {
             List<String> exported = peering.streamStatus().exportedServices();
             metrics.gauge("peering.exported_services", labels).set(exported == null ? 0 : exported.size());
             metrics.gauge("peering.healthy", labels).set(peering.state().equals(Peering.ACTIVE) ? 1 : 0);
+        }
+    }
+
+    /** The gauge appears once cleanup has been enabled, and returns to 0 if a reload disables it. */
+    private void collectCleanup() {
+        reportsCleanup |= server.cleanup().enabled();
+        if (reportsCleanup) {
+            metrics.gauge("praetor.cleanup.paused").set(server.cleanup().paused() ? 1 : 0);
         }
     }
 

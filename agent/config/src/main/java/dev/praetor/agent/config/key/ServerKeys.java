@@ -4,6 +4,7 @@ import static java.time.Duration.ofDays;
 import static java.time.Duration.ofSeconds;
 
 import dev.praetor.model.operator.AutopilotConfig;
+import dev.praetor.protocol.settings.CleanupSettings;
 import dev.praetor.protocol.settings.HistorySettings;
 import java.time.Duration;
 import java.util.List;
@@ -69,6 +70,13 @@ public final class ServerKeys {
     public static final Key<String> REDUNDANCY_ZONE_TAG = KEYS.text(
                     "autopilot.redundancy_zone_tag", "", "AutopilotRedundancyZoneTag")
             .doc("The `node_meta` key that names a server's [redundancy zone](../redundancy.md).");
+    public static final Key<Duration> FAILED_NODE_AFTER = RELOADABLE
+            .duration("cleanup.failed_node_after", CleanupSettings.DEFAULT.failedNodeAfter())
+            .doc("Time after which the leader removes a failed client agent. At least 5s, or 0s to disable cleanup.");
+    public static final Key<Double> MAX_FAILED_SHARE = RELOADABLE
+            .decimal("cleanup.max_failed_share", CleanupSettings.DEFAULT.maxFailedShare())
+            .doc("Share of failed client agents, from 0 to 1, above which cleanup pauses.");
+
     public static final Key<Boolean> HISTORY_ENABLED =
             KEYS.flag("history.enabled", true).doc("Records changes in the history journal.");
     public static final Key<Duration> HISTORY_MAX_AGE =

@@ -1,0 +1,37 @@
+package dev.praetor.server.cleanup;
+
+import dev.praetor.protocol.settings.CleanupSettings;
+import dev.praetor.server.module.ModuleRegistry;
+import dev.praetor.server.module.ServerContext;
+import dev.praetor.server.module.ServerModule;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Dead node cleanup. Thread-safe once registered. */
+public final class CleanupModule implements ServerModule {
+
+    private @Nullable NodeCleanup task;
+
+    @Override
+    public void register(ModuleRegistry registry, ServerContext context) {
+        task = registry.leaderTask(
+                "node_cleanup",
+                executor -> new NodeCleanup(context.pools().lan(), context.clock(), context.timers(), executor));
+        context.pools().lanEvents().add(task);
+        context.pools().lanEvents().add(new ReturningClients(task, context.consensus(), context.events()));
+    }
+
+    /** Sets the values that apply while this server is the leader. */
+    public void configure(CleanupSettings settings) {
+        Objects.requireNonNull(task).configure(settings);
+    }
+
+    public boolean enabled() {
+        return task != null && task.enabled();
+    }
+
+    /** Returns whether this server is the leader and has paused cleanup because of a mass failure. */
+    public boolean paused() {
+        return task != null && task.paused();
+    }
+}

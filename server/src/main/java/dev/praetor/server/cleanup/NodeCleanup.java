@@ -1,0 +1,151 @@
+package dev.praetor.server.cleanup;
+
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.Timers;
+import dev.praetor.gossip.Member;
+import dev.praetor.gossip.MemberEvent;
+import dev.praetor.gossip.MemberStatus;
+import dev.praetor.gossip.Pool;
+import dev.praetor.gossip.PoolListener;
+import dev.praetor.gossip.UserEvent;
+import dev.praetor.protocol.settings.CleanupSettings;
+import dev.praetor.server.leader.LeaderTask;
+import dev.praetor.server.leader.TaskSchedule;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Prunes failed client agents from the LAN pool. Member reconciliation then deregisters their nodes, and their
+ * enrollments stay valid. State is owned by the leader's executor.
+ */
+final class NodeCleanup implements LeaderTask, PoolListener {
+
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server.cleanup");
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private final Pool lan;
+    private final Clock clock;
+    private final Executor executor;
+    private final TaskSchedule schedule;
+
+    private volatile CleanupSettings settings = CleanupSettings.DEFAULT;
+    private boolean leading;
+    private volatile boolean paused;
+    private FailedClients failed;
+    private boolean scheduled;
+
+    NodeCleanup(Pool lan, Clock clock, Timers timers, Executor executor) {
+        this.lan = lan;
+        this.clock = clock;
+        this.executor = executor;
+        this.schedule = new TaskSchedule(timers, executor);
+        this.failed = new FailedClients(clock.nanoTime());
+    }
+
+    static boolean isClient(Member member) {
+        return member.tag("role").equals("node");
+    }
+
+    /** Thread-safe. */
+    void configure(CleanupSettings changed) {
+        settings = changed;
+        executor.execute(this::scheduleIfNeeded);
+    }
+
+    /** Thread-safe. */
+    boolean enabled() {
+        return settings.enabled();
+    }
+
+    /** Thread-safe. */
+    boolean paused() {
+        return paused;
+    }
+
+    @Override
+    public void start(long term) {
+        leading = true;
+        long now = clock.nanoTime();
+        failed = new FailedClients(now);
+        for (Member member : lan.members()) {
+            if (isFailedClient(member)) {
+                failed.add(member.name(), now);
+            }
+        }
+        scheduleIfNeeded();
+    }
+
+    /** A restore does not change the pool, so the timers keep running. */
+    @Override
+    public void restored(long term) {}
+
+    @Override
+    public void stop() {
+        leading = false;
+        paused = false;
+        scheduled = false;
+        schedule.cancel();
+    }
+
+    @Override
+    public void member(MemberEvent event) {
+        executor.execute(() -> {
+            if (leading && event.kind() != MemberEvent.Kind.REAPED && isFailedClient(event.member())) {
+                failed.add(event.member().name(), clock.nanoTime());
+                scheduleIfNeeded();
+            } else {
+                failed.remove(event.member().name());
+            }
+        });
+    }
+
+    @Override
+    public void event(UserEvent event) {}
+
+    private static boolean isFailedClient(Member member) {
+        return isClient(member) && member.status() == MemberStatus.FAILED;
+    }
+
+    private void scheduleIfNeeded() {
+        if (leading && !scheduled && settings.enabled() && failed.size() > 0) {
+            scheduled = true;
+            schedule.after(INTERVAL, this::run);
+        }
+    }
+
+    private void run() {
+        scheduled = false;
+        int clients = (int) lan.members().stream()
+                .filter(member -> isClient(member) && member.status() != MemberStatus.LEFT)
+                .count();
+        List<String> overdue = failed.evaluate(settings, clients, clock.nanoTime());
+        if (failed.paused() != paused) {
+            paused = failed.paused();
+            logPause(clients);
+        }
+        for (String name : overdue) {
+            // The event for the agent's return may still be queued behind this step.
+            if (lan.membersNamed(name).stream().anyMatch(NodeCleanup::isFailedClient)) {
+                LOG.atInfo().addKeyValue("member", name).log("removing failed client agent");
+                // A member that is still in the pool is retried in the next step.
+                lan.forceLeave(name, true).whenDone(_ -> {});
+            }
+        }
+        scheduleIfNeeded();
+    }
+
+    private void logPause(int clients) {
+        if (!paused) {
+            LOG.info("dead node cleanup is no longer paused");
+            return;
+        }
+        LOG.atWarn()
+                .addKeyValue("failed", failed.size())
+                .addKeyValue("clients", clients)
+                .addKeyValue("max_failed_share", settings.maxFailedShare())
+                .log("dead node cleanup is paused because too many client agents have failed; check the network");
+    }
+}

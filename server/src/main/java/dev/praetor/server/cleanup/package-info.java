@@ -1,0 +1,5 @@
+/** Automatic removal of failed client agents. */
+@NullMarked
+package dev.praetor.server.cleanup;
+
+import org.jspecify.annotations.NullMarked;
