@@ -3,6 +3,7 @@ package dev.praetor.interop.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.json.JsonTree;
+import dev.praetor.interop.agent.RaftProgress;
 import dev.praetor.interop.fault.cluster.Cluster;
 import dev.praetor.interop.fault.cluster.HttpConnection;
 import dev.praetor.interop.fault.cluster.HttpResponse;
@@ -57,5 +58,14 @@ record Operator(Cluster cluster) {
                 Objects.requireNonNull(JsonTree.parse(response.body().getBytes(StandardCharsets.UTF_8)));
         return ((List<?>) Objects.requireNonNull(body.get(field)))
                 .stream().<Map<?, ?>>map(each -> (Map<?, ?>) each).toList();
+    }
+
+    /** Waits until a server has applied every entry that is now in any server's log. */
+    void awaitApplied(ServerProcess server) throws IOException {
+        for (ServerProcess other : cluster.servers()) {
+            RaftProgress.awaitApplied(
+                    () -> get(server, "/v1/agent/self").body(),
+                    get(other, "/v1/agent/self").body());
+        }
     }
 }

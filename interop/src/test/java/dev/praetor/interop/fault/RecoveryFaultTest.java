@@ -49,9 +49,7 @@ final class RecoveryFaultTest {
             List<ServerProcess> lost = cluster.servers().subList(2, 5);
             ServerProcess first = survivors.getFirst();
             assertThat(operator.put(first, "/v1/kv/before", "kept").ok()).isTrue();
-            Operator.eventually(() -> assertThat(
-                            operator.get(first, "/v1/kv/before?stale&raw").body())
-                    .isEqualTo("kept"));
+            operator.awaitApplied(first);
 
             lost.get(0).kill();
             lost.get(1).kill();
@@ -153,9 +151,7 @@ final class RecoveryFaultTest {
             Operator operator = new Operator(cluster);
             ServerProcess survivor = cluster.servers().getFirst();
             List<ServerProcess> lost = cluster.servers().subList(1, 3);
-            Operator.eventually(() -> assertThat(
-                            operator.get(survivor, "/v1/kv/fault-probe?stale").ok())
-                    .isTrue());
+            operator.awaitApplied(survivor);
             survivor.kill();
             for (ServerProcess server : lost) {
                 Operator.eventually(() -> {

@@ -3,6 +3,7 @@ package dev.praetor.interop.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.agent.RaftProgress;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,12 +68,14 @@ final class DurableHistoryTest {
             assertThat(first.get(HISTORY).body()).isEqualTo(expected);
             List<String> joining = flags("s2", "-retry-join", first.lanAddress());
             try (TestAgent second = TestAgent.start(directory, joining)) {
+                RaftProgress.awaitApplied(second, first);
                 awaitCopy(second, expected);
                 assertThat(second.log()).contains("Installed remote snapshot");
                 second.kill();
             }
             Files.writeString(directory.resolve("s2/history/CURRENT"), "damaged");
             try (TestAgent second = TestAgent.launch(Executable.path(), directory, joining)) {
+                RaftProgress.awaitApplied(second, first);
                 awaitCopy(second, expected);
                 assertThat(second.log()).contains("discarding the history journal");
             }

@@ -3,6 +3,7 @@ package dev.praetor.interop.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.agent.RaftProgress;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.net.URI;
@@ -86,9 +87,7 @@ final class LostWritesTest {
                     .atMost(TIMEOUT)
                     .until(() -> leader.get("/v1/status/peers").body().split(",", -1).length == 3);
             keptIndex = write(leader, "kept");
-            Awaitility.await()
-                    .atMost(TIMEOUT)
-                    .until(() -> survivor.get("/v1/kv/kept?stale").statusCode() == 200);
+            RaftProgress.awaitApplied(survivor, leader);
             http.send(request(leader, "/v1/snapshot").build(), HttpResponse.BodyHandlers.ofFile(snapshot));
             survivor.kill();
             for (int number = 0; number < 20; number++) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.praetor.build.Ports;
+import dev.praetor.interop.agent.RaftProgress;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.net.URI;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class RestartHeapTest {
     private static final int KEYS = 120;
-    private static final Pattern SNAPSHOT_INDEX = Pattern.compile("\"last_snapshot_index\": ?\"(\\d+)");
 
     @TempDir
     Path directory;
@@ -49,6 +48,7 @@ final class RestartHeapTest {
 
         String replicaConfig = "read_replica = true, retry_join = [\"127.0.0.1:" + ports.get(1) + "\"]";
         TestAgent replica = start(1, replicaConfig);
+        RaftProgress.awaitApplied(replica, leader);
         awaitAll(replica, "c");
         restoreOwnSnapshot(leader);
         awaitSnapshotAfter(replica, 0);
@@ -59,6 +59,7 @@ final class RestartHeapTest {
         restoreOwnSnapshot(leader);
         restoreOwnSnapshot(leader);
         replica = start(1, replicaConfig);
+        RaftProgress.awaitApplied(replica, leader);
         awaitAll(replica, "d");
         assertThat(replica.log()).contains("pausing reads until the Raft snapshot is loaded");
     }
@@ -122,11 +123,6 @@ final class RestartHeapTest {
     }
 
     private static long snapshotIndex(TestAgent server) {
-        return Long.parseLong(SNAPSHOT_INDEX
-                .matcher(server.get("/v1/agent/self").body())
-                .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1));
+        return RaftProgress.stat(server.get("/v1/agent/self").body(), "last_snapshot_index");
     }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Profile;
+import dev.praetor.interop.agent.RaftProgress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ final class RecoveryUpgradeTest {
             lost.forEach(server -> server.start(previous, flags));
             survivor.agent().awaitLeader();
             await().until(() -> survivor.agent().put("/v1/kv/before", "kept").statusCode() == 200);
-            await().until(() -> survivor.agent().get("/v1/kv/before?stale").statusCode() == 200);
+            lost.forEach(server -> RaftProgress.awaitApplied(survivor.agent(), server.agent()));
             assertThat(survivor.agent().get("/v1/praetor/doctor").body()).contains("an earlier release on s2, s3");
             lost.forEach(server -> server.agent().kill());
 
