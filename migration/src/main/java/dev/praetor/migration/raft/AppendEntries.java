@@ -1,0 +1,48 @@
+package dev.praetor.migration.raft;
+
+import java.util.List;
+
+/**
+ * An AppendEntries request with at most one entry.
+ *
+ * @param voters the configuration to append after {@code prevLogIndex}; empty for no entry
+ */
+public record AppendEntries(
+        long term, long prevLogIndex, long prevLogTerm, long commitIndex, long entryTerm, List<RaftServer> voters) {
+    public AppendEntries {
+        voters = List.copyOf(voters);
+    }
+
+    /** Reads the receiver's term and last index. The receiver rejects the request and changes nothing. */
+    public static AppendEntries readTerm() {
+        return new AppendEntries(0, 0, 0, 0, 0, List.of());
+    }
+
+    /** Makes the receiver a follower. Unlike a heartbeat, it is ordered after the appends of the receiver's main loop. */
+    public static AppendEntries fence(long term) {
+        return new AppendEntries(term, 0, 1, 0, 0, List.of());
+    }
+
+    public static AppendEntries heartbeat(long term) {
+        return new AppendEntries(term, 0, 0, 0, 0, List.of());
+    }
+
+    /** Commits the log up to {@code commitIndex}, if it has the given entry. */
+    public static AppendEntries commit(long term, long lastIndex, long lastTerm, long commitIndex) {
+        return new AppendEntries(term, lastIndex, lastTerm, commitIndex, 0, List.of());
+    }
+
+    /** Appends a configuration after the given entry. It takes effect without being committed. */
+    public static AppendEntries configuration(long term, long lastIndex, long lastTerm, List<RaftServer> voters) {
+        return configuration(term, lastIndex, lastTerm, term, voters);
+    }
+
+    /** Appends a configuration entry that was created in {@code entryTerm}, which may precede the request's term. */
+    public static AppendEntries configuration(
+            long term, long lastIndex, long lastTerm, long entryTerm, List<RaftServer> voters) {
+        if (voters.isEmpty()) {
+            throw new IllegalArgumentException("a configuration needs at least one voter");
+        }
+        return new AppendEntries(term, lastIndex, lastTerm, 0, entryTerm, voters);
+    }
+}
