@@ -57,7 +57,9 @@ public final class Settings {
                 switch (find(key)) {
                     case null -> defaultValue;
                     case String text when key.kind() == Kind.DURATION -> duration(text);
-                    case Long number when defaultValue instanceof Integer -> Integer.valueOf(number.intValue());
+                    case Long number
+                    when defaultValue instanceof Integer ->
+                        Integer.valueOf(Math.clamp(number, Integer.MIN_VALUE, Integer.MAX_VALUE));
                     case Map<?, ?> map when key.kind() == Kind.MAP -> new TreeMap<>(map);
                     case List<?> list -> List.copyOf(list);
                     case Object value -> value;
