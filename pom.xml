@@ -212,6 +212,7 @@
     <awaitility.version>4.3.0</awaitility.version>
     <archunit.version>1.5.1</archunit.version>
     <re2j.version>1.8</re2j.version>
+    <scram.version>3.4</scram.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <bouncycastle.version>1.86</bouncycastle.version>
     <aws.version>2.59.7</aws.version>
@@ -388,6 +389,11 @@
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
         <version>${re2j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.ongres.scram</groupId>
+        <artifactId>scram-client</artifactId>
+        <version>${scram.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>

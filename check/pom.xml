@@ -15,6 +15,10 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>com.ongres.scram</groupId>
+      <artifactId>scram-client</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.praetor</groupId>
       <artifactId>praetor-codec-processor</artifactId>
       <scope>provided</scope>

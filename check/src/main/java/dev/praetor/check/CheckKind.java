@@ -10,6 +10,7 @@ public enum CheckKind {
     DOCKER("docker"),
     SCRIPT("script"),
     H2PING("h2ping"),
+    POSTGRESQL("postgresql"),
     ALIAS("alias"),
     TTL("ttl"),
     /** Created by an operator, and critical for as long as it exists. */
@@ -50,6 +51,9 @@ public enum CheckKind {
         }
         if (!probe.h2Ping().isEmpty()) {
             return H2PING;
+        }
+        if (!probe.postgreSQL().isEmpty()) {
+            return POSTGRESQL;
         }
         if (isAlias(probe)) {
             return ALIAS;

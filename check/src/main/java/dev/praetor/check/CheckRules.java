@@ -1,5 +1,7 @@
 package dev.praetor.check;
 
+import dev.praetor.base.go.GoQuote;
+import java.net.MalformedURLException;
 import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class CheckRules {
 
     private static final Set<String> STATUSES = Set.of("passing", "warning", "critical");
+    private static final Set<String> ROLES = Set.of("", "primary", "replica");
 
     private CheckRules() {}
 
@@ -26,6 +29,10 @@ public final class CheckRules {
         CheckKind kind = CheckKind.running(probe);
         boolean interval = isPositive(probe.interval());
         boolean ttl = isPositive(probe.ttl());
+        String extension = extensionViolation(probe);
+        if (extension != null) {
+            return extension;
+        }
         if (interval && ttl) {
             return "Interval and TTL cannot both be specified";
         }
@@ -48,6 +55,35 @@ public final class CheckRules {
             return "FailuresBeforeWarning can't be higher than FailuresBeforeCritical";
         }
         return null;
+    }
+
+    /** Validates the fields that Consul lacks. Errors quote neither the expression nor the URL. */
+    private static @Nullable String extensionViolation(Probe probe) {
+        String violation = HttpExpectation.of(probe).violation(CheckKind.running(probe));
+        return violation != null ? violation : postgresViolation(probe);
+    }
+
+    private static @Nullable String postgresViolation(Probe probe) {
+        if (probe.postgreSQL().isEmpty()) {
+            return probe.role().isEmpty() ? null : "Role can only be set for PostgreSQL checks";
+        }
+        if (CheckKind.running(probe) != CheckKind.POSTGRESQL || CheckKind.isAlias(probe) || isPositive(probe.ttl())) {
+            return "PostgreSQL cannot be combined with another check type";
+        }
+        if (!isPositive(probe.interval())) {
+            return "Interval must be > 0 for PostgreSQL checks";
+        }
+        if (!ROLES.contains(probe.role())) {
+            return "Role must be \"primary\" or \"replica\", not " + GoQuote.quote(probe.role());
+        }
+        try {
+            boolean verifies = PostgresUrl.parse(probe.postgreSQL()).sslMode() == PostgresUrl.SslMode.VERIFY_FULL;
+            return verifies && probe.tlsSkipVerify()
+                    ? "TLSSkipVerify cannot be set for a PostgreSQL check with sslmode=verify-full; use sslmode=require"
+                    : null;
+        } catch (MalformedURLException invalid) {
+            return invalid.getMessage();
+        }
     }
 
     private static boolean isPositive(Duration duration) {

@@ -145,7 +145,7 @@ record DockerEngine(DockerHost host, Deadline deadline) {
             WebConnection connection = host.unix()
                     ? Connector.openUnix(host.address(), deadline)
                     : new Connector(ProxySettings.NONE, SharedTls.system()).open(url, deadline);
-            return CheckHttpResponse.fetch(connection, request, maximum);
+            return CheckHttpResponse.fetch(connection, request, maximum, 0);
         } catch (IOException cause) {
             throw new IOException(request + ": " + cause.getMessage(), cause);
         }

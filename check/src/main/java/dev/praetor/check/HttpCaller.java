@@ -59,8 +59,9 @@ public final class HttpCaller {
          * @param status the status code and reason phrase, as received
          * @param body the tail of the body
          * @param output the tail of the body, preceded by a line with the total size if it was truncated
+         * @param prefix the start of the body, if the check has an {@code ExpectBody}
          */
-        record Responded(int code, String status, String body, String output) implements Result {}
+        record Responded(int code, String status, String body, String output, String prefix) implements Result {}
 
         /** No response was received. The message includes the method, URL and reason. */
         record Failed(String message) implements Result {}
@@ -68,12 +69,17 @@ public final class HttpCaller {
 
     /** Sends the request and blocks until it completes. */
     public Result call(Call call) {
+        return call(call, HttpExpectation.NONE);
+    }
+
+    /** Like {@link #call(Call)}, but does not follow a redirect whose status is expected. */
+    Result call(Call call, HttpExpectation expected) {
         try (Deadline deadline = new Deadline(timers, call.timeout())) {
-            return follow(call, deadline);
+            return follow(call, expected, deadline);
         }
     }
 
-    private Result follow(Call call, Deadline deadline) {
+    private Result follow(Call call, HttpExpectation expected, Deadline deadline) {
         Connector.Tls tls = (socket, host, isProxy) -> {
             String name = isProxy || call.tlsServerName().isEmpty() ? host : call.tlsServerName();
             return dialer.secure(socket, name, !isProxy && call.tlsSkipVerify(), deadline);
@@ -84,14 +90,16 @@ public final class HttpCaller {
         try {
             WebRequest request = CheckHttpRequest.of(method, call.url(), call.headers(), call.body());
             for (int redirects = 0; redirects < WebRequest.MAX_REDIRECTS; redirects++) {
-                CheckHttpResponse response =
-                        CheckHttpResponse.fetch(connector.open(request.url(), deadline), request, call.outputMaximum());
+                CheckHttpResponse response = CheckHttpResponse.fetch(
+                        connector.open(request.url(), deadline), request, call.outputMaximum(), expected.prefixBytes());
                 String location = response.location();
                 if (!call.followsRedirects()
+                        || expected.codes().contains(response.code())
                         || location == null
                         || location.isEmpty()
                         || !WebRequest.isRedirect(response.code())) {
-                    return new Result.Responded(response.code(), response.status(), response.body(), response.output());
+                    return new Result.Responded(
+                            response.code(), response.status(), response.body(), response.output(), response.prefix());
                 }
                 displayUrl = location;
                 request = CheckHttpRequest.redirected(request, call.headers(), response.code(), location);

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Runs an HTTP check: 2xx is passing, 429 is warning, and anything else is critical (semantics.md 5.2). */
+/** Runs an HTTP check. By default, 2xx is passing, 429 is warning, and anything else is critical (semantics.md 5.2). */
 public final class HttpProber implements Prober {
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
@@ -15,11 +15,13 @@ public final class HttpProber implements Prober {
     private final HttpCaller caller;
     private final HttpCaller.Call call;
     private final String displayUrl;
+    private final HttpExpectation expected;
 
     public HttpProber(CheckType type, int outputMaximum, Timers timers, Dialer dialer) {
         Probe probe = type.probe();
         Map<String, List<String>> headers = probe.header() == null ? Map.of() : probe.header();
         displayUrl = RedactedUrl.of(probe.http());
+        expected = HttpExpectation.of(probe);
         caller = new HttpCaller(timers, dialer);
         call = new HttpCaller.Call(
                 probe.method().isEmpty() ? "GET" : probe.method(),
@@ -35,18 +37,29 @@ public final class HttpProber implements Prober {
 
     @Override
     public CheckResult probe() {
-        return switch (caller.call(call)) {
+        return switch (caller.call(call, expected)) {
             case HttpCaller.Result.Failed(String message) -> CheckResult.critical(message);
             case HttpCaller.Result.Responded response -> toCheckResult(response);
         };
     }
 
     private CheckResult toCheckResult(HttpCaller.Result.Responded response) {
-        String output =
-                "HTTP " + call.method() + " " + displayUrl + ": " + response.status() + " Output: " + response.body();
-        if (response.code() >= 200 && response.code() <= 299) {
+        boolean listed = expected.codes().contains(response.code());
+        if (!listed && !expected.codes().isEmpty()) {
+            return CheckResult.critical(output(response, " (status is not in ExpectStatus)"));
+        }
+        if (!expected.matches(response.prefix())) {
+            return CheckResult.critical(output(response, " (body does not match ExpectBody)"));
+        }
+        String output = output(response, "");
+        if (listed || (response.code() >= 200 && response.code() <= 299)) {
             return CheckResult.passing(output);
         }
         return response.code() == TOO_MANY_REQUESTS ? CheckResult.warning(output) : CheckResult.critical(output);
+    }
+
+    private String output(HttpCaller.Result.Responded response, String remark) {
+        return "HTTP " + call.method() + " " + displayUrl + ": " + response.status() + remark + " Output: "
+                + response.body();
     }
 }

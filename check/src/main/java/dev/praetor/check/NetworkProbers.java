@@ -20,6 +20,7 @@ public record NetworkProbers(Timers timers, Dialer dialer) {
             case UDP -> new UdpProber(probe, timers, dialer, log);
             case GRPC -> new GrpcProber(probe, timers, dialer);
             case H2PING -> new H2PingProber(probe, timers, dialer);
+            case POSTGRESQL -> new PostgresProber(probe, outputMaximum, timers, dialer);
             case OS_SERVICE, DOCKER, SCRIPT, ALIAS, TTL, MAINTENANCE ->
                 throw new IllegalArgumentException("a check of type " + kind.apiName() + " is not a network probe");
         };

@@ -1,8 +1,10 @@
 package dev.praetor.check;
 
+import dev.praetor.model.wire.Addition;
 import dev.praetor.model.wire.Alias;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
+import dev.praetor.model.wire.OmitEmpty;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  * @param deregisterCriticalServiceAfter how long the check may be critical before its service is deregistered; zero for
  *     no limit
  * @param outputMaxSize the output limit in bytes; zero for the agent's setting
+ * @param expectStatus the only HTTP status codes that pass; null or empty for the default rule
+ * @param expectBody an RE2 expression that the HTTP response body must match, or empty
+ * @param postgreSQL the URL of a database to log in to, which may contain a password
+ * @param role {@code primary} or {@code replica} if the database must have that role, or empty
  */
 @GoStruct("CheckType")
 public record Probe(
@@ -54,10 +60,25 @@ public record Probe(
         int failuresBeforeWarning,
         int failuresBeforeCritical,
         @Alias("deregister_critical_service_after") Duration deregisterCriticalServiceAfter,
-        int outputMaxSize) {
+        int outputMaxSize,
+
+        @Addition(json = true) @OmitEmpty @Alias("expect_status") @Nullable
+        List<Integer> expectStatus,
+
+        @Addition(json = true) @OmitEmpty @Alias("expect_body")
+        String expectBody,
+
+        @Addition(json = true) @OmitEmpty String postgreSQL,
+        @Addition(json = true) @OmitEmpty String role) {
 
     /** Whether a command is set, for a script or Docker check. */
     public boolean hasScript() {
         return scriptArgs != null && !scriptArgs.isEmpty();
+    }
+
+    /** Omits the settings, because URLs, headers and bodies may hold secrets. */
+    @Override
+    public String toString() {
+        return "Probe[" + CheckKind.running(this).apiName() + "]";
     }
 }

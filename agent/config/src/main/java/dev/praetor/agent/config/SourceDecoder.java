@@ -149,6 +149,7 @@ final class SourceDecoder {
             case UINT -> unsigned(scalar(raw), path);
             case FLOAT -> decimal(scalar(raw), path);
             case STRINGS -> strings(raw, path);
+            case INTS -> integers(raw, path);
             case MAP -> stringMap(raw, path);
             case LISTS -> lists(raw, path);
             case ANYTHINGS -> freeFormList(raw, path, FreeFormValues::map);
@@ -307,6 +308,21 @@ final class SourceDecoder {
         return out;
     }
 
+    private @Nullable Object integers(Object raw, String path) {
+        if (!(raw instanceof List<?> list)) {
+            return notList(path, raw);
+        }
+        List<Object> out = new ArrayList<>();
+        for (int i = 0; i < list.size(); i++) {
+            Object item = list.get(i);
+            Object number = item == null ? (Object) 0L : integer(item, path + "[" + i + "]");
+            if (number != null) {
+                out.add(number);
+            }
+        }
+        return out;
+    }
+
     private @Nullable Object stringMap(Object raw, String path) {
         if (!(unwrap(raw) instanceof Map<?, ?> fields)) {
             return notMap(path, unwrap(raw));
@@ -343,8 +359,10 @@ final class SourceDecoder {
     }
 
     private @Nullable Object typeError(String path, String expected, Object raw) {
+        // A database URL may contain a password.
+        String value = path.endsWith(".postgresql") ? "hidden" : FreeFormValues.format(raw);
         wrongTypes.add("'" + path + "' expected type '" + expected + "', got unconvertible type '"
-                + FreeFormValues.type(raw) + "', value: '" + FreeFormValues.format(raw) + "'");
+                + FreeFormValues.type(raw) + "', value: '" + value + "'");
         return null;
     }
 }

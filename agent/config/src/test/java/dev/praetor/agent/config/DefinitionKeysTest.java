@@ -62,6 +62,7 @@ class DefinitionKeysTest {
             case INT, UINT -> 7L;
             case DURATION -> "7h";
             case STRINGS -> List.of("x");
+            case INTS -> List.of(7L);
             case MAP, ANY -> Map.of("x", "y");
             case LISTS -> Map.of("x", List.of("y"));
             default -> "x";

@@ -101,7 +101,7 @@ public final class CheckFactory {
                 new TtlCheck(check, resumed, maximum, results, timers, clock, saved -> persist(check.origin(), saved));
             case ALIAS -> alias(check);
             case HTTP, GRPC -> exposable(check, type -> network.create(type, maximum, checkLog));
-            case TCP, UDP, H2PING -> periodic(check, network.create(check.type(), maximum, checkLog));
+            case TCP, UDP, H2PING, POSTGRESQL -> periodic(check, network.create(check.type(), maximum, checkLog));
             case SCRIPT -> periodic(check, new ScriptProber(probe, maximum, checkLog));
             case DOCKER -> periodic(check, new DockerProber(probe, maximum, timers, environment, checkLog));
             case OS_SERVICE, MAINTENANCE -> null;

@@ -13,6 +13,8 @@ public enum Kind {
 
     /** A list of strings. */
     STRINGS,
+    /** A list of integers. */
+    INTS,
 
     /** A map of strings. */
     MAP,

@@ -78,7 +78,7 @@ class SettingsPageTest {
             case INT, UINT -> "integer";
             case FLOAT -> "number";
             case DURATION -> "duration";
-            case STRINGS -> "list";
+            case STRINGS, INTS -> "list";
             case MAP, LISTS -> "map";
             case ANY, OBJECT -> "block";
             case ANYTHINGS, ENTRIES, OBJECTS, OBJECT_MAP -> "blocks";
