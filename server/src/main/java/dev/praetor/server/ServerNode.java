@@ -60,6 +60,7 @@ import dev.praetor.server.events.PoolBroadcast;
 import dev.praetor.server.feature.FeatureGate;
 import dev.praetor.server.feature.FeatureSource;
 import dev.praetor.server.feature.RpcFeatureSource;
+import dev.praetor.server.flap.FlapDamper;
 import dev.praetor.server.journal.JournalService;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.leader.LeaderTasks;
@@ -99,6 +100,7 @@ public final class ServerNode implements AutoCloseable {
 
     private final CheckedConsensus consensus;
     private final StoreQuota quota;
+    private final FlapDamper damper;
     private final Watches watches;
     private final SessionModule sessions;
     private final HistoryModule history;
@@ -158,8 +160,9 @@ public final class ServerNode implements AutoCloseable {
                 tools.clock(),
                 tools.leaderExecutor());
         quota = new StoreQuota(raft, tools.pools().lan(), settings.nodeName(), tools.clock());
-        consensus = new CheckedConsensus(
-                new QuotaConsensus(gate.consensus(), machine.schema(), quota), tools.watchExecutor());
+        damper = new FlapDamper(
+                gate.consensus(), machine.schema(), tools.clock(), tools.timers(), tools.watchExecutor());
+        consensus = new CheckedConsensus(new QuotaConsensus(damper, machine.schema(), quota), tools.watchExecutor());
         watches.attach(consensus);
 
         Replication replication = new Replication(
@@ -420,6 +423,11 @@ public final class ServerNode implements AutoCloseable {
     /** Returns the number of session TTLs this server is tracking, or 0 if it is not the leader. */
     public int expiringSessions() {
         return sessions.expiringSessions();
+    }
+
+    /** Returns the number of checks that flap damping holds critical, or 0 if this server is not the leader. */
+    public long flappingChecks() {
+        return damper.heldChecks();
     }
 
     /** Returns this server as a Raft peer. */

@@ -1,6 +1,7 @@
 package dev.praetor.model.central;
 
 import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.catalog.InstanceSet;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.NodeServiceList;
@@ -18,6 +19,9 @@ public interface CentralMerge<T> {
 
     CentralMerge<List<CheckServiceNode>> CHECK_SERVICE_NODES = (entries, instances) ->
             instances.stream().map(instance -> merge(entries, instance)).toList();
+
+    CentralMerge<InstanceSet> INSTANCE_SET =
+            (entries, set) -> set.with(CHECK_SERVICE_NODES.apply(entries, set.instances()));
 
     CentralMerge<NodeServiceList> NODE_SERVICES = (entries, list) -> list.services() == null
             ? list

@@ -106,8 +106,8 @@ public final class IndexedConfigEntriesCodec {
                 default -> filtered = in.bool();
             }
         }
-        QueryMeta meta =
-                new QueryMeta(index, lastContact, knownLeader, consistencyLevel, notModified, backend, filtered, past);
+        QueryMeta meta = new QueryMeta(
+                index, lastContact, knownLeader, consistencyLevel, notModified, backend, filtered, past, null);
         return new IndexedConfigEntries(kind, entries, meta);
     }
 

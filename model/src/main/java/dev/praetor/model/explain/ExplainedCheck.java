@@ -2,6 +2,7 @@ package dev.praetor.model.explain;
 
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
+import dev.praetor.model.wire.OmitEmpty;
 
 /**
  * Explains a check that is not passing.
@@ -10,6 +11,7 @@ import dev.praetor.model.wire.Key;
  * @param since when the check entered this status (RFC 3339); empty if unknown
  * @param before an upper bound on that time if {@code since} is empty; otherwise empty
  * @param cure a sentence on how to make the check pass
+ * @param held whether flap damping holds the check critical
  */
 @GoStruct("ExplainedCheck")
 public record ExplainedCheck(
@@ -24,4 +26,5 @@ public record ExplainedCheck(
         String output,
         String since,
         String before,
-        String cure) {}
+        String cure,
+        @OmitEmpty boolean held) {}

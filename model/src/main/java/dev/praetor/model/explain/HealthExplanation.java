@@ -1,9 +1,17 @@
 package dev.praetor.model.explain;
 
 import dev.praetor.model.wire.GoStruct;
+import dev.praetor.model.wire.Key;
+import dev.praetor.model.wire.OmitEmpty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The checks that keep a service or node from passing; empty if it is healthy. */
+/**
+ * The checks that keep a service or node from passing; empty if it is healthy.
+ *
+ * @param isProtected whether {@code ?passing} returns the service's failing instances because of its protect threshold
+ */
 @GoStruct("HealthExplanation")
-public record HealthExplanation(@Nullable List<ExplainedCheck> checks) {}
+public record HealthExplanation(
+        @Nullable List<ExplainedCheck> checks,
+        @OmitEmpty @Key("Protected") boolean isProtected) {}

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param backend 0 for a blocking query, 1 for streaming
  * @param resultsFilteredByAcls whether ACLs hid some rows
  * @param past true if the result is that of a past state, whose index is {@code index}; otherwise null
+ * @param isProtected true if a protect threshold overrode the health filter; otherwise null
  */
 @GoStruct("QueryMeta")
 public record QueryMeta(
@@ -27,7 +28,8 @@ public record QueryMeta(
         boolean notModified,
         int backend,
         @Key("ResultsFilteredByACLs") boolean resultsFilteredByAcls,
-        @Addition @Nullable Boolean past) {
+        @Addition @Nullable Boolean past,
+        @Addition @Key("Protected") @Nullable Boolean isProtected) {
 
     /** The {@code backend} of a result that came from a stream. */
     public static final int STREAMING = 1;
@@ -41,13 +43,46 @@ public record QueryMeta(
             boolean notModified,
             int backend,
             boolean resultsFilteredByAcls) {
-        this(index, lastContact, knownLeader, consistencyLevel, notModified, backend, resultsFilteredByAcls, null);
+        this(
+                index,
+                lastContact,
+                knownLeader,
+                consistencyLevel,
+                notModified,
+                backend,
+                resultsFilteredByAcls,
+                null,
+                null);
     }
 
     /** Returns a copy for a result from a past state. */
     public QueryMeta asPast() {
         return new QueryMeta(
-                index, lastContact, knownLeader, consistencyLevel, notModified, backend, resultsFilteredByAcls, true);
+                index,
+                lastContact,
+                knownLeader,
+                consistencyLevel,
+                notModified,
+                backend,
+                resultsFilteredByAcls,
+                true,
+                isProtected);
+    }
+
+    /** Marks the result as protected if its health filter was skipped. */
+    public QueryMeta protectedIf(boolean skipped) {
+        return skipped
+                ? new QueryMeta(
+                        index,
+                        lastContact,
+                        knownLeader,
+                        consistencyLevel,
+                        notModified,
+                        backend,
+                        resultsFilteredByAcls,
+                        past,
+                        true)
+                : this;
     }
 
     /** Returns a copy with the ACL filter flag set. */
@@ -55,12 +90,28 @@ public record QueryMeta(
         return filtered == resultsFilteredByAcls
                 ? this
                 : new QueryMeta(
-                        index, lastContact, knownLeader, consistencyLevel, notModified, backend, filtered, past);
+                        index,
+                        lastContact,
+                        knownLeader,
+                        consistencyLevel,
+                        notModified,
+                        backend,
+                        filtered,
+                        past,
+                        isProtected);
     }
 
     /** Returns a copy for a response that did not involve the leader. */
     public QueryMeta withoutLeader() {
         return new QueryMeta(
-                index, lastContact, false, consistencyLevel, notModified, backend, resultsFilteredByAcls, past);
+                index,
+                lastContact,
+                false,
+                consistencyLevel,
+                notModified,
+                backend,
+                resultsFilteredByAcls,
+                past,
+                isProtected);
     }
 }

@@ -28,7 +28,8 @@ public interface Services {
     Registration register(Service service);
 
     /**
-     * Returns the healthy instances of a service.
+     * Returns the healthy instances of a service. If their share is below the service's protect threshold, failing
+     * instances are included, as they are in watches and balancers.
      *
      * @param name the service name, such as {@code web}
      * @return the instances; empty if there are none

@@ -6,6 +6,7 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.Coordinate;
 import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.InstanceSet;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeInfo;
 import dev.praetor.model.catalog.NodeInfoBuilder;
@@ -17,6 +18,7 @@ import dev.praetor.model.catalog.ServiceNode;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.session.Session;
 import dev.praetor.server.watch.AclFilter;
+import dev.praetor.state.config.HealthWithThresholds;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +87,12 @@ public final class AclFilters {
 
     /** Nodes with their services and checks. */
     public static final AclFilter<List<NodeInfo>> NODES_WITH_SERVICES = new AclFilter<>(CATALOG, AclFilters::nodes);
+
+    public static final AclFilter<InstanceSet> INSTANCE_SET =
+            HEALTHY_INSTANCES.within(InstanceSet::instances, InstanceSet::with);
+
+    public static final AclFilter<HealthWithThresholds.Result> ALL_HEALTH =
+            HEALTHY_INSTANCES.within(HealthWithThresholds.Result::instances, HealthWithThresholds.Result::with);
 
     private AclFilters() {}
 

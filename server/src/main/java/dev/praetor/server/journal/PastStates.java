@@ -17,7 +17,9 @@ import dev.praetor.state.catalog.ListServiceChecks;
 import dev.praetor.state.catalog.ListServiceInstances;
 import dev.praetor.state.catalog.ListServices;
 import dev.praetor.state.config.ConfigTables;
+import dev.praetor.state.config.HealthWithThresholds;
 import dev.praetor.state.config.WithCentralConfig;
+import dev.praetor.state.config.WithThreshold;
 import dev.praetor.state.history.Rewind;
 import dev.praetor.state.history.Subjects;
 import dev.praetor.state.interest.Query;
@@ -189,6 +191,8 @@ public final class PastStates {
             case ListCheckServiceNodes list when !list.connect() -> select(list.interest(), true, selections);
             case ListServiceInstances list when !list.connect() -> select(list.interest(), true, selections);
             case ListServiceChecks _, ListHealthByService _ -> select(query.interest(), true, selections);
+            case WithThreshold health -> select(health.instances(), selections);
+            case HealthWithThresholds health -> select(health.instances(), selections);
             case WithCentralConfig<?> merged -> {
                 selections.add(ENTRIES);
                 select(merged.catalog(), selections);

@@ -5,6 +5,7 @@ import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * An ACL filter for one result type. {@link Visible} declares every instance.
@@ -21,6 +22,17 @@ public record AclFilter<T>(List<Resource> resources, BiFunction<Authorizer, T, T
     public ViewRule<T, T> viewFor(Authorizer authorizer) {
         boolean readsAll = resources.stream().allMatch(resource -> authorizer.allowsAll(resource, Access.READ));
         return readsAll ? new ViewRule.Everything<>() : new FilteredView<>(authorizer, this);
+    }
+
+    /**
+     * Returns this filter for a result that contains the filtered value.
+     *
+     * @param replace must return the same result if given the value that it already contains
+     */
+    public <W> AclFilter<W> within(Function<W, T> value, BiFunction<W, T, W> replace) {
+        return new AclFilter<>(
+                resources,
+                (authorizer, result) -> replace.apply(result, visible.apply(authorizer, value.apply(result))));
     }
 
     /** A view that filters results for one authorizer. */

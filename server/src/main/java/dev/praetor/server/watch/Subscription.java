@@ -1,8 +1,10 @@
 package dev.praetor.server.watch;
 
+import dev.praetor.model.catalog.InstanceSet;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.config.HealthWithThresholds;
 import dev.praetor.state.interest.InterestIndex;
 import dev.praetor.state.interest.Query;
 import dev.praetor.state.kv.PageKeys;
@@ -166,7 +168,11 @@ final class Subscription<T> {
     }
 
     private static long bytesOf(Indexed<?> found) {
-        Object value = found.value();
+        Object value = switch (found.value()) {
+            case InstanceSet set -> set.instances();
+            case HealthWithThresholds.Result health -> health.instances();
+            case null, default -> found.value();
+        };
         if (value instanceof PageKeys.Result page) {
             return (1L + page.entries().size() + page.names().size()) * ROW_BYTES;
         }

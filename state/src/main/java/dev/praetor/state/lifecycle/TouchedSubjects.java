@@ -3,11 +3,15 @@ package dev.praetor.state.lifecycle;
 import dev.praetor.model.catalog.Coordinate;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
+import dev.praetor.model.catalog.ServicePolicy;
+import dev.praetor.model.config.entry.ServiceConfigEntry;
 import dev.praetor.model.session.Session;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.mesh.TerminatingGateways;
+import dev.praetor.state.system.Counter;
+import dev.praetor.state.system.Counters;
 import dev.praetor.state.system.MarkKind;
 import dev.praetor.state.table.Change;
 import dev.praetor.state.table.Names;
@@ -15,6 +19,7 @@ import dev.praetor.state.table.Table;
 import dev.praetor.state.table.Transaction;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +47,7 @@ public final class TouchedSubjects {
             Change<?> change = changes.get(position);
             touches.touchRow(change.before());
             touches.touchRow(change.after());
+            touches.touchThreshold(change);
             touches.touchGatewayLinks(change.table(), change.before());
             touches.touchGatewayLinks(change.table(), change.after());
         }
@@ -65,6 +71,22 @@ public final class TouchedSubjects {
             case Coordinate coordinate -> raise(MarkKind.NODE_COORDINATES, coordinate.node());
             case null, default -> {}
         }
+    }
+
+    /** Compares the unparsed values, so that the outcome does not depend on which values a release accepts. */
+    private void touchThreshold(Change<?> change) {
+        if (change.row() instanceof ServiceConfigEntry defaults
+                && !Objects.equals(threshold(change.before()), threshold(change.after()))) {
+            raise(MarkKind.HEALTH, defaults.name());
+            raise(MarkKind.CONNECT_HEALTH, defaults.name());
+            Counters.raise(transaction, Counter.THRESHOLD_CHANGE, transaction.index());
+        }
+    }
+
+    private static @Nullable String threshold(@Nullable Object row) {
+        return row instanceof ServiceConfigEntry defaults && defaults.meta() != null
+                ? defaults.meta().get(ServicePolicy.PROTECT_THRESHOLD)
+                : null;
     }
 
     private void touchGatewayLinks(Table<?> table, @Nullable Object row) {

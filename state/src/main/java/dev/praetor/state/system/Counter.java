@@ -18,6 +18,9 @@ public record Counter(String name, @Unsigned long value) {
     /** The index up to which the marks of deleted subjects have been reaped. */
     public static final String MARKS_FLOOR = "marks-floor";
 
+    /** When a protect threshold was last set, changed or removed. */
+    public static final String THRESHOLD_CHANGE = "protect-threshold-change";
+
     /** The index of the ACL bootstrap. Consul's index table uses the same name. */
     public static final String ACL_BOOTSTRAP = "acl-token-bootstrap";
 

@@ -2,8 +2,10 @@ package dev.praetor.agent.config;
 
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.text.RepeatedKey;
+import dev.praetor.model.catalog.ServicePolicy;
 import dev.praetor.model.config.EntryDocument;
 import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.config.entry.ServiceConfigEntry;
 import dev.praetor.model.config.rule.EntryException;
 import dev.praetor.model.config.rule.EntryRules;
 import dev.praetor.model.wire.JsonException;
@@ -30,6 +32,10 @@ final class BootstrapEntryRules {
                 entry = EntryRules.validate(EntryDocument.read(documents.get(position), List.of()));
             } catch (JsonException | EntryException e) {
                 throw new ConfigException(KEY + "[" + position + "]: " + e.getMessage());
+            }
+            String invalid = entry instanceof ServiceConfigEntry ? ServicePolicy.error(entry.meta()) : "";
+            if (!invalid.isEmpty()) {
+                throw new ConfigException(KEY + "[" + position + "]: " + invalid);
             }
             Integer first =
                     positions.putIfAbsent(List.of(entry.kind(), entry.name().toLowerCase(Locale.ROOT)), position);

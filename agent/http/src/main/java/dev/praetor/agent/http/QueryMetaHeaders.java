@@ -18,6 +18,7 @@ public final class QueryMetaHeaders {
     private static final Response.Header LEADER_UNKNOWN = new Response.Header("X-Consul-Knownleader", "false");
     private static final Response.Header NO_CONTACT = new Response.Header("X-Consul-Lastcontact", "0");
     private static final Response.Header FILTERED = new Response.Header("X-Consul-Results-Filtered-By-Acls", "true");
+    private static final Response.Header PROTECTED = new Response.Header("X-Praetor-Protected", "true");
     private static final Response.Header DEFAULT = new Response.Header("X-Consul-Effective-Consistency", "leader");
     private static final Response.Header STALE = new Response.Header("X-Consul-Effective-Consistency", "stale");
     private static final Response.Header CONSISTENT =
@@ -35,6 +36,9 @@ public final class QueryMetaHeaders {
         headers.add(BACKEND);
         if (meta.resultsFilteredByAcls()) {
             headers.add(FILTERED);
+        }
+        if (meta.isProtected() != null) {
+            headers.add(PROTECTED);
         }
         if (meta.past() != null) {
             headers.add(new Response.Header(PastReads.HEADER, Long.toUnsignedString(meta.index())));
@@ -70,7 +74,9 @@ public final class QueryMetaHeaders {
      * filtering (semantics.md 1.12).
      */
     public static List<Response.Header> streaming(QueryMeta meta, QueryOptions options) {
-        return List.of(index(meta), LEADER_UNKNOWN, NO_CONTACT, STREAMING, consistency(options));
+        return meta.isProtected() == null
+                ? List.of(index(meta), LEADER_UNKNOWN, NO_CONTACT, STREAMING, consistency(options))
+                : List.of(index(meta), LEADER_UNKNOWN, NO_CONTACT, STREAMING, consistency(options), PROTECTED);
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeService;
+import dev.praetor.model.catalog.ServicePolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -129,7 +130,9 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
                 // The first output is sent at once. Without it, a check that starts critical would show no reason.
                 // An alias check only repeats another check, so its output waits as in Consul.
                 boolean first = existing.output().isEmpty() && !existing.type().equals("alias");
-                (!first && rules.canDefer().test(id) ? deferred : differing).add(id);
+                // A held check is critical whatever was last reported, so the leader may not know this status.
+                boolean urgent = first || ServicePolicy.isHeld(existing);
+                (!urgent && rules.canDefer().test(id) ? deferred : differing).add(id);
             }
         }
 

@@ -12,6 +12,7 @@ import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.http2.ClientConnection;
 import dev.praetor.grpc.registry.ServerMethods;
 import dev.praetor.grpc.subscribe.MaterializedInstances;
+import dev.praetor.model.catalog.InstanceSet;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.call.MemoryBudget;
@@ -126,7 +127,10 @@ final class HealthView {
                 end(TOO_LARGE);
             } else if (complete) {
                 publish(
-                        new KnownInstances(materialized.index(), materialized.instances(), context.memory()),
+                        new KnownInstances(
+                                materialized.index(),
+                                new InstanceSet(materialized.instances(), materialized.threshold()),
+                                context.memory()),
                         !hasSnapshot);
             }
             hasSnapshot = complete;

@@ -1,15 +1,15 @@
 package dev.praetor.agent.stream;
 
-import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
+import dev.praetor.model.catalog.InstanceSet;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.rpc.call.MemoryBudget;
+import dev.praetor.server.endpoint.health.HealthServiceNodes;
 import dev.praetor.server.endpoint.health.HealthServiceNodes.Matching;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -27,13 +27,13 @@ final class KnownInstances {
     private static final int ENTRY_OVERHEAD = 512;
 
     private final @Unsigned long index;
-    private final List<CheckServiceNode> instances;
+    private final InstanceSet instances;
     private final MemoryBudget memory;
     private final Map<Matching, RpcResponse<IndexedCheckServiceNodes>> responses = new ConcurrentHashMap<>();
     private long charged;
     private boolean released;
 
-    KnownInstances(@Unsigned long index, List<CheckServiceNode> instances, MemoryBudget memory) {
+    KnownInstances(@Unsigned long index, InstanceSet instances, MemoryBudget memory) {
         this.index = index;
         this.instances = instances;
         this.memory = memory;
@@ -59,14 +59,16 @@ final class KnownInstances {
             return cached;
         }
         return responses.size() < MAX_SHARED
-                        && charge(ENTRY_OVERHEAD + filterBytes + (long) Long.BYTES * instances.size())
+                        && charge(ENTRY_OVERHEAD
+                                + filterBytes
+                                + (long) Long.BYTES * instances.instances().size())
                 ? responses.computeIfAbsent(matching, key -> create(key, new ChargedEncodings()))
                 : create(matching, Encodings.NONE);
     }
 
     private RpcResponse<IndexedCheckServiceNodes> create(Matching matching, Encodings encodings) {
         QueryMeta meta = new QueryMeta(index, Duration.ZERO, false, "", false, QueryMeta.STREAMING, false);
-        return new RpcResponse<>(new IndexedCheckServiceNodes(matching.apply(instances), meta), encodings);
+        return new RpcResponse<>(HealthServiceNodes.response(matching.apply(instances), meta), encodings);
     }
 
     private synchronized boolean charge(long bytes) {

@@ -38,7 +38,9 @@ public record MarkedReads(Router router) implements Router {
                 meta.consistencyLevel(),
                 meta.notModified(),
                 QueryMeta.STREAMING,
-                meta.resultsFilteredByAcls());
+                meta.resultsFilteredByAcls(),
+                meta.past(),
+                meta.isProtected());
         return new RpcResponse<>(new IndexedCheckServiceNodes(response.value().nodes(), marked), response.encodings());
     }
 }

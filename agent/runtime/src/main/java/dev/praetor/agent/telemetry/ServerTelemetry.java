@@ -13,7 +13,10 @@ import dev.praetor.model.peering.Peering;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.autopilot.AutopilotOverview;
 import dev.praetor.server.ca.CaExpiry;
+import dev.praetor.server.endpoint.health.Protection;
 import dev.praetor.server.peering.PeerStreams;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.config.FindPolicies;
 import dev.praetor.state.peering.PeeringTables;
 import java.util.List;
 
@@ -34,6 +37,7 @@ public final class ServerTelemetry implements Runnable {
     private final Gauge activeSessionTtls;
     private final Metrics metrics;
     private final StateTelemetry state;
+    private boolean policiesUsed;
     private boolean reportsCleanup;
 
     /**
@@ -83,6 +87,17 @@ public final class ServerTelemetry implements Runnable {
         collectCleanup();
         collectCaExpiry();
         collectPeerings();
+        collectPolicies();
+    }
+
+    /** These gauges appear once a service has a policy. */
+    private void collectPolicies() {
+        StateSnapshot snapshot = server.consensus().snapshot();
+        policiesUsed = policiesUsed || FindPolicies.anyIn(snapshot);
+        if (policiesUsed) {
+            metrics.gauge("praetor.health.flapping").set((double) server.flappingChecks());
+            metrics.gauge("praetor.health.protected").set((double) Protection.countServices(snapshot));
+        }
     }
 
     /** Only the leader has streams. */

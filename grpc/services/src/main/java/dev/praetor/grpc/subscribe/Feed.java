@@ -5,7 +5,7 @@ import dev.praetor.base.task.Tasks;
 import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
-import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.catalog.InstanceSet;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.watch.QuerySubscriber;
 import dev.praetor.server.watch.QuerySubscription;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * computed and encoded once. A feed starts with its first subscriber and ends with its last, or when the whole state is
  * replaced. Thread-safe; {@code this} guards the subscribers and is not held during callbacks.
  */
-final class Feed implements QuerySubscriber<List<CheckServiceNode>> {
+final class Feed implements QuerySubscriber<InstanceSet> {
 
     private static final Status RESET =
             new Status(Code.ABORTED, "subscription closed by server, client must reset state and resubscribe");
@@ -43,7 +43,7 @@ final class Feed implements QuerySubscriber<List<CheckServiceNode>> {
     private final Subject subject;
     private final Consumer<Feed> onEnd;
     private final Set<Subscriber> subscribers = new LinkedHashSet<>();
-    private @Nullable QuerySubscription<List<CheckServiceNode>> subscription;
+    private @Nullable QuerySubscription<InstanceSet> subscription;
     private boolean ended;
 
     /** The subscribers by event loop, or {@code null} if they have changed since the last delivery. */
@@ -52,11 +52,17 @@ final class Feed implements QuerySubscriber<List<CheckServiceNode>> {
     private volatile @Nullable Latest latest;
 
     /** The latest result and the step that led to it. */
-    private record Latest(RpcResponse<Indexed<List<CheckServiceNode>>> response, Step step) {
+    private record Latest(RpcResponse<Indexed<InstanceSet>> response, Step step) {
 
         byte[] snapshot() {
-            Indexed<List<CheckServiceNode>> result = response.value();
-            return response.encodings().get(SNAPSHOT, () -> EventWriter.snapshot(result.index(), result.value()));
+            Indexed<InstanceSet> result = response.value();
+            return response.encodings()
+                    .get(
+                            SNAPSHOT,
+                            () -> EventWriter.snapshot(
+                                    result.index(),
+                                    result.value().instances(),
+                                    result.value().threshold()));
         }
     }
 
@@ -94,7 +100,7 @@ final class Feed implements QuerySubscriber<List<CheckServiceNode>> {
     }
 
     private void startWatch() {
-        QuerySubscription<List<CheckServiceNode>> started = watches.follow(subject.query(), subject.aclFilter(), this);
+        QuerySubscription<InstanceSet> started = watches.follow(subject.query(), subject.aclFilter(), this);
         boolean alreadyEnded;
         synchronized (this) {
             subscription = started;
@@ -126,7 +132,7 @@ final class Feed implements QuerySubscriber<List<CheckServiceNode>> {
     }
 
     private void end() {
-        QuerySubscription<List<CheckServiceNode>> last;
+        QuerySubscription<InstanceSet> last;
         synchronized (this) {
             ended = true;
             last = subscription;
@@ -146,7 +152,7 @@ final class Feed implements QuerySubscriber<List<CheckServiceNode>> {
     }
 
     @Override
-    public void changed(RpcResponse<Indexed<List<CheckServiceNode>>> result) {
+    public void changed(RpcResponse<Indexed<InstanceSet>> result) {
         Latest before = latest;
         if (before == null) {
             Latest first = new Latest(result, new Step());
@@ -155,13 +161,19 @@ final class Feed implements QuerySubscriber<List<CheckServiceNode>> {
             subscribers().forEach(subscriber -> subscriber.begin(snapshot, first.step()));
             return;
         }
-        List<Change> changes =
-                Change.between(before.response().value().value(), result.value().value());
+        InstanceSet known = before.response().value().value();
+        InstanceSet current = result.value().value();
+        List<Change> changes = Change.between(known.instances(), current.instances());
+        if (changes.isEmpty() && known.threshold() != current.threshold()) {
+            // Every event needs a payload that Consul agents understand, so an unchanged instance carries the
+            // threshold.
+            changes = List.of(new Change(current.instances().getFirst(), false));
+        }
         if (changes.isEmpty()) {
             latest = new Latest(result, before.step());
             return;
         }
-        byte[] events = EventWriter.changes(result.value().index(), changes);
+        byte[] events = EventWriter.changes(result.value().index(), changes, current.threshold());
         if (events.length > MAX_BATCH_BYTES) {
             latest = new Latest(result, new Step());
             endAll(RESET);

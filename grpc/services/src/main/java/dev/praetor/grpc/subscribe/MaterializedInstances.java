@@ -32,6 +32,7 @@ public final class MaterializedInstances {
     private long encodedSize;
     private @Unsigned long index;
     private boolean complete;
+    private double threshold;
 
     /**
      * Returns the framed request for a service's instances or its mesh-capable instances. Also sets the legacy key
@@ -59,6 +60,7 @@ public final class MaterializedInstances {
     public boolean apply(byte[] event) {
         Event decoded = SubscribeProto.EVENT.decode(event);
         apply(decoded);
+        threshold = decoded.protectThreshold();
         EventBatch batch = decoded.eventBatch();
         if (batch != null) {
             for (Event each : batch.events()) {
@@ -101,6 +103,11 @@ public final class MaterializedInstances {
     /** Returns the size in bytes of the events that the current instances came from. */
     public long encodedSize() {
         return encodedSize;
+    }
+
+    /** Returns the service's protect threshold, or 0 if it has none or the server does not send it. */
+    public double threshold() {
+        return threshold;
     }
 
     /** Returns the index of the current state. */

@@ -2,6 +2,7 @@ package dev.praetor.grpc.subscribe;
 
 import static dev.praetor.grpc.catalog.CatalogProto.CHECK_SERVICE_NODE;
 import static dev.praetor.grpc.proto.Scalar.BOOL;
+import static dev.praetor.grpc.proto.Scalar.DOUBLE;
 import static dev.praetor.grpc.proto.Scalar.STRING;
 import static dev.praetor.grpc.proto.Scalar.UINT64;
 
@@ -50,12 +51,17 @@ public final class SubscribeProto {
 
     record EventBatch(List<Event> events) {}
 
+    /**
+     * @param protectThreshold Praetor's addition, which other clients skip: the service's threshold from this event on,
+     *     or 0. Only the end of a snapshot and later events have it
+     */
     record Event(
             @Unsigned long index,
             @Nullable Boolean endOfSnapshot,
             @Nullable Boolean newSnapshotToFollow,
             @Nullable EventBatch eventBatch,
-            @Nullable ServiceHealthUpdate serviceHealth) {}
+            @Nullable ServiceHealthUpdate serviceHealth,
+            double protectThreshold) {}
 
     static final EnumType TOPIC = FILE.enumType(
             "Topic",
@@ -118,6 +124,7 @@ public final class SubscribeProto {
         fields.oneof("Payload", 3, "NewSnapshotToFollow", BOOL);
         fields.oneof("Payload", 4, "EventBatch", EVENT_BATCH);
         fields.oneof("Payload", 10, "ServiceHealth", SERVICE_HEALTH_UPDATE);
+        fields.field(1000, "ProtectThreshold", DOUBLE);
     });
 
     public static final Service SERVICE =

@@ -84,7 +84,7 @@ final class MaterializedInstancesTest {
             }
             MaterializedInstances view = new MaterializedInstances();
             view.apply(message.bytes());
-            byte[] reencoded = first(EventWriter.snapshot(view.index(), view.instances()));
+            byte[] reencoded = first(EventWriter.snapshot(view.index(), view.instances(), 0));
             assertThat(UnknownFieldSet.parseFrom(reencoded).toString())
                     .isEqualTo(UnknownFieldSet.parseFrom(message.bytes()).toString());
         }
@@ -93,7 +93,7 @@ final class MaterializedInstancesTest {
     @Test
     void everyFieldRoundTrips() {
         MaterializedInstances view = new MaterializedInstances();
-        view.apply(first(EventWriter.snapshot(7, List.of(fullInstance()))));
+        view.apply(first(EventWriter.snapshot(7, List.of(fullInstance()), 0)));
         assertThat(json(view.instances().getFirst())).isEqualTo(json(fullInstance()));
     }
 
@@ -101,18 +101,19 @@ final class MaterializedInstancesTest {
     void publishesChangesAfterEndOfSnapshot() {
         CheckServiceNode instance = fullInstance();
         MaterializedInstances view = new MaterializedInstances();
-        assertThat(view.apply(first(EventWriter.snapshot(7, List.of(instance)))))
+        assertThat(view.apply(first(EventWriter.snapshot(7, List.of(instance), 0))))
                 .isFalse();
-        assertThat(view.apply(first(EventWriter.snapshot(7, List.of())))).isTrue();
+        assertThat(view.apply(first(EventWriter.snapshot(7, List.of(), 0)))).isTrue();
         assertThat(view.instances()).hasSize(1);
         Change removed = new Change(instance, true);
-        assertThat(view.apply(first(EventWriter.changes(9, List.of(removed, new Change(instance, false))))))
+        assertThat(view.apply(first(EventWriter.changes(9, List.of(removed, new Change(instance, false)), 0))))
                 .isTrue();
         assertThat(view.instances()).hasSize(1);
-        assertThat(view.apply(first(EventWriter.changes(11, List.of(removed))))).isTrue();
+        assertThat(view.apply(first(EventWriter.changes(11, List.of(removed), 0))))
+                .isTrue();
         assertThat(view.instances()).isEmpty();
         assertThat(view.index()).isEqualTo(11);
-        view.apply(first(EventWriter.changes(12, List.of(new Change(instance, false)))));
+        view.apply(first(EventWriter.changes(12, List.of(new Change(instance, false)), 0)));
         assertThat(view.apply(first(EventWriter.newSnapshotToFollow()))).isFalse();
         assertThat(view.instances()).isEmpty();
     }
@@ -120,7 +121,7 @@ final class MaterializedInstancesTest {
     @Test
     void corruptEventsParseOrThrowBadMessage() {
         SplittableRandom random = new SplittableRandom(SEED);
-        byte[] valid = first(EventWriter.snapshot(7, List.of(fullInstance())));
+        byte[] valid = first(EventWriter.snapshot(7, List.of(fullInstance()), 0));
         int rejected = 0;
         for (int round = 0; round < 20_000; round++) {
             byte[] damaged =

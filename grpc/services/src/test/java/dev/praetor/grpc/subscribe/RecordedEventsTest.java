@@ -53,15 +53,16 @@ final class RecordedEventsTest {
             return EventWriter.newSnapshotToFollow();
         }
         if (body.containsKey("EndOfSnapshot")) {
-            return EventWriter.snapshot(index, List.of());
+            return EventWriter.snapshot(index, List.of(), 0);
         }
         if (body.get("EventBatch") instanceof Map<?, ?> batch) {
             return EventWriter.changes(
                     index,
                     ((List<?>) batch.get("Events"))
-                            .stream().map(each -> change((Map<?, ?>) each)).toList());
+                            .stream().map(each -> change((Map<?, ?>) each)).toList(),
+                    0);
         }
-        return EventWriter.changes(index, List.of(change(body)));
+        return EventWriter.changes(index, List.of(change(body)), 0);
     }
 
     private static Change change(Map<?, ?> event) {

@@ -63,7 +63,7 @@ public record ClientServices(Cluster cluster, Map<String, Registration> registra
 
     @Override
     public List<Instance> instances(Lookup lookup) {
-        return InstanceParser.healthy(cluster.read(healthy(lookup), visibility(lookup)));
+        return InstanceParser.healthy(cluster.read(healthy(lookup), visibility(lookup)), lookup);
     }
 
     @Override
@@ -73,7 +73,7 @@ public record ClientServices(Cluster cluster, Map<String, Registration> registra
 
     @Override
     public Watch<List<Instance>> watch(Lookup lookup) {
-        return cluster.watch(healthy(lookup), visibility(lookup), InstanceParser::healthy);
+        return cluster.watch(healthy(lookup), visibility(lookup), response -> InstanceParser.healthy(response, lookup));
     }
 
     @Override
@@ -178,7 +178,7 @@ public record ClientServices(Cluster cluster, Map<String, Registration> registra
                 healthy(lookup),
                 cluster.listeners(),
                 visibility(lookup),
-                (response, warnings) -> InstanceParser.healthy(response),
+                (response, warnings) -> InstanceParser.healthy(response, lookup),
                 List.of());
         return new ClientBalancer(
                 watch,

@@ -4,6 +4,7 @@ import dev.praetor.client.CheckResult;
 import dev.praetor.client.Health;
 import dev.praetor.client.Instance;
 import dev.praetor.client.InstanceHealth;
+import dev.praetor.client.Lookup;
 import dev.praetor.client.Node;
 import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.json.Fields;
@@ -44,12 +45,15 @@ public final class InstanceParser {
         return services;
     }
 
-    /** Returns the instances that should receive traffic. */
-    static List<Instance> healthy(AgentResponse response) {
+    /**
+     * Returns the instances that should receive traffic. Unless the lookup includes warnings, the agent has filtered
+     * them, and returns failing ones only because of a protect threshold.
+     */
+    static List<Instance> healthy(AgentResponse response, Lookup lookup) {
         return response.objects().stream()
                 .filter(entry -> weight(entry, Health.of(checks(entry))) > 0)
                 .map(InstanceParser::health)
-                .filter(each -> each.status().compareTo(Health.WARNING) <= 0)
+                .filter(each -> !lookup.includesWarning() || each.status().compareTo(Health.WARNING) <= 0)
                 .sorted(ORDER)
                 .map(InstanceHealth::instance)
                 .toList();

@@ -33,7 +33,7 @@ public final class ConfigEntryApply implements ServiceMethod<ConfigEntryRequest,
         }
         ConfigEntry entry = EntryHash.withHash(validate(request.entry()));
         EntryPermissions.requireWrite(permissions, entry);
-        String error = SubmittedEntries.proxySettingsError(entry);
+        String error = SubmittedEntries.error(entry);
         if (error.isEmpty()) {
             error = DerivedWork.error(entry, proposals.state());
         }

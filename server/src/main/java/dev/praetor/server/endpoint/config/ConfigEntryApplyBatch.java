@@ -113,7 +113,7 @@ final class ConfigEntryApplyBatch implements ServiceMethod<ConfigBatchRequest, C
             ConfigEntry stored = ConfigTables.lookup(before).find(entry.kind(), entry.name());
             EntryPermissions.requireWrite(permissions, entry);
             EntryPermissions.requireWriteStored(permissions, entry, stored, before);
-            String error = SubmittedEntries.proxySettingsError(entry);
+            String error = SubmittedEntries.error(entry);
             if (error.isEmpty()) {
                 error = DerivedWork.error(entry, before);
             }

@@ -1,5 +1,6 @@
 package dev.praetor.server.endpoint.config;
 
+import dev.praetor.model.catalog.ServicePolicy;
 import dev.praetor.model.config.chain.ServiceRouterConfigEntry;
 import dev.praetor.model.config.chain.ServiceSplitterConfigEntry;
 import dev.praetor.model.config.entry.ConfigEntry;
@@ -25,8 +26,14 @@ final class SubmittedEntries {
                         .toList();
     }
 
+    /** Returns why a client may not write an entry, or an empty string. */
+    static String error(ConfigEntry entry) {
+        String error = entry instanceof ServiceConfigEntry ? ServicePolicy.error(entry.meta()) : "";
+        return error.isEmpty() ? proxySettingsError(entry) : error;
+    }
+
     /** Returns the errors in an entry's extensions, escape hatches, routes or permissions, or an empty string. */
-    static String proxySettingsError(ConfigEntry entry) {
+    private static String proxySettingsError(ConfigEntry entry) {
         if (entry instanceof ServiceIntentionsConfigEntry intentions) {
             return PermissionCheck.error(intentions);
         }

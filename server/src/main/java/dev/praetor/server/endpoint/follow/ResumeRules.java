@@ -5,6 +5,7 @@ import dev.praetor.model.acl.ACLLink;
 import dev.praetor.model.acl.ACLRole;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.follow.FollowTarget;
+import dev.praetor.model.request.HealthFilter;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.wire.Unsigned;
@@ -13,6 +14,7 @@ import dev.praetor.server.endpoint.history.JournalReads;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.acl.Builtin;
+import dev.praetor.state.config.FindPolicies;
 import dev.praetor.state.kv.KeyReads;
 import java.util.List;
 import java.util.Objects;
@@ -61,12 +63,28 @@ record ResumeRules(JournalReads reads, boolean aclsEnabled) {
         return row.modifyIndex() != row.createIndex() && Long.compareUnsigned(row.modifyIndex(), index) > 0;
     }
 
+    /** A past read ignores protect thresholds, so it may lack instances that the client saw. */
+    private boolean mayHaveBeenProtected(FollowTarget target, @Unsigned long index) {
+        List<String> services;
+        if (target.service() != null && target.service().healthFilterType() != HealthFilter.NONE) {
+            services = List.of(target.service().serviceName());
+        } else if (target.health() != null && target.health().passing()) {
+            services = Objects.requireNonNullElse(target.health().services(), List.of());
+        } else {
+            return false;
+        }
+        StateSnapshot state = reads.consensus().snapshot();
+        return Long.compareUnsigned(FindPolicies.lastThresholdChange(state), index) > 0
+                || !FindPolicies.thresholds(state, services).isEmpty();
+    }
+
     /** Returns whether the journal records every kind of change that can have added or removed a row since an index. */
     Reply<Boolean> isRecorded(FollowTarget target, String filter, @Unsigned long index) {
         if (!target.isKeys()) {
             // The journal has neither the services of peers nor changes to only the output of a check.
             ServiceSpecificRequest service = target.service();
             return Reply.of(!filter.contains("Output")
+                    && !mayHaveBeenProtected(target, index)
                     && (service == null || service.peerName().isEmpty()));
         }
         if (!target.recurse()) {

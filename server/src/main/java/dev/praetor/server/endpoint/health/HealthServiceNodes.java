@@ -4,8 +4,10 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.CheckServiceNodeSelectors;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
+import dev.praetor.model.catalog.InstanceSet;
 import dev.praetor.model.central.CentralMerge;
 import dev.praetor.model.filter.Filter;
+import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
@@ -19,6 +21,7 @@ import dev.praetor.server.endpoint.ServiceFilter;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
+import dev.praetor.state.config.WithThreshold;
 import dev.praetor.state.gateway.GatewayLinks;
 import dev.praetor.state.gateway.ListServiceGateways;
 import dev.praetor.state.interest.Query;
@@ -57,15 +60,25 @@ public final class HealthServiceNodes implements ServiceMethod<ServiceSpecificRe
         Query<List<CheckServiceNode>> query = request.ingress()
                 ? new ListServiceGateways(request.serviceName(), GatewayLinks.INGRESS)
                 : TerminatingGateways.health(scope, request.serviceName(), request.connect());
-        Read<List<CheckServiceNode>, List<CheckServiceNode>, IndexedCheckServiceNodes> read = Read.listing(
-                        query, matching, IndexedCheckServiceNodes::new)
-                .withAclFilter(permissions, AclFilters.HEALTHY_INSTANCES);
+        // Ingress gateways and a peer's instances do not belong to the local service of that name.
+        boolean protectable =
+                scope.isLocal() && !request.ingress() && request.options().at() == null;
+        Read<InstanceSet, InstanceSet, IndexedCheckServiceNodes> read = Read.listing(
+                        new WithThreshold(query, protectable ? request.serviceName() : ""),
+                        matching,
+                        HealthServiceNodes::response)
+                .withAclFilter(permissions, AclFilters.INSTANCE_SET);
         return sorter.nearestFirst(
                 watches.read(
-                        CentralReads.mergeIf(request.mergeCentralConfig(), read, CentralMerge.CHECK_SERVICE_NODES),
+                        CentralReads.mergeIf(request.mergeCentralConfig(), read, CentralMerge.INSTANCE_SET),
                         request.options()),
                 request.source(),
                 ROWS);
+    }
+
+    /** Returns the response for filtered instances. */
+    public static IndexedCheckServiceNodes response(InstanceSet found, QueryMeta meta) {
+        return new IndexedCheckServiceNodes(found.instances(), meta.protectedIf(found.isProtected()));
     }
 
     private static String node(CheckServiceNode instance) {
@@ -74,7 +87,7 @@ public final class HealthServiceNodes implements ServiceMethod<ServiceSpecificRe
 
     /** Selects the instances that match the filters. */
     public record Matching(ServiceFilter filter, HealthFilter health, Filter<CheckServiceNode> expression)
-            implements ViewRule<List<CheckServiceNode>, List<CheckServiceNode>> {
+            implements ViewRule<InstanceSet, InstanceSet> {
 
         /**
          * Returns the filters of a request.
@@ -89,20 +102,26 @@ public final class HealthServiceNodes implements ServiceMethod<ServiceSpecificRe
         }
 
         @Override
-        public List<CheckServiceNode> apply(List<CheckServiceNode> instances) {
-            if (filter.isEmpty() && health == HealthFilter.ALL && expression.isEmpty()) {
-                return instances;
-            }
-            return Filters.keep(instances, this::matches);
+        public InstanceSet apply(InstanceSet all) {
+            return all.threshold() == 0
+                    ? all.with(select(all.instances(), health))
+                    : Protection.filter(all.with(select(all.instances(), HealthFilter.ALL)), health);
         }
 
-        private boolean matches(CheckServiceNode instance) {
+        private List<CheckServiceNode> select(List<CheckServiceNode> instances, HealthFilter status) {
+            if (filter.isEmpty() && status == HealthFilter.ALL && expression.isEmpty()) {
+                return instances;
+            }
+            return Filters.keep(instances, instance -> matches(instance, status));
+        }
+
+        private boolean matches(CheckServiceNode instance, HealthFilter status) {
             return filter.matches(
                             instance.service() == null
                                     ? null
                                     : instance.service().tags(),
                             instance.node() == null ? null : instance.node().meta())
-                    && health.matches(instance.checks())
+                    && status.matches(instance.checks())
                     && expression.test(instance);
         }
     }

@@ -1,6 +1,7 @@
 package dev.praetor.server.endpoint.praetor;
 
 import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.ServicePolicy;
 import dev.praetor.server.endpoint.ShellWord;
 
 /** Describes how to make a check pass again, for service operators. Pure. */
@@ -15,6 +16,15 @@ final class CheckRemedies {
      * @param agentReachable whether the catalog shows the node's agent as reachable
      */
     static String of(HealthCheck check, boolean agentReachable) {
+        String remedy = forType(check, agentReachable);
+        return ServicePolicy.isHeld(check)
+                ? "This check is flapping, and is held critical until it has not failed for the service's "
+                        + ServicePolicy.FLAP_WINDOW
+                        + ". Removing that key from the service-defaults entry ends the hold. " + remedy
+                : remedy;
+    }
+
+    private static String forType(HealthCheck check, boolean agentReachable) {
         String node = check.node();
         if (check.checkId().equals(HealthCheck.SERF_HEALTH)) {
             return "The agent on node " + node

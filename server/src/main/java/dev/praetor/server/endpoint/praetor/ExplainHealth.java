@@ -3,6 +3,7 @@ package dev.praetor.server.endpoint.praetor;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.ServicePolicy;
 import dev.praetor.model.explain.ExplainHealthRequest;
 import dev.praetor.model.explain.ExplainedCheck;
 import dev.praetor.model.explain.HealthExplanation;
@@ -12,11 +13,13 @@ import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.Responses;
+import dev.praetor.server.endpoint.health.Protection;
 import dev.praetor.server.history.CheckHistory;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ListCheckServiceNodes;
+import dev.praetor.state.config.FindPolicies;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -44,7 +47,7 @@ public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, 
     }
 
     /** The requested checks that the caller can read. */
-    private record Checks(Collection<HealthCheck> visible, boolean hidden) {}
+    private record Checks(Collection<HealthCheck> visible, boolean hidden, boolean isProtected) {}
 
     private RpcResponse<IndexedHealthExplanation> explain(
             ExplainHealthRequest request, Permissions permissions, StateSnapshot state) {
@@ -56,7 +59,7 @@ public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, 
                 .map(check -> explainCheck(check, state))
                 .toList();
         return Responses.unshared(new IndexedHealthExplanation(
-                new HealthExplanation(explained),
+                new HealthExplanation(explained, checks.isProtected()),
                 watches.metaSource().meta(state.index()).filteredByAcls(checks.hidden() && permissions.hasToken())));
     }
 
@@ -67,7 +70,7 @@ public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, 
             checks.addAll(CatalogReads.checks(state, request.node(), request.serviceId()));
         }
         List<HealthCheck> visible = AclFilters.CHECKS.visible().apply(permissions.authorizer(), checks);
-        return new Checks(visible, visible.size() < checks.size());
+        return new Checks(visible, visible.size() < checks.size(), false);
     }
 
     /** Instances on the same node share its checks, so duplicates are removed. */
@@ -80,7 +83,10 @@ public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, 
         for (CheckServiceNode instance : visible) {
             checks.addAll(instance.checks() == null ? List.of() : instance.checks());
         }
-        return new Checks(checks, visible.size() < instances.size());
+        return new Checks(
+                checks,
+                visible.size() < instances.size(),
+                Protection.applies(visible, FindPolicies.threshold(state, request.service())));
     }
 
     private ExplainedCheck explainCheck(HealthCheck check, StateSnapshot state) {
@@ -101,6 +107,7 @@ public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, 
                 check.output(),
                 since.exact() ? time : "",
                 since.exact() ? "" : time,
-                CheckRemedies.of(check, serfCheck == null || serfCheck.status().equals(PASSING)));
+                CheckRemedies.of(check, serfCheck == null || serfCheck.status().equals(PASSING)),
+                ServicePolicy.isHeld(check));
     }
 }

@@ -1,0 +1,56 @@
+package dev.praetor.server.endpoint.health;
+
+import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.InstanceSet;
+import dev.praetor.model.catalog.ServicePolicy;
+import dev.praetor.server.endpoint.Filters;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.catalog.ListCheckServiceNodes;
+import dev.praetor.state.config.FindPolicies;
+import java.util.List;
+
+/** The protect threshold: a health filter is skipped if it would keep too few instances. Pure. */
+public final class Protection {
+    /** A sidecar shows the maintenance of its service only in the output of its alias check. */
+    private static final String ALIASED_MAINTENANCE = "Aliased check \"Service Maintenance Mode\"";
+
+    private Protection() {}
+
+    /** Applies a health filter to the instances that are left after ACLs and all other filters. */
+    static InstanceSet filter(InstanceSet selected, HealthFilter health) {
+        List<CheckServiceNode> healthy =
+                Filters.keep(selected.instances(), instance -> health.matches(instance.checks()));
+        List<CheckServiceNode> counted = Filters.keep(selected.instances(), instance -> !inMaintenance(instance));
+        // Dividing is exact at the boundary, where multiplying is not: 0.28 * 25 exceeds 7.
+        return healthy.size() < counted.size() && (double) healthy.size() / counted.size() < selected.threshold()
+                ? new InstanceSet(counted, selected.threshold(), true)
+                : selected.with(healthy);
+    }
+
+    /** Returns whether a {@code ?passing} query that selects these instances is protected. */
+    public static boolean applies(List<CheckServiceNode> instances, double threshold) {
+        return filter(new InstanceSet(instances, threshold), HealthFilter.PASSING)
+                .isProtected();
+    }
+
+    /** Counts the services for which a {@code ?passing} query without other filters is protected. */
+    public static long countServices(StateSnapshot state) {
+        return FindPolicies.thresholds(state, List.of()).entrySet().stream()
+                .filter(service -> applies(
+                        new ListCheckServiceNodes(service.getKey(), false)
+                                .run(state)
+                                .value(),
+                        service.getValue()))
+                .count();
+    }
+
+    private static boolean inMaintenance(CheckServiceNode instance) {
+        return instance.checks() != null && instance.checks().stream().anyMatch(Protection::showsMaintenance);
+    }
+
+    private static boolean showsMaintenance(HealthCheck check) {
+        return check.status().equals("critical")
+                && (ServicePolicy.isMaintenance(check) || check.output().startsWith(ALIASED_MAINTENANCE));
+    }
+}

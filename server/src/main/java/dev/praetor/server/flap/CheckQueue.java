@@ -1,0 +1,64 @@
+package dev.praetor.server.flap;
+
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/**
+ * Runs the writes to each check one at a time, in arrival order. The quota counts waiting writes as in flight.
+ * Thread-safe; this object's lock is never held while a write runs.
+ */
+final class CheckQueue {
+    private final Executor executor;
+    private final Map<CheckKey, CompletableFuture<Boolean>> lastWrites = new HashMap<>();
+
+    /** @param executor starts the writes that had to wait */
+    CheckQueue(Executor executor) {
+        this.executor = executor;
+    }
+
+    /** Starts a write once the earlier writes to its checks have completed. Canceling the reply does not stop it. */
+    <T> Reply<T> submit(Set<CheckKey> checks, Supplier<Reply<T>> write) {
+        CompletableFuture<Boolean> done = new CompletableFuture<>();
+        PendingReply<T> reply = new PendingReply<>();
+        Runnable start = () -> Reply.done().then(_ -> write.get()).whenDone(outcome -> {
+            leave(checks, done);
+            done.complete(true);
+            reply.complete(outcome);
+        });
+        CompletableFuture<?>[] earlier = enter(checks, done);
+        if (earlier.length == 0) {
+            start.run();
+        } else {
+            var _ = CompletableFuture.allOf(earlier)
+                    .thenRunAsync(start, executor)
+                    .exceptionally(rejected -> {
+                        done.complete(false);
+                        reply.fail(rejected);
+                        return null;
+                    });
+        }
+        return reply;
+    }
+
+    private synchronized CompletableFuture<?>[] enter(Set<CheckKey> checks, CompletableFuture<Boolean> write) {
+        return checks.stream()
+                .map(check -> lastWrites.put(check, write))
+                .filter(Objects::nonNull)
+                .toArray(CompletableFuture<?>[]::new);
+    }
+
+    private synchronized void leave(Set<CheckKey> checks, CompletableFuture<Boolean> write) {
+        checks.forEach(check -> lastWrites.remove(check, write));
+    }
+
+    synchronized boolean isIdle(CheckKey check) {
+        return !lastWrites.containsKey(check);
+    }
+}

@@ -1,0 +1,183 @@
+package dev.praetor.server.flap;
+
+import dev.praetor.base.memory.HeapShare;
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.Tasks;
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.Timers;
+import dev.praetor.consensus.Consensus;
+import dev.praetor.consensus.ForwardingConsensus;
+import dev.praetor.consensus.Leadership;
+import dev.praetor.consensus.Submission;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.HealthCheckBuilder;
+import dev.praetor.model.txn.TxnResponse;
+import dev.praetor.state.Applied;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.command.ApplyError;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.machine.StateMachine;
+import dev.praetor.state.schema.Schema;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+
+/**
+ * Enforces {@link ServicePolicy#FLAP_WINDOW} on every command that the leader proposes. The log holds ordinary commands,
+ * and holds exist only in the leader's memory. Agents do not repeat a report that was accepted, so the damper itself
+ * writes the latest one when a hold ends. Thread-safe.
+ */
+public final class FlapDamper extends ForwardingConsensus {
+    private static final Duration SWEEP_INTERVAL = Duration.ofMillis(500);
+
+    /** Keeps the end of a mass failure from crowding out other writes. */
+    private static final int MAX_EXPIRIES_PER_SWEEP = 1_024;
+
+    private final Schema schema;
+    private final Clock clock;
+    private final Timers timers;
+    private final Executor executor;
+    private final CheckQueue queue;
+    private final FlapTable table = new FlapTable(HeapShare.of(64));
+    private final AtomicBoolean sweepScheduled = new AtomicBoolean();
+
+    /** @param executor ends holds, and starts the writes that had to wait */
+    public FlapDamper(Consensus raft, Schema schema, Clock clock, Timers timers, Executor executor) {
+        super(raft);
+        this.schema = schema;
+        this.clock = clock;
+        this.timers = timers;
+        this.executor = executor;
+        queue = new CheckQueue(executor);
+    }
+
+    /** Returns the number of checks that this server holds critical. */
+    public long heldChecks() {
+        return table.countHeld();
+    }
+
+    @Override
+    public Reply<Submission> apply(Command command, long expectedTerm) {
+        List<HealthCheck> reports = CheckReports.in(command);
+        if (reports.isEmpty() || !leadership().leading()) {
+            return super.apply(command, expectedTerm);
+        }
+        StateSnapshot state = snapshot();
+        Set<CheckKey> damped = reports.stream()
+                .filter(report -> !DampedWrite.window(state, report).isZero())
+                .map(CheckKey::of)
+                .collect(Collectors.toSet());
+        return damped.isEmpty()
+                ? super.apply(command, expectedTerm)
+                : queue.submit(damped, () -> applyDamped(command, expectedTerm));
+    }
+
+    private Reply<Submission> applyDamped(Command command, long expectedTerm) {
+        Leadership leadership = leadership();
+        if (!leadership.leading() || (expectedTerm != ANY_TERM && expectedTerm != leadership.term())) {
+            return super.apply(command, expectedTerm);
+        }
+        StateSnapshot state = snapshot();
+        DampedWrite write = new DampedWrite(table, state, leadership.term(), clock.nanoTime());
+        Command damped = CheckReports.replace(command, write::damp);
+        // A trial of KV operations could be as large as a recursive delete.
+        Reply<Submission> reply = write.holds() && !CheckReports.touchesKeys(damped)
+                ? applyIfChanging(damped, state, leadership.term())
+                : super.apply(damped, expectedTerm);
+        return reply.map(submission -> {
+            if (succeeded(submission)) {
+                write.commit(snapshot());
+                scheduleSweep();
+            }
+            return submission;
+        });
+    }
+
+    /** Tries a command on a private copy of the state, and keeps it out of the log if it changes nothing. */
+    private Reply<Submission> applyIfChanging(Command command, StateSnapshot state, long term) {
+        StateMachine trial = new StateMachine(schema, 0, failure -> Tasks.failed("flap_damping", failure));
+        trial.restore(state.with(null));
+        Applied tried = trial.apply(state.index() - state.offset() + 1, command);
+        if (!tried.changes().isEmpty()) {
+            return super.apply(command, term);
+        }
+        // A deposed leader must not accept the report, because its successor would never see it.
+        return readIndex()
+                .<Submission>map(_ -> new Submission.Applied(state.index(), tried.result()))
+                .otherwise(cause -> Reply.of(new Submission.NotAccepted(String.valueOf(cause.getMessage()))));
+    }
+
+    private static boolean succeeded(Submission submission) {
+        return submission instanceof Submission.Applied applied
+                && !(applied.result() instanceof ApplyError)
+                && !(applied.result() instanceof TxnResponse response && response.errors() != null);
+    }
+
+    private void scheduleSweep() {
+        if (!table.keys().isEmpty() && sweepScheduled.compareAndSet(false, true)) {
+            timers.schedule(
+                    SWEEP_INTERVAL,
+                    () -> executor.execute(() -> {
+                        Tasks.run("flap_damping", this::sweep);
+                        sweepScheduled.set(false);
+                        scheduleSweep();
+                    }));
+        }
+    }
+
+    /** A failed write leaves its entry in the table, so the next sweep tries again. */
+    private void sweep() {
+        Leadership leadership = leadership();
+        if (!leadership.leading()) {
+            table.keys().forEach(table::remove);
+            return;
+        }
+        table.keys().stream()
+                .filter(key -> isOver(key, leadership.term()) && queue.isIdle(key))
+                .limit(MAX_EXPIRIES_PER_SWEEP)
+                .forEach(key -> queue.submit(Set.of(key), () -> expire(key)).whenDone(outcome -> {
+                    if (outcome instanceof Outcome.Failure<Void>(Throwable cause)) {
+                        Tasks.failed("flap_damping", cause);
+                    }
+                }));
+    }
+
+    private boolean isOver(CheckKey key, long term) {
+        StateSnapshot state = snapshot();
+        HealthCheck stored = key.find(state);
+        if (stored == null) {
+            return true;
+        }
+        FlapTable.Entry entry = table.get(term, state, stored);
+        return entry == null || entry.state().isExpired(clock.nanoTime(), DampedWrite.window(state, stored));
+    }
+
+    /** Shows the latest report of a check whose hold is over, and forgets the check. */
+    private Reply<Void> expire(CheckKey key) {
+        long term = leadership().term();
+        if (!isOver(key, term)) {
+            return Reply.done();
+        }
+        StateSnapshot state = snapshot();
+        HealthCheck stored = key.find(state);
+        FlapTable.Entry entry = stored == null ? null : table.get(term, state, stored);
+        if (stored == null || entry == null || !entry.state().held()) {
+            table.remove(key);
+            return Reply.done();
+        }
+        HealthCheck latest = HealthCheckBuilder.from(stored)
+                .status(entry.status())
+                .output(entry.output())
+                .build();
+        return super.apply(CheckReports.compareAndSet(latest), term).then(submission -> {
+            if (succeeded(submission)) {
+                table.remove(key);
+            }
+            return Reply.done();
+        });
+    }
+}

@@ -1,0 +1,95 @@
+package dev.praetor.server.flap;
+
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.ServicePolicy;
+import dev.praetor.model.wire.Unsigned;
+import dev.praetor.state.StateSnapshot;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** The checks that failed recently, with the reports that their holds hide. Thread-safe; writers hold this object's lock. */
+final class FlapTable {
+    /** The characters that are kept of a shortened status or output. */
+    static final int SHORT_TEXT = 256;
+
+    private final Map<CheckKey, Entry> entries = new ConcurrentHashMap<>();
+    private final long maxReportBytes;
+    private long reportBytes;
+
+    /** An entry is void after an election, a restore or the check's deregistration, each of which changes this. */
+    record Lifetime(
+            long term,
+            @Unsigned long restoreIndex,
+            @Unsigned long createIndex) {
+        static Lifetime of(long term, StateSnapshot state, HealthCheck stored) {
+            return new Lifetime(term, state.floor(), stored.raftIndex().createIndex());
+        }
+    }
+
+    /** The status and output are those of the latest report, and empty unless the check is held. */
+    record Entry(Lifetime lifetime, FlapState state, String status, String output) {
+        private long reportBytes() {
+            return 2L * (status.length() + output.length());
+        }
+    }
+
+    /** @param maxReportBytes the size of all hidden reports beyond which new ones are shortened */
+    FlapTable(long maxReportBytes) {
+        this.maxReportBytes = maxReportBytes;
+    }
+
+    /** Returns the entry of a stored check, unless it is void or a write has bypassed it while damping was off. */
+    @Nullable
+    Entry get(long term, StateSnapshot state, HealthCheck stored) {
+        Entry entry = entries.get(CheckKey.of(stored));
+        if (entry == null || !entry.lifetime().equals(Lifetime.of(term, state, stored))) {
+            return null;
+        }
+        boolean current = entry.state().held()
+                ? ServicePolicy.isHeld(stored)
+                : entry.state().critical() == isCritical(stored);
+        return current ? entry : null;
+    }
+
+    synchronized void put(Lifetime lifetime, FlapState state, HealthCheck report) {
+        CheckKey key = CheckKey.of(report);
+        Entry entry = state.held()
+                ? new Entry(lifetime, state, report.status(), report.output())
+                : new Entry(lifetime, state, "", "");
+        Entry replaced = entries.get(key);
+        reportBytes -= replaced == null ? 0 : replaced.reportBytes();
+        if (reportBytes + entry.reportBytes() > maxReportBytes) {
+            entry = new Entry(lifetime, state, shorten(entry.status()), shorten(entry.output()));
+        }
+        reportBytes += entry.reportBytes();
+        entries.put(key, entry);
+    }
+
+    synchronized void remove(CheckKey key) {
+        Entry removed = entries.remove(key);
+        reportBytes -= removed == null ? 0 : removed.reportBytes();
+    }
+
+    /** Returns a live view. */
+    Set<CheckKey> keys() {
+        return Collections.unmodifiableSet(entries.keySet());
+    }
+
+    long countHeld() {
+        return entries.values().stream().filter(entry -> entry.state().held()).count();
+    }
+
+    /** The catalog stores an empty status as critical. */
+    static boolean isCritical(HealthCheck check) {
+        return check.status().isEmpty() || check.status().equals("critical");
+    }
+
+    static String shorten(String text) {
+        return text.codePointCount(0, text.length()) <= SHORT_TEXT
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, SHORT_TEXT)) + "... (truncated)";
+    }
+}

@@ -1,0 +1,5 @@
+/** Holds flapping checks critical, on the leader. */
+@NullMarked
+package dev.praetor.server.flap;
+
+import org.jspecify.annotations.NullMarked;

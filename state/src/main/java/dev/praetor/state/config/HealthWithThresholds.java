@@ -1,0 +1,53 @@
+package dev.praetor.state.config;
+
+import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.config.entry.ServiceConfigEntry;
+import dev.praetor.state.Indexed;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.catalog.ListHealthByService;
+import dev.praetor.state.interest.Query;
+import dev.praetor.state.table.Interest;
+import dev.praetor.state.table.Scope;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Adds the protect thresholds to the instances of several services.
+ *
+ * @param enabled false if no threshold applies
+ */
+public record HealthWithThresholds(ListHealthByService instances, boolean enabled)
+        implements Query<HealthWithThresholds.Result> {
+    /** The instances, and the thresholds by lowercase service name. */
+    public record Result(List<CheckServiceNode> instances, Map<String, Double> thresholds) {
+        /** Replaces the instances. Returns this result for the same list. */
+        @SuppressWarnings("ReferenceEquality") // filters return the same list if they remove nothing
+        public Result with(List<CheckServiceNode> others) {
+            return others == instances ? this : new Result(others, thresholds);
+        }
+    }
+
+    @Override
+    public Indexed<Result> run(StateSnapshot snapshot) {
+        Indexed<List<CheckServiceNode>> found = instances.run(snapshot);
+        return new Indexed<>(
+                readsAllThresholds()
+                        ? Math.max(found.index(), FindPolicies.lastThresholdChange(snapshot))
+                        : found.index(),
+                new Result(
+                        found.value(), enabled ? FindPolicies.thresholds(snapshot, instances.services()) : Map.of()));
+    }
+
+    @Override
+    public Interest interest() {
+        return readsAllThresholds()
+                ? new Interest.AnyOf(
+                        List.of(instances.interest(), new Interest.EntryKind(Scope.LOCAL, ServiceConfigEntry.KIND)))
+                : instances.interest();
+    }
+
+    /** The marks of named services already cover their thresholds. */
+    private boolean readsAllThresholds() {
+        return enabled && instances.services().isEmpty();
+    }
+}
