@@ -55,6 +55,8 @@ import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.kv.SetExpiringKey;
 import dev.praetor.model.mesh.EnableVirtualIpsRequest;
 import dev.praetor.model.mesh.ServiceVirtualIpCodec;
+import dev.praetor.model.migration.MigrationRecord;
+import dev.praetor.model.migration.MigrationUpdate;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.model.operator.AutopilotSetConfigRequest;
 import dev.praetor.model.operator.SystemMetadataEntry;
@@ -83,6 +85,7 @@ import dev.praetor.state.history.HistoryStateModule;
 import dev.praetor.state.join.JoinStateModule;
 import dev.praetor.state.kv.KeyTtlCommands;
 import dev.praetor.state.mesh.VirtualIpStateModule;
+import dev.praetor.state.migration.MigrationStateModule;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.peering.PeeringStateModule;
 import java.time.Duration;
@@ -234,6 +237,7 @@ public final class Commands {
                                         Duration.ofHours(1),
                                         List.of(new BackupStatus("/backups", null, "disk full"))),
                                 new WriteRequest(""))),
+                new Command(MigrationStateModule.MIGRATION, MigrationUpdate.commit(MigrationRecord.INITIAL)),
                 new Command(BackupStateModule.SHARE_BACKUP_SCHEDULE, new SharedSchedule("s1", "{}")),
                 new Command(VirtualIpStateModule.ENABLE_VIRTUAL_IPS, new EnableVirtualIpsRequest(5)),
                 new Command(VirtualIpStateModule.MANUAL_VIRTUAL_IPS, ServiceVirtualIpCodec.ZERO),

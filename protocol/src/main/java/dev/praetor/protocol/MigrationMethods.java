@@ -18,7 +18,7 @@ public final class MigrationMethods {
     /** Returns the progress, which only the leader knows. */
     public static final Method<DCSpecificRequest, MigrationStatus> STATUS = new Method<>(
             "Praetor.MigrationStatus",
-            Feature.BASELINE,
+            Feature.MIGRATION,
             PermissionRules.of(require(ACL, WRITE)),
             RateClass.READ,
             MethodMetrics.NONE,
@@ -29,7 +29,7 @@ public final class MigrationMethods {
     /** Takes over from Consul. Idempotent. */
     public static final Method<MigrationRequest, MigrationStatus> RUN = new Method<>(
             "Praetor.MigrationRun",
-            Feature.BASELINE,
+            Feature.MIGRATION,
             PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE,
@@ -40,7 +40,7 @@ public final class MigrationMethods {
     /** Hands the datacenter back to Consul. Idempotent. */
     public static final Method<MigrationRequest, MigrationStatus> BACK = new Method<>(
             "Praetor.MigrationBack",
-            Feature.BASELINE,
+            Feature.MIGRATION,
             PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE,

@@ -18,7 +18,7 @@ final class MembershipModule implements ServerModule {
     public void register(ModuleRegistry registry, ServerContext context) {
         ServerSettings settings = context.settings();
         ServerTools tools = context.tools();
-        MemberReconciler reconciler = registry.leaderTask(
+        MemberReconciler reconciler = registry.raftTask(
                 "member_reconcile",
                 executor -> new MemberReconciler(
                         context.datacenter(),

@@ -36,6 +36,11 @@ final class Registrations implements ModuleRegistry {
     }
 
     @Override
+    public <T extends LeaderTask> T raftTask(String name, Function<Executor, T> factory) {
+        return leaderTasks.addRaftTask(name, factory);
+    }
+
+    @Override
     public void onStart(Runnable action) {
         onStart.add(action);
     }

@@ -3,8 +3,11 @@ package dev.praetor.server;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.protocol.auth.TokenResolver;
 import dev.praetor.protocol.snapshot.SnapshotService;
+import dev.praetor.server.admission.PhaseGate;
 import dev.praetor.server.auth.StateTokenResolver;
 import dev.praetor.server.ca.vault.CredentialPolicy;
 import dev.praetor.server.cluster.ServerLinks;
@@ -14,6 +17,7 @@ import dev.praetor.server.dispatch.StreamTokens;
 import dev.praetor.server.endpoint.acl.AclInitializer;
 import dev.praetor.server.feature.FeatureGate;
 import dev.praetor.server.feature.GatedRouter;
+import dev.praetor.server.module.Relay;
 import dev.praetor.server.module.ServerTools;
 import dev.praetor.server.replication.Replication;
 import dev.praetor.server.route.AppliedIndex;
@@ -46,6 +50,8 @@ final class RequestRouting implements AutoCloseable {
     private final ServerTools tools;
     private final Consensus consensus;
     private final Replication replication;
+    private final PhaseGate phase;
+    private final @Nullable Relay relay;
     private final @Nullable RemoteLeader leader;
     private final LeaderHold hold;
     private final ForwardedReads reads;
@@ -55,11 +61,19 @@ final class RequestRouting implements AutoCloseable {
     private final CallTimes times;
     private final DatacenterRoutes datacenters;
 
-    RequestRouting(ServerSettings settings, ServerTools tools, Consensus consensus, Replication replication) {
+    RequestRouting(
+            ServerSettings settings,
+            ServerTools tools,
+            Consensus consensus,
+            Replication replication,
+            PhaseGate phase,
+            @Nullable Relay relay) {
         this.settings = settings;
         this.tools = tools;
         this.consensus = consensus;
         this.replication = replication;
+        this.phase = phase;
+        this.relay = relay;
         ServerLinks links = tools.links();
         ServerTimings timings = settings.timings();
         leader = links == null ? null : new RemoteLeader(consensus, settings.nodeId(), links.servers());
@@ -95,10 +109,15 @@ final class RequestRouting implements AutoCloseable {
                 settings.datacenter(),
                 settings.acl().allowByDefault());
         TokenResolver local = LeaderTokens.wrapResolver(stored, tools.links(), leader, tools.timers());
-        return settings.acl().resolverDecorator().apply(replication.tokenResolver(local, tools.watchExecutor()));
+        TokenResolver own = replication.tokenResolver(local, tools.watchExecutor());
+        return settings.acl().resolverDecorator().apply(relay == null ? own : relay.tokens(own));
     }
 
     private boolean hasInitialTokens() {
+        if (!phase.isActive()) {
+            // Consul has created them.
+            return true;
+        }
         return settings.primary().isPrimary()
                 ? AclInitializer.isInitialized(consensus.snapshot(), settings.acl())
                 : replication.isPrepared();
@@ -108,8 +127,8 @@ final class RequestRouting implements AutoCloseable {
     Router createRouter(Services services, FeatureGate gate, AppliedIndex applied) {
         ServerLinks links = tools.links();
         ServerClient leaderClient = links == null || leader == null ? null : new ServerClient(links.calls(), leader);
-        Router router =
-                new ServerRouter(services, placement, leaderClient, reads, datacenters.calls(), times, guard, applied);
+        Router router = new ServerRouter(
+                services, placement, leaderClient, reads, datacenters.calls(), times, guard, applied, phase);
         return replication.router(new GatedRouter(router, gate, settings.datacenter()), datacenters.calls()::names);
     }
 
@@ -127,15 +146,27 @@ final class RequestRouting implements AutoCloseable {
                 tools.leaderExecutor(),
                 SnapshotSettings.of(settings.dataDirectory()),
                 new CredentialPolicy(settings.connect(), System.getenv()));
-        return new RoutedSnapshots(
+        SnapshotService routed = new RoutedSnapshots(
                 placement,
-                new GuardedSnapshots(local, guard::initialPermissions),
+                new GuardedSnapshots(local, this::snapshotPermissions),
                 links == null || leader == null ? local : new SnapshotClient(leader, links.snapshots(), executor),
                 datacenter -> datacenters.snapshots(datacenter, executor));
+        return relay == null ? routed : relay.snapshots(routed);
+    }
+
+    private Permissions snapshotPermissions(String token) {
+        if (!phase.isActive()) {
+            throw new RpcException(PhaseGate.INACTIVE);
+        }
+        return guard.initialPermissions(token);
     }
 
     StreamAdmission createStreamAdmission() {
-        return new StreamAdmission(placement, guard, new StreamTokens(tokens, tools.timers(), tools.watchExecutor()));
+        return new StreamAdmission(
+                () -> relay != null || phase.isActive(),
+                placement,
+                guard,
+                new StreamTokens(tokens, tools.timers(), tools.watchExecutor()));
     }
 
     TokenResolver tokens() {

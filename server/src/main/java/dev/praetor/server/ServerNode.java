@@ -16,6 +16,7 @@ import dev.praetor.protocol.snapshot.SnapshotService;
 import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.SnapshotRpcHandler;
 import dev.praetor.server.admission.CheckedConsensus;
+import dev.praetor.server.admission.PhaseGate;
 import dev.praetor.server.admission.QuotaConsensus;
 import dev.praetor.server.admission.StoreQuota;
 import dev.praetor.server.admission.StoreUsage;
@@ -70,6 +71,7 @@ import dev.praetor.server.members.ServerRule;
 import dev.praetor.server.members.ServerTags;
 import dev.praetor.server.module.CommitListeners;
 import dev.praetor.server.module.LogObserver;
+import dev.praetor.server.module.Relay;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
 import dev.praetor.server.module.ServerTools;
@@ -84,6 +86,7 @@ import dev.praetor.server.wan.DatacenterRoutes;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.machine.StateMachine;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -135,7 +138,11 @@ public final class ServerNode implements AutoCloseable {
                 tools.random());
         sessions = new SessionModule(tools.clock(), tools.timers());
         history = new HistoryModule(settings, tools);
-        List<ServerModule> modules = modules(settings, tools);
+        Relay relay = release.relay();
+        List<ServerModule> modules = new ArrayList<>(modules(settings, tools));
+        if (relay != null) {
+            modules.add(relay);
+        }
 
         // Modules come first, so that their state, such as a lock delay, is current when a watch fires.
         CommitListeners listeners = new CommitListeners();
@@ -160,8 +167,13 @@ public final class ServerNode implements AutoCloseable {
                 tools.clock(),
                 tools.leaderExecutor());
         quota = new StoreQuota(raft, tools.pools().lan(), settings.nodeName(), tools.clock());
+        PhaseGate phase = new PhaseGate(gate.consensus(), relay != null);
         damper = new FlapDamper(
-                gate.consensus(), machine.schema(), tools.clock(), tools.timers(), tools.watchExecutor());
+                relay == null ? phase : relay.consensus(phase),
+                machine.schema(),
+                tools.clock(),
+                tools.timers(),
+                tools.watchExecutor());
         consensus = new CheckedConsensus(new QuotaConsensus(damper, machine.schema(), quota), tools.watchExecutor());
         watches.attach(consensus);
 
@@ -173,7 +185,7 @@ public final class ServerNode implements AutoCloseable {
                 tools.timers(),
                 tools.leaderExecutor(),
                 tools.leaderObserver());
-        routing = new RequestRouting(settings, tools, consensus, replication);
+        routing = new RequestRouting(settings, tools, consensus, replication, phase, relay);
         aclChanges.attach(routing.guard());
         meshCa = new MeshCa(new CaTools(
                 settings,
@@ -197,7 +209,7 @@ public final class ServerNode implements AutoCloseable {
                 nodeNames,
                 meshCa,
                 quota);
-        LeaderTasks leaderTasks = new LeaderTasks(tools.leaderExecutor(), tools.timers(), nodeNames);
+        LeaderTasks leaderTasks = new LeaderTasks(tools.leaderExecutor(), tools.timers(), nodeNames, phase::runsTasks);
         registrations = new Registrations(leaderTasks);
         modules.forEach(module -> module.register(registrations, context));
         registrations.requireDeclaredMethods();
@@ -205,12 +217,17 @@ public final class ServerNode implements AutoCloseable {
         replacement.attach(leaderTasks);
 
         Services services = registrations.services();
-        router = routing.createRouter(services, gate, watches.applied());
+        Router localRouter = routing.createRouter(services, gate, watches.applied());
+        router = relay == null ? localRouter : relay.router(localRouter);
         meshCa.attach(router);
         origins = WriteOrigins.of(tools.pools().lan(), tools.pools().wan());
-        calls = new RpcCalls(services, router, origins);
+        CallHandler localCalls = new RpcCalls(services, localRouter, origins);
+        calls = relay == null ? localCalls : relay.calls(localCalls);
         snapshots = routing.createSnapshotService(watches.metaSource());
         admission = routing.createStreamAdmission();
+        if (relay != null) {
+            relay.start(leaderTasks);
+        }
         registrations.start();
         consensus.onLeadership(leaderTasks::leadership);
         consensus.onLeadership(this::onLeadership);
@@ -281,14 +298,31 @@ public final class ServerNode implements AutoCloseable {
             LeaderObserver tasks,
             @Nullable ServerLinks links,
             FatalErrorHandler fatal) {
+        return start(settings, clock, timers, pools, log, tasks, links, fatal, ServerRelease.CURRENT);
+    }
+
+    /** Starts a server on its own threads, with the modules and relay of a release. */
+    public static ServerNode start(
+            ServerSettings settings,
+            Clock clock,
+            Timers timers,
+            Pools pools,
+            LogObserver log,
+            LeaderObserver tasks,
+            @Nullable ServerLinks links,
+            FatalErrorHandler fatal,
+            ServerRelease release) {
         ServerRule rule = links == null ? ServerRule.ALL : new PraetorServersOnly(pools, settings.datacenter());
+        if (release.relay() != null) {
+            rule = release.relay().serverRule();
+        }
         ServerExecutors tools = new ServerExecutors(clock, timers, pools, rule, log, tasks, links);
         try {
             return new ServerNode(
                     settings,
                     tools.tools(),
                     ConsensusFactories.of(settings, tools.tools(), fatal),
-                    ServerRelease.CURRENT,
+                    release,
                     tools::close);
         } catch (RuntimeException failure) {
             tools.close();

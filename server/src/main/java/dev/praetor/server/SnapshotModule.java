@@ -10,6 +10,6 @@ final class SnapshotModule implements ServerModule {
 
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
-        registry.leaderTask("stale_restore", _ -> new StaleRestore(context.consensus()));
+        registry.raftTask("stale_restore", _ -> new StaleRestore(context.consensus()));
     }
 }

@@ -37,6 +37,11 @@ interface Core extends AutoCloseable {
         return null;
     }
 
+    /** Returns the migration from Consul, or null if none is configured. */
+    default @Nullable MigrationModule migration() {
+        return null;
+    }
+
     /** Returns this agent's Raft instance, or {@code null} if it has none. */
     @Nullable
     Consensus consensus();

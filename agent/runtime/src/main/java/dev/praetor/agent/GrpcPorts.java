@@ -109,7 +109,7 @@ final class GrpcPorts {
     private synchronized ChannelTakeover service() {
         ChannelTakeover created = service;
         if (created == null) {
-            created = new GrpcPort(methods.get(), limits(), GrpcTelemetry.ofPublicPorts(agent.metrics));
+            created = unlessStandby(new GrpcPort(methods.get(), limits(), GrpcTelemetry.ofPublicPorts(agent.metrics)));
             service = created;
         }
         return created;
@@ -123,10 +123,15 @@ final class GrpcPorts {
     private synchronized ChannelTakeover peerService(PeerPort port) {
         ChannelTakeover created = peerService;
         if (created == null) {
-            created = new GrpcPort(port.methods(), limits());
+            created = unlessStandby(new GrpcPort(port.methods(), limits()));
             peerService = created;
         }
         return created;
+    }
+
+    private ChannelTakeover unlessStandby(GrpcPort port) {
+        MigrationModule migration = agent.core.created().migration();
+        return migration == null ? port : migration.externalPort(port, limits());
     }
 
     private GrpcLimits limits() {

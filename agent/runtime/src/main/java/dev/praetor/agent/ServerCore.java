@@ -12,6 +12,7 @@ import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.ServerConfig;
 import dev.praetor.agent.config.SnapshotAgentConfig;
 import dev.praetor.agent.config.key.MeshKeys;
+import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.agent.limit.LimitedCalls;
 import dev.praetor.agent.limit.LimitedMethod;
 import dev.praetor.agent.limit.LimitedRouter;
@@ -44,6 +45,7 @@ import dev.praetor.protocol.snapshot.SnapshotService;
 import dev.praetor.rpc.port.PortLimits;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.route.MsgpackRouter;
+import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.state.connect.ListCaRoots;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -56,9 +58,15 @@ import org.slf4j.LoggerFactory;
  *
  * @param network closed after the server; {@code null} if the server has no port
  * @param limiter rate limits all RPCs to this server
+ * @param migration null unless the server migrates from Consul
  */
 record ServerCore(
-        ServerNode node, @Nullable ServerNetwork network, Router router, RpcRateLimiter limiter, PeerPort peerPort)
+        ServerNode node,
+        @Nullable ServerNetwork network,
+        Router router,
+        RpcRateLimiter limiter,
+        PeerPort peerPort,
+        @Nullable MigrationModule migration)
         implements Core {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
@@ -88,23 +96,30 @@ record ServerCore(
                         agent.blocking)
                 : null;
         ServerNode node;
+        MigrationModule migration;
         try {
-            node = agent.host
-                    .environment()
-                    .start(
-                            ServerSettingsFactory.from(
-                                    config,
-                                    agent.nodeId,
-                                    agent::current,
-                                    agent.access::wrapResolver,
-                                    agent.tokens::ofReplication,
-                                    enrollment),
-                            agent.host.time(),
-                            gossip.pools(),
-                            new LogTelemetry(metrics),
-                            new LeaderTelemetry(metrics),
-                            network == null ? null : network.links(),
-                            agent.host.fatal());
+            ServerSettings settings = ServerSettingsFactory.from(
+                    config,
+                    agent.nodeId,
+                    agent::current,
+                    agent.access::wrapResolver,
+                    agent.tokens::ofReplication,
+                    enrollment);
+            migration = config.settings().get(ServerKeys.MIGRATE_FROM_CONSUL)
+                    ? new MigrationModule(agent, settings, gossip, network)
+                    : null;
+            node = migration != null
+                    ? migration.node()
+                    : agent.host
+                            .environment()
+                            .start(
+                                    settings,
+                                    agent.host.time(),
+                                    gossip.pools(),
+                                    new LogTelemetry(metrics),
+                                    new LeaderTelemetry(metrics),
+                                    network == null ? null : network.links(),
+                                    agent.host.fatal());
         } catch (RuntimeException failure) {
             if (network != null) {
                 network.close();
@@ -123,14 +138,14 @@ record ServerCore(
                 () -> node.consensus().leadership().leading(),
                 metrics,
                 agent.clock);
-        Router limited = new LimitedRouter(routerOf(config, node), limiter);
+        Router limited = new LimitedRouter(migration == null ? routerOf(config, node) : migration.router(), limiter);
         Router router = new ThrottledRouter(
                 new MeteredServer(limited, metrics),
                 RateLimit.following(agent::current, RateLimit::ofRpcs),
                 metrics,
                 agent.clock);
-        ServerCore core =
-                new ServerCore(node, network, router, limiter, new PeerPort(node, limited, agent.clock, agent.timers));
+        ServerCore core = new ServerCore(
+                node, network, router, limiter, new PeerPort(node, limited, agent.clock, agent.timers), migration);
         node.peering().attach(config.settings().get(MeshKeys.PEERING_ENABLED), LeaderStreams::new);
         node.cleanup().configure(CleanupConfig.of(config.settings()));
         node.consensus().onLeadership(new LeadershipTelemetry(metrics));
@@ -158,11 +173,12 @@ record ServerCore(
                                 ? new RelayedStreams(
                                         method, config.node().datacenter(), node.datacenters()::servers, port.dialer())
                                 : method));
+        GrpcPort grpc = new GrpcPort(methods, GrpcLimits.DEFAULT, GrpcTelemetry.ofServerPort(metrics));
         try {
             port.open(
                     new LimitedCalls(node.calls(), limiter),
                     node.snapshotHandler(),
-                    new GrpcPort(methods, GrpcLimits.DEFAULT, GrpcTelemetry.ofServerPort(metrics)));
+                    migration == null ? grpc : migration.serverPort(grpc));
         } catch (IOException e) {
             close();
             throw new UncheckedIOException("Failed to start RPC layer: " + e.getMessage(), e);
@@ -220,6 +236,9 @@ record ServerCore(
     @Override
     public void close() {
         log.info("consul server down");
+        if (migration != null) {
+            migration.close();
+        }
         node.close();
         log.info("shutdown complete");
         if (network != null) {

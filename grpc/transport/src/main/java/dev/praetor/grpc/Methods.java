@@ -17,6 +17,7 @@ public final class Methods {
     private final Map<String, Entry> methods;
     private final Set<String> services;
     private final Map<String, Status> disabled;
+    private final @Nullable Status rejection;
 
     /** A method that is served. */
     public sealed interface Entry {
@@ -31,7 +32,13 @@ public final class Methods {
     /** A bidirectional streaming method. */
     public record BidiStream(BidiStreamHandler handler, int maxRequestBytes) implements Entry {}
 
-    private Methods(Builder builder) {
+    /** Returns methods that end every call with a status. */
+    public static Methods rejecting(Status status) {
+        return new Methods(new Builder(), status);
+    }
+
+    private Methods(Builder builder, @Nullable Status rejection) {
+        this.rejection = rejection;
         this.methods = Map.copyOf(builder.methods);
         this.services = Set.copyOf(builder.services);
         this.disabled = Map.copyOf(builder.disabled);
@@ -78,7 +85,7 @@ public final class Methods {
         }
 
         public Methods build() {
-            return new Methods(this);
+            return new Methods(this, null);
         }
     }
 
@@ -98,6 +105,9 @@ public final class Methods {
 
     /** Returns Consul's error for a path that is not served. */
     public Status notFound(String path) {
+        if (rejection != null) {
+            return rejection;
+        }
         int slash = path.lastIndexOf('/');
         if (slash <= 0 || path.charAt(0) != '/') {
             return new Status(Code.UNIMPLEMENTED, "malformed method name: \"" + path + "\"");

@@ -47,6 +47,9 @@ public record Feature(String name) {
     /** Rotation of the cluster CA. */
     public static final Feature CA_ROTATION = new Feature("ca-rotation");
 
+    /** Taking over a running Consul datacenter. */
+    public static final Feature MIGRATION = new Feature("migration");
+
     public boolean isGated() {
         return !equals(BASELINE);
     }

@@ -13,6 +13,7 @@ public final class Features {
             Feature.HISTORY,
             Feature.JOIN,
             Feature.MESH,
+            Feature.MIGRATION,
             Feature.PEERING,
             Feature.TTL,
             Feature.ZONES,

@@ -14,6 +14,7 @@ import dev.praetor.state.connect.CaStateModule;
 import dev.praetor.state.join.JoinStateModule;
 import dev.praetor.state.kv.KeyTtlCommands;
 import dev.praetor.state.mesh.VirtualIpStateModule;
+import dev.praetor.state.migration.MigrationStateModule;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.peering.PeeringStateModule;
 import java.util.Set;
@@ -33,6 +34,7 @@ final class QuotaExemptions {
             KeyTtlCommands.EXPIRE_KEYS,
             CaStateModule.CONNECT_CA,
             CaStateModule.CONNECT_CA_LEAF,
+            MigrationStateModule.MIGRATION,
             BackupStateModule.REPORT_BACKUPS,
             BackupStateModule.SHARE_BACKUP_SCHEDULE,
             VirtualIpStateModule.ENABLE_VIRTUAL_IPS,

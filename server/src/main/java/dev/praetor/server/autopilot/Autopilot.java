@@ -64,6 +64,7 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
     private volatile boolean closed;
     private Timers.@Nullable Timeout reconcileTimer;
     private boolean leading;
+    private boolean paused;
     private boolean changingVoters;
     private boolean enablingZones;
     /**
@@ -182,8 +183,16 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
         writeInitialConfig();
     }
 
+    @Override
+    public void setPaused(boolean paused) {
+        this.paused = paused;
+        if (leading) {
+            writeInitialConfig();
+        }
+    }
+
     private void writeInitialConfig() {
-        if (AutopilotTable.read(consensus.snapshot()) == null) {
+        if (!paused && AutopilotTable.read(consensus.snapshot()) == null) {
             AutopilotSetConfigRequest request =
                     new AutopilotSetConfigRequest(datacenter, initialConfig, false, Responses.NO_TOKEN);
             writes.write(
@@ -256,7 +265,10 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
      */
     private void enableZones() {
         AutopilotConfig stored = AutopilotTable.read(consensus.snapshot());
-        if (enablingZones || stored == null || stored.redundancyZoneTag().equals(zoneTag())) {
+        if (paused
+                || enablingZones
+                || stored == null
+                || stored.redundancyZoneTag().equals(zoneTag())) {
             return;
         }
         enablingZones = true;

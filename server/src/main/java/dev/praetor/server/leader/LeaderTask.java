@@ -18,6 +18,9 @@ public interface LeaderTask {
         start(term);
     }
 
+    /** Tells a Raft task, before it starts and on each change, whether a migration has paused the other tasks. */
+    default void setPaused(boolean paused) {}
+
     /** Called when this server loses leadership or shuts down. */
     void stop();
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,19 +22,24 @@ public final class LeaderTasks {
     private final Executor executor;
     private final Timers timers;
     private final List<LeaderTask> tasks = new ArrayList<>();
+    private final List<LeaderTask> raftTasks = new ArrayList<>();
     private final UnaryOperator<String> nodeNames;
+    private final LongPredicate runsAll;
     private String knownLeader = "";
     private boolean leading;
+    private boolean paused;
     private long term;
 
     /**
      * @param executor runs the work of all leader tasks, one item at a time
      * @param nodeNames resolves a Raft peer's ID to its node name
+     * @param runsAll whether all tasks may run in a term now, and not only the Raft tasks
      */
-    public LeaderTasks(Executor executor, Timers timers, UnaryOperator<String> nodeNames) {
+    public LeaderTasks(Executor executor, Timers timers, UnaryOperator<String> nodeNames, LongPredicate runsAll) {
         this.executor = executor;
         this.timers = timers;
         this.nodeNames = nodeNames;
+        this.runsAll = runsAll;
     }
 
     /**
@@ -51,6 +57,33 @@ public final class LeaderTasks {
         return task;
     }
 
+    /** Like {@link #add}, for a task that keeps running while the others are paused. */
+    public <D extends LeaderTask> D addRaftTask(String name, Function<Executor, D> factory) {
+        D task = add(name, factory);
+        raftTasks.add(tasks.getLast());
+        return task;
+    }
+
+    /** Pauses or resumes the tasks if their condition has changed. Must be called on the leader's executor. */
+    public void refresh() {
+        if (!leading || paused != runsAll.test(term)) {
+            return;
+        }
+        paused = !paused;
+        List<LeaderTask> others =
+                tasks.stream().filter(task -> !raftTasks.contains(task)).toList();
+        if (paused) {
+            others.reversed().forEach(LeaderTask::stop);
+        } else {
+            others.forEach(task -> task.start(term));
+        }
+        raftTasks.forEach(task -> task.setPaused(paused));
+    }
+
+    private List<LeaderTask> running() {
+        return paused ? raftTasks : tasks;
+    }
+
     /** Called when leadership changes; see {@link dev.praetor.consensus.Consensus#onLeadership}. */
     public void leadership(Leadership leadership) {
         executor.execute(() -> onLeadershipChange(leadership));
@@ -60,7 +93,7 @@ public final class LeaderTasks {
     void stateReplaced() {
         executor.execute(() -> {
             if (leading) {
-                tasks.forEach(task -> task.restored(term));
+                running().forEach(task -> task.restored(term));
             }
         });
     }
@@ -73,7 +106,9 @@ public final class LeaderTasks {
             leading = true;
             term = leadership.term();
             LOG.info("cluster leadership acquired");
-            tasks.forEach(task -> task.start(term));
+            paused = !runsAll.test(term);
+            raftTasks.forEach(task -> task.setPaused(paused));
+            running().forEach(task -> task.start(term));
         }
         if (!leadership.leaderId().isEmpty() && !leadership.leaderId().equals(knownLeader)) {
             LOG.atInfo()
@@ -85,7 +120,7 @@ public final class LeaderTasks {
 
     private void stop() {
         leading = false;
-        tasks.reversed().forEach(LeaderTask::stop);
+        running().reversed().forEach(LeaderTask::stop);
         LOG.info("cluster leadership lost");
     }
 }

@@ -66,6 +66,9 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     /** Whether this server has led long enough to have seen all members. A freshly started server knows none. */
     private boolean hasSeenAllMembers;
 
+    /** While paused, only the Raft configuration is reconciled. */
+    private boolean paused;
+
     private boolean leading;
     private long term;
 
@@ -120,6 +123,14 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             if (member.status() == MemberStatus.ALIVE && isNameTaken(member, state)) {
                 reconcileMember(member.name());
             }
+        }
+    }
+
+    @Override
+    public void setPaused(boolean paused) {
+        this.paused = paused;
+        if (!paused) {
+            reconcile();
         }
     }
 
@@ -284,7 +295,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     /** A server that comes back as a client agent must not stay an instance of the service {@code consul}. */
     private void dropServerService(Member client, Runnable then) {
         MemberEntry entry = MemberEntry.of(client, null);
-        if (!entry.isFormerServerIn(consensus.snapshot())) {
+        if (paused || !entry.isFormerServerIn(consensus.snapshot())) {
             then.run();
             return;
         }
@@ -301,7 +312,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     private void register(Member member, @Nullable ServerMember server, Consumer<Boolean> done) {
         MemberEntry entry = MemberEntry.of(member, server);
         StateSnapshot state = consensus.snapshot();
-        if (!leading || entry.isAliveIn(state)) {
+        if (!leading || paused || entry.isAliveIn(state)) {
             done.accept(true);
             return;
         }
@@ -350,6 +361,10 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     }
 
     private void handleFailed(Member member, @Nullable ServerMember server, Consumer<Boolean> done) {
+        if (paused) {
+            done.accept(true);
+            return;
+        }
         MemberEntry entry = MemberEntry.of(member, server);
         StateSnapshot state = consensus.snapshot();
         if (!entry.isKnownIn(state)) {
@@ -406,7 +421,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     }
 
     private void deregister(String name, String reason, Consumer<Boolean> done) {
-        if (!leading || CatalogReads.node(consensus.snapshot(), name) == null) {
+        if (!leading || paused || CatalogReads.node(consensus.snapshot(), name) == null) {
             done.accept(true);
             return;
         }

@@ -49,7 +49,10 @@ final class RaftPeers {
      * @param done called on any thread with true when finished, or false if the caller should retry
      */
     void onJoin(ServerMember server, Consumer<Boolean> done) {
-        if (server.id().isEmpty() || server.id().equals(self) || removal.isMember(server.id())) {
+        if (server.id().isEmpty()
+                || server.id().equals(self)
+                || rule.ignores(server)
+                || removal.isMember(server.id())) {
             done.accept(true);
             return;
         }

@@ -63,6 +63,11 @@ final class SupervisedTask implements LeaderTask {
     }
 
     @Override
+    public void setPaused(boolean paused) {
+        run(() -> delegate().setPaused(paused));
+    }
+
+    @Override
     public void stop() {
         leading = false;
         if (restart != null) {

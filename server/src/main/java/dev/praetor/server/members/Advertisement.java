@@ -47,6 +47,7 @@ public final class Advertisement implements PoolListener {
 
     private final String datacenter;
     private final PoolControl pools;
+    private final boolean besideConsul;
     private Map<String, String> tags;
     private boolean advertised;
     private boolean joinAttempted;
@@ -59,6 +60,20 @@ public final class Advertisement implements PoolListener {
      * @param willJoin whether the server is about to join others, and so starts with the reserved role
      */
     public Advertisement(String datacenter, Map<String, String> tags, PoolControl pools, boolean willJoin) {
+        this(datacenter, tags, pools, willJoin, false);
+    }
+
+    /** Creates the advertisement of a server that migrates from Consul, and so never hides from its servers. */
+    public static Advertisement besideConsul(String datacenter, Map<String, String> tags, PoolControl pools) {
+        Map<String, String> own = new TreeMap<>(tags);
+        // Consul does not add a second server in bootstrap mode as a peer.
+        own.remove("bootstrap");
+        return new Advertisement(datacenter, own, pools, false, true);
+    }
+
+    private Advertisement(
+            String datacenter, Map<String, String> tags, PoolControl pools, boolean willJoin, boolean besideConsul) {
+        this.besideConsul = besideConsul;
         this.datacenter = datacenter;
         this.tags = PraetorTag.addTo(tags);
         this.pools = pools;
@@ -105,7 +120,7 @@ public final class Advertisement implements PoolListener {
     }
 
     private void refresh() {
-        List<ServerMember> foreign = ForeignServers.among(pools.members(), datacenter);
+        List<ServerMember> foreign = besideConsul ? List.of() : ForeignServers.among(pools.members(), datacenter);
         boolean hadNoForeignServers = noForeignServers;
         noForeignServers = foreign.isEmpty();
         if (!noForeignServers && hadNoForeignServers) {
@@ -116,7 +131,8 @@ public final class Advertisement implements PoolListener {
                     .addKeyValue("datacenter", datacenter)
                     .log("found a non-Praetor server in this datacenter: this server will not bootstrap, add Raft"
                             + " peers or advertise itself as a server until that server leaves; run Praetor in a"
-                            + " separate datacenter or cluster and move the data with a snapshot");
+                            + " separate datacenter or cluster and move the data with a snapshot, or set"
+                            + " migration.from_consul");
         }
         if (noForeignServers && !hadNoForeignServers) {
             LOG.info("the last non-Praetor server has left; advertising this server again");

@@ -83,10 +83,9 @@ public final class LanServers implements ServerLinks.Directory, PoolListener {
                 .toList();
     }
 
-    /** Returns whether the live servers run Consul instead of Praetor. */
+    /** Returns whether any live server runs Consul instead of Praetor. */
     public boolean areConsul() {
-        List<ServerMember> alive = alive();
-        return !alive.isEmpty() && alive.stream().noneMatch(server -> PraetorTag.isSet(server.member()));
+        return alive().stream().anyMatch(server -> !PraetorTag.isSet(server.member()));
     }
 
     /** Returns the live servers that advertise themselves. */

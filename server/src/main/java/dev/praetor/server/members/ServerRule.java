@@ -9,4 +9,9 @@ public interface ServerRule {
 
     /** Returns the reason to log if the server is rejected, or an empty string if it is accepted. */
     String rejectionReason(ServerMember server);
+
+    /** Returns whether a rejected server is expected in the datacenter, and so causes no conflict or error. */
+    default boolean ignores(ServerMember server) {
+        return false;
+    }
 }

@@ -31,6 +31,9 @@ public interface ModuleRegistry {
      */
     <T extends LeaderTask> T leaderTask(String name, Function<Executor, T> factory);
 
+    /** Like {@link #leaderTask}, for a task that manages Raft itself and so runs in every phase of a migration. */
+    <T extends LeaderTask> T raftTask(String name, Function<Executor, T> factory);
+
     /** Runs an action once all modules are registered, before any leader task starts. */
     void onStart(Runnable action);
 

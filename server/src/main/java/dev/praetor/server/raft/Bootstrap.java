@@ -78,6 +78,7 @@ public final class Bootstrap implements PoolListener {
                 .filter(member -> member.status() == MemberStatus.ALIVE)
                 .map(ServerMember::of)
                 .filter(Objects::nonNull)
+                .filter(server -> !rule.ignores(server))
                 // Read replicas neither vote nor count toward the expected number.
                 .filter(server -> !server.nonVoter())
                 .map(this::candidate)

@@ -6,11 +6,11 @@ import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 
 /** Encodes and decodes the msgpack bodies of Consul's RPC protocol (wire-rpc.md section 3). */
-final class CallBodies {
+public final class CallBodies {
 
     private CallBodies() {}
 
-    static <T> byte[] encode(T value, Codec<T> codec) {
+    public static <T> byte[] encode(T value, Codec<T> codec) {
         return encode(value, codec, new MsgpackWriter());
     }
 
@@ -25,9 +25,11 @@ final class CallBodies {
     }
 
     /**
+     * Decodes a response.
+     *
      * @throws dev.praetor.model.wire.MsgpackException if the bytes are not a valid value
      */
-    static <T> T decode(byte[] body, Codec<T> codec) {
+    public static <T> T decode(byte[] body, Codec<T> codec) {
         return decode(body, codec, DecodeBudget.forResponse());
     }
 

@@ -10,6 +10,8 @@ import dev.praetor.protocol.Router;
 import dev.praetor.protocol.Routing;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.TryAgainException;
+import dev.praetor.server.admission.PhaseGate;
 import dev.praetor.server.dispatch.GuardedCalls;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.dispatch.Services;
@@ -31,6 +33,7 @@ public final class ServerRouter implements Router {
     private final CallTimes times;
     private final GuardedCalls guard;
     private final AppliedIndex applied;
+    private final PhaseGate phase;
 
     /**
      * @param services this server's services
@@ -47,7 +50,8 @@ public final class ServerRouter implements Router {
             DatacenterCalls datacenters,
             CallTimes times,
             GuardedCalls guard,
-            AppliedIndex applied) {
+            AppliedIndex applied,
+            PhaseGate phase) {
         this.services = services;
         this.placement = placement;
         this.leader = leader;
@@ -56,6 +60,7 @@ public final class ServerRouter implements Router {
         this.times = times;
         this.guard = guard;
         this.applied = applied;
+        this.phase = phase;
     }
 
     @Override
@@ -71,6 +76,9 @@ public final class ServerRouter implements Router {
                         ? registered.service()
                         : (write, permissions) -> registered.service().call(write, permissions.from(caller.client()));
         Supplier<Reply<RpcResponse<R>>> local = () -> {
+            if (!phase.serves(method, request)) {
+                throw new TryAgainException(PhaseGate.INACTIVE);
+            }
             QueryOptions options = method.routing().optionsOf(request);
             MinIndex minIndex = options == null ? null : options.minAppliedIndex();
             if (minIndex != null && !applied.hasReached(minIndex.index())) {

@@ -8,9 +8,11 @@ import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.protocol.Routing;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
+import dev.praetor.server.admission.PhaseGate;
 import dev.praetor.server.dispatch.GuardedCalls;
 import dev.praetor.server.dispatch.HeldPermissions;
 import dev.praetor.server.dispatch.StreamTokens;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Admits change streams. Any server serves them from its own state once it has caught up. Thread-safe. */
@@ -21,12 +23,18 @@ public final class StreamAdmission {
 
     private static final Routing<DCSpecificRequest> ROUTING = Routing.openRead();
 
+    private final BooleanSupplier active;
     private final Placement placement;
     private final GuardedCalls guard;
     private final StreamTokens tokens;
 
-    /** Creates an instance whose streams end when their token does. */
-    public StreamAdmission(Placement placement, GuardedCalls guard, StreamTokens tokens) {
+    /**
+     * Creates an instance whose streams end when their token does.
+     *
+     * @param active whether this server's state may be served
+     */
+    public StreamAdmission(BooleanSupplier active, Placement placement, GuardedCalls guard, StreamTokens tokens) {
+        this.active = active;
         this.tokens = tokens;
         this.placement = placement;
         this.guard = guard;
@@ -40,7 +48,12 @@ public final class StreamAdmission {
      * @return fails with {@link RpcException} if the stream is rejected
      */
     public Reply<HeldPermissions> admit(String datacenter, String token, HeldPermissions.EndListener endListener) {
-        Supplier<Reply<HeldPermissions>> local = () -> tokens.hold(guard, token, endListener);
+        Supplier<Reply<HeldPermissions>> local = () -> {
+            if (!active.getAsBoolean()) {
+                throw new TryAgainException(PhaseGate.INACTIVE);
+            }
+            return tokens.hold(guard, token, endListener);
+        };
         DCSpecificRequest request = new DCSpecificRequest(datacenter, null, QuerySourceCodec.ZERO, "", STALE);
         return placement.dispatch(
                 ROUTING,

@@ -56,7 +56,8 @@ public final class RestoreProposals {
         restore(new RestoreSteps(id, state));
     }
 
-    void restore(RestoreSteps steps) throws IOException {
+    /** Like {@link #restore(String, InputStream)}, for prepared steps. */
+    public void restore(RestoreSteps steps) throws IOException {
         boolean done = false;
         try {
             for (RestoreRequest step = steps.next(); step != null; step = steps.next()) {

@@ -13,7 +13,7 @@ import dev.praetor.rpc.SnapshotExchange;
 import java.io.IOException;
 
 /** The headers that precede a snapshot archive (wire-rpc.md section 8). */
-final class SnapshotMessages {
+public final class SnapshotMessages {
 
     private static final int MAX_BYTES = 64 * 1024;
 
@@ -24,7 +24,8 @@ final class SnapshotMessages {
      *
      * @param operation overrides the operation in the request
      */
-    static void writeRequest(SnapshotExchange exchange, SnapshotRequest request, int operation) throws IOException {
+    public static void writeRequest(SnapshotExchange exchange, SnapshotRequest request, int operation)
+            throws IOException {
         MsgpackWriter out = new MsgpackWriter();
         out.value(
                 new SnapshotRequest(
@@ -44,7 +45,7 @@ final class SnapshotMessages {
      *
      * @throws RpcException with the server's message if it rejected the request
      */
-    static QueryMeta readResponse(SnapshotExchange exchange) throws IOException {
+    public static QueryMeta readResponse(SnapshotExchange exchange) throws IOException {
         SnapshotResponse response;
         try {
             response = new MsgpackReader(exchange.readValue(MAX_BYTES))

@@ -11,6 +11,8 @@ import dev.praetor.consensus.Submission;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.EntryHash;
 import dev.praetor.model.config.batch.ConfigBatchRequest;
+import dev.praetor.model.migration.MigrationRecord;
+import dev.praetor.model.migration.MigrationUpdate;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.MsgpackException;
@@ -136,6 +138,11 @@ final class CommandFuzzTest {
         }
         if (request != null) {
             submit(server, new Command(type, request));
+        }
+        if (request instanceof MigrationUpdate) {
+            // Any other phase would reject the remaining steps.
+            MigrationRecord active = new MigrationRecord(MigrationRecord.ACTIVE, 0, 0, 0, List.of());
+            submit(server, new Command(type, MigrationUpdate.commit(active)));
         }
     }
 

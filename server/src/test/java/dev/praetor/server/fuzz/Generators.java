@@ -78,6 +78,8 @@ import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.kv.SetExpiringKey;
 import dev.praetor.model.mesh.EnableVirtualIpsRequest;
 import dev.praetor.model.mesh.ServiceVirtualIp;
+import dev.praetor.model.migration.MigrationRecord;
+import dev.praetor.model.migration.MigrationUpdate;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.model.operator.AutopilotSetConfigRequest;
 import dev.praetor.model.operator.SystemMetadataEntry;
@@ -299,6 +301,8 @@ final class Generators {
                                 TOKEN),
                         CatalogMethods.REMOVE,
                         new RemoveRequest("dc1", node(), name(), true, TOKEN));
+            case "MIGRATION" ->
+                new Input(new MigrationUpdate(MigrationRecord.INITIAL, random.nextInt(3), random.nextBoolean()), null);
             case "REPORT_BACKUPS" ->
                 commandAndCall(
                         BackupMethods.REPORT,

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 final class FailingTaskTest {
 
     private final ManualTimers timers = new ManualTimers(new ManualClock());
-    private final LeaderTasks tasks = new LeaderTasks(new RunToCompletion(), timers, id -> id);
+    private final LeaderTasks tasks = new LeaderTasks(new RunToCompletion(), timers, id -> id, _ -> true);
 
     private static final class FakeTask implements LeaderTask {
 

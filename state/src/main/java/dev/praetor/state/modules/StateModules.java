@@ -13,6 +13,7 @@ import dev.praetor.state.lifecycle.CatalogStateModule;
 import dev.praetor.state.lifecycle.MarkStateModule;
 import dev.praetor.state.lifecycle.SessionStateModule;
 import dev.praetor.state.mesh.VirtualIpStateModule;
+import dev.praetor.state.migration.MigrationStateModule;
 import dev.praetor.state.operator.AutopilotStateModule;
 import dev.praetor.state.peering.PeeringStateModule;
 import dev.praetor.state.query.PreparedQueryStateModule;
@@ -38,6 +39,7 @@ public final class StateModules {
             JoinStateModule.MODULE,
             KeyStateModule.MODULE,
             MarkStateModule.MODULE,
+            MigrationStateModule.MODULE,
             PeeringStateModule.MODULE,
             PreparedQueryStateModule.MODULE,
             SessionStateModule.MODULE,

@@ -3,6 +3,7 @@ package dev.praetor.agent.config;
 import com.sun.management.UnixOperatingSystemMXBean;
 import dev.praetor.agent.config.key.EnrollmentKeys;
 import dev.praetor.agent.config.key.GossipKeys;
+import dev.praetor.agent.config.key.ServerKeys;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 
@@ -37,6 +38,10 @@ final class RoleRules {
         }
         if (server && !settings.get(GossipKeys.ADVERTISE_RECONNECT_TIMEOUT).isZero()) {
             throw new ConfigException("advertise_reconnect_timeout can only be used on a client");
+        }
+        if (settings.get(ServerKeys.MIGRATE_FROM_CONSUL)
+                && (!server || config.node().devMode())) {
+            throw new ConfigException("migration.from_consul can only be used on a server, and not with -dev");
         }
         checkFileLimit(config.http().maxConnectionsPerClient());
         checkAuthorizer(config.tls());

@@ -97,11 +97,14 @@ public final class GossipPools implements AutoCloseable {
                 config.settings().get(ServerKeys.READ_REPLICA) && !config.node().bootstrap()
                         ? ServerTags.asReadReplica(tags.lan())
                         : tags.lan();
-        Advertisement advertisement = new Advertisement(
-                datacenter,
-                PeerPortTag.addTo(CapacityTag.addTo(lanTags), config),
-                stage,
-                !config.gossip().lan().join().isEmpty());
+        Map<String, String> allTags = PeerPortTag.addTo(CapacityTag.addTo(lanTags), config);
+        Advertisement advertisement = config.settings().get(ServerKeys.MIGRATE_FROM_CONSUL)
+                ? Advertisement.besideConsul(datacenter, allTags, stage)
+                : new Advertisement(
+                        datacenter,
+                        allTags,
+                        stage,
+                        !config.gossip().lan().join().isEmpty());
         events.add(new ServerLog(false));
         events.add(advertisement);
         Pool lan =

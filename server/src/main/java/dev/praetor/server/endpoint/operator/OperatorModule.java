@@ -22,7 +22,7 @@ public final class OperatorModule implements ServerModule {
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
         Consensus consensus = context.consensus();
-        autopilot = registry.leaderTask("autopilot", executor -> createAutopilot(context, executor));
+        autopilot = registry.raftTask("autopilot", executor -> createAutopilot(context, executor));
         registry.onStart(autopilot::startPolling);
         registry.beforeRaftStops(autopilot::close);
         registry.method(

@@ -25,6 +25,8 @@ public final class ServerKeys {
     public static final Key<Boolean> READ_REPLICA = KEYS.flag("read_replica", false, "ReadReplica")
             .alias("non_voting_server")
             .doc("Runs the server as a [read replica](../redundancy.md), which never votes.");
+    public static final Key<Boolean> MIGRATE_FROM_CONSUL = KEYS.flag("migration.from_consul", false)
+            .doc("Starts a new server as a standby that can [take over](../moving.md) from Consul's servers.");
     public static final Key<Duration> SERVER_REJOIN_AGE_MAX = KEYS.duration(
                     "server_rejoin_age_max", ofDays(7), "ServerRejoinAgeMax")
             .doc("Longest downtime after which a server may rejoin. At least 6h.");

@@ -1,0 +1,89 @@
+package dev.praetor.agent;
+
+import dev.praetor.agent.cluster.GossipPools;
+import dev.praetor.agent.cluster.ServerNetwork;
+import dev.praetor.agent.stream.ConsulPeering;
+import dev.praetor.agent.telemetry.LeaderTelemetry;
+import dev.praetor.agent.telemetry.LogTelemetry;
+import dev.praetor.grpc.Methods;
+import dev.praetor.grpc.Status;
+import dev.praetor.grpc.http2.GrpcLimits;
+import dev.praetor.grpc.http2.GrpcPort;
+import dev.praetor.migration.standby.Standby;
+import dev.praetor.model.feature.Features;
+import dev.praetor.protocol.Router;
+import dev.praetor.rpc.ChannelTakeover;
+import dev.praetor.rpc.ServerAddress;
+import dev.praetor.server.ServerNode;
+import dev.praetor.server.ServerRelease;
+import dev.praetor.server.module.ServerModule;
+import dev.praetor.server.settings.ServerSettings;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A server with {@code migration.from_consul}. No other agent loads the migration's classes. */
+final class MigrationModule {
+    private final Standby standby;
+    private final ServerNode node;
+    private final ServerNetwork network;
+    private final ConsulPeering router;
+
+    /** Starts the server. Blocks while reading the Raft log. */
+    MigrationModule(AgentContext agent, ServerSettings settings, GossipPools gossip, @Nullable ServerNetwork network) {
+        if (network == null) {
+            throw new IllegalArgumentException("migration.from_consul needs a server port");
+        }
+        this.network = network;
+        standby = new Standby(
+                settings,
+                gossip.pools(),
+                network.links(),
+                new Standby.Tools(
+                        agent.clock,
+                        agent.timers,
+                        agent.blocking,
+                        agent.config.acl().remote(),
+                        agent.access.observer(),
+                        agent.host.fatal()));
+        List<ServerModule> modules = List.of();
+        node = ServerNode.start(
+                settings,
+                agent.clock,
+                agent.timers,
+                gossip.pools(),
+                new LogTelemetry(agent.metrics),
+                new LeaderTelemetry(agent.metrics),
+                standby.links(),
+                agent.host.fatal(),
+                new ServerRelease(Features.SUPPORTED, modules, standby));
+        // Consul serves peering only over gRPC, which this server's own port pipes to its leader.
+        ServerAddress self = Objects.requireNonNull(gossip.servers().server(agent.nodeId));
+        router = new ConsulPeering(
+                node.router(), standby::relays, network.dialer(), () -> self, standby.times(), agent.timers);
+    }
+
+    ServerNode node() {
+        return node;
+    }
+
+    Router router() {
+        return router;
+    }
+
+    /** Wraps the handler for gRPC on the server port. */
+    ChannelTakeover serverPort(ChannelTakeover local) {
+        return standby.connections().serverPort(local, network.dialer());
+    }
+
+    /** Wraps the handler of an external gRPC port. */
+    ChannelTakeover externalPort(ChannelTakeover local, GrpcLimits limits) {
+        Status unavailable =
+                new Status(Status.Code.UNAVAILABLE, "this server is a standby; use one of Consul's servers");
+        return standby.connections().externalPort(local, new GrpcPort(Methods.rejecting(unavailable), limits));
+    }
+
+    void close() {
+        router.close();
+    }
+}

@@ -1,0 +1,40 @@
+package dev.praetor.migration.standby;
+
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Routing;
+import dev.praetor.protocol.StatusMethods;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether a request is held, and whether it may be repeated. */
+enum CallKind {
+    /** Any server responds, without a leader. */
+    STALE_READ,
+    READ,
+    /** A request that may have side effects. */
+    WRITE;
+
+    /** @param method null if Praetor does not know the method */
+    static CallKind of(@Nullable Method<?, ?> method, @Nullable QueryOptions options) {
+        if (method == null) {
+            return options != null && options.minQueryIndex() != 0 ? READ : WRITE;
+        }
+        Routing<?> routing = method.routing();
+        if (routing.kind() == Routing.Kind.THIS_SERVER && routing.token() == null) {
+            return STALE_READ;
+        }
+        if (routing.options() == null || options == null) {
+            return WRITE;
+        }
+        return options.allowStale() && !options.requireConsistent() ? STALE_READ : READ;
+    }
+
+    /** Returns whether a method concerns Praetor's own cluster, and so is neither relayed nor held. */
+    static boolean isOwn(Method<?, ?> method) {
+        return method.feature().equals(Feature.MIGRATION)
+                || method.equals(StatusMethods.PING)
+                || method.equals(StatusMethods.RAFT_STATS)
+                || (method.name().startsWith("Praetor.") && method.routing().kind() != Routing.Kind.LEADER);
+    }
+}

@@ -1,0 +1,27 @@
+package dev.praetor.migration.standby;
+
+import dev.praetor.consensus.Leadership;
+import dev.praetor.model.migration.MigrationRecord;
+import dev.praetor.model.migration.StoredMigration;
+
+/**
+ * How a server treats requests.
+ *
+ * @param relayed whether Consul has the current state
+ * @param held whether all requests except stale reads must wait
+ */
+record Route(boolean relayed, boolean held) {
+    static final Route INITIAL = new Route(true, false);
+
+    static Route of(StoredMigration stored, Leadership leadership) {
+        // A server that is cut off from its leader may never see the next term.
+        boolean held =
+                stored.holdsIn(leadership.term()) && !leadership.leaderId().isEmpty();
+        return switch (stored.progress().phase()) {
+            case MigrationRecord.STANDBY -> new Route(true, held);
+            case MigrationRecord.ACTIVE -> new Route(false, held);
+            case MigrationRecord.UNSEALING -> new Route(false, true);
+            default -> new Route(true, true);
+        };
+    }
+}

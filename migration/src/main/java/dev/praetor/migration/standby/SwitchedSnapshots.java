@@ -1,0 +1,21 @@
+package dev.praetor.migration.standby;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.snapshot.SnapshotRequest;
+import dev.praetor.protocol.snapshot.SavedSnapshot;
+import dev.praetor.protocol.snapshot.SnapshotService;
+import java.io.InputStream;
+
+/** Streams snapshots to and from Consul's leader, or uses the local service. A transfer is never restarted. */
+record SwitchedSnapshots(SnapshotService local, SnapshotService consul, RequestSwitch requests)
+        implements SnapshotService {
+    @Override
+    public Reply<SavedSnapshot> save(SnapshotRequest request) {
+        return requests.call(CallKind.WRITE, 0, (relayed, _) -> (relayed ? consul : local).save(request));
+    }
+
+    @Override
+    public Reply<SnapshotService.Restored> restore(SnapshotRequest request, InputStream archive) {
+        return requests.call(CallKind.WRITE, 0, (relayed, _) -> (relayed ? consul : local).restore(request, archive));
+    }
+}

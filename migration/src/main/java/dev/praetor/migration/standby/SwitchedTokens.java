@@ -1,0 +1,27 @@
+package dev.praetor.migration.standby;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.protocol.auth.TokenResolver;
+import dev.praetor.server.auth.remote.RemoteTokenResolver;
+import dev.praetor.server.route.LeaderHold;
+import org.jspecify.annotations.Nullable;
+
+/** Resolves tokens like a client agent while Consul has the current state. */
+record SwitchedTokens(TokenResolver local, RemoteTokenResolver consul, RequestSwitch requests)
+        implements TokenResolver {
+    @Override
+    public Permissions of(String token) {
+        if (requests.route().relayed()) {
+            // The local state is empty or an old copy, in which a deleted token may still exist.
+            throw new RpcException(LeaderHold.NO_LEADER + ": a standby has no tokens of its own");
+        }
+        return local.of(token);
+    }
+
+    @Override
+    public @Nullable Reply<Permissions> resolveAsync(String token) {
+        return requests.route().relayed() ? consul.of(token) : local.resolveAsync(token);
+    }
+}

@@ -1,0 +1,37 @@
+package dev.praetor.model.migration;
+
+import dev.praetor.model.wire.GoStruct;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The phase of a migration, with the facts that a new leader needs to continue it.
+ *
+ * @param term Consul's Raft term
+ * @param pauseMs the duration of the last write pause
+ * @param index the position in Consul's log at which the state was copied
+ */
+@GoStruct("MigrationRecord")
+public record MigrationRecord(String phase, long term, long pauseMs, long index, List<ConsulServerLog> servers) {
+    /** Consul serves the datacenter. */
+    public static final String STANDBY = "standby";
+
+    /** The state is copied, and Consul's servers may have lost their votes. */
+    public static final String SEALING = "sealing";
+
+    /** Praetor serves the datacenter. */
+    public static final String ACTIVE = "active";
+
+    /** The state is copied back, and Consul's servers may have regained their votes. */
+    public static final String UNSEALING = "unsealing";
+
+    public static final MigrationRecord INITIAL = new MigrationRecord(STANDBY, 0, 0, 0, List.of());
+
+    public MigrationRecord(String phase, long term, long pauseMs, long index, @Nullable List<ConsulServerLog> servers) {
+        this.phase = phase;
+        this.term = term;
+        this.pauseMs = pauseMs;
+        this.index = index;
+        this.servers = servers == null ? List.of() : List.copyOf(servers);
+    }
+}
