@@ -61,6 +61,9 @@ import dev.praetor.cli.command.kv.KvPutCommand;
 import dev.praetor.cli.command.lock.LockCommand;
 import dev.praetor.cli.command.login.LoginCommand;
 import dev.praetor.cli.command.login.LogoutCommand;
+import dev.praetor.cli.command.migrate.MigrateCheckCommand;
+import dev.praetor.cli.command.migrate.MigrateCommand;
+import dev.praetor.cli.command.migrate.MigrateStatusCommand;
 import dev.praetor.cli.command.operator.AutopilotGetConfigCommand;
 import dev.praetor.cli.command.operator.AutopilotSetConfigCommand;
 import dev.praetor.cli.command.operator.AutopilotStateCommand;
@@ -223,6 +226,18 @@ final class Commands {
             case "logout" -> new LogoutCommand();
             case "maint" -> new MaintCommand();
             case "members" -> new MembersCommand();
+            case "migrate" -> new GroupCommand("""
+                Usage: praetor migrate <subcommand> [options]
+
+                  Moves a running Consul datacenter to Praetor's servers, or back, with a short
+                  write pause. All subcommands need a management token.
+
+                      $ praetor migrate check
+                """, subcommandHelp("migrate"));
+            case "migrate back" -> new MigrateCommand(MigrateCommand.Direction.BACK);
+            case "migrate check" -> new MigrateCheckCommand();
+            case "migrate run" -> new MigrateCommand(MigrateCommand.Direction.RUN);
+            case "migrate status" -> new MigrateStatusCommand();
             case "monitor" -> new MonitorCommand();
             case "operator" -> new GroupCommand("""
                 Usage: praetor operator <subcommand> [options]

@@ -74,6 +74,8 @@ class CommandFuzzTest {
             "history",
             "history erase",
             "rollback",
+            "migrate check",
+            "migrate status",
             "logout",
             "bogus",
             "");

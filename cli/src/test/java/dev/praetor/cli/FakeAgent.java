@@ -23,7 +23,7 @@ public final class FakeAgent implements AutoCloseable {
     /** A command's exit code and output. */
     public record CommandResult(int code, String out, String error) {}
 
-    private record Response(int status, String body) {}
+    private record Response(int status, byte[] body) {}
 
     private final HttpServer server;
     private final List<String> requests = new CopyOnWriteArrayList<>();
@@ -45,8 +45,9 @@ public final class FakeAgent implements AutoCloseable {
             headers.add(exchange.getRequestHeaders());
             int query = request.indexOf('?');
             Response response = responses.getOrDefault(
-                    query < 0 ? request : request.substring(0, query), new Response(404, "no answer for " + request));
-            byte[] bytes = response.body().getBytes(StandardCharsets.UTF_8);
+                    query < 0 ? request : request.substring(0, query),
+                    new Response(404, ("no answer for " + request).getBytes(StandardCharsets.UTF_8)));
+            byte[] bytes = response.body();
             responseHeaders.forEach(exchange.getResponseHeaders()::set);
             exchange.sendResponseHeaders(response.status(), bytes.length == 0 ? -1 : bytes.length);
             exchange.getResponseBody().write(bytes);
@@ -58,6 +59,10 @@ public final class FakeAgent implements AutoCloseable {
 
     /** Sets the response for a method and path, such as {@code GET /v1/agent/self}. */
     public FakeAgent respond(String request, int status, String body) {
+        return respond(request, status, body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public FakeAgent respond(String request, int status, byte[] body) {
         responses.put(request, new Response(status, body));
         return this;
     }

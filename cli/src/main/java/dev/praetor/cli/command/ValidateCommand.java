@@ -42,12 +42,9 @@ public final class ValidateCommand implements Command {
             // The closing quote is missing in Consul's message too.
             return terminal.fail("-config-format must be either 'hcl' or 'json");
         }
-        ConfigSources sources = new ConfigSources(
-                false, Map.of(), Map.of(), paths, format.get(), List.of(), List.of(), HostName.ofThisMachine());
         RuntimeConfig config;
         try {
-            config = ConfigLoader.load(sources, HostAddresses.ofThisMachine());
-            StartupDryRun.check(config);
+            config = load(paths, format.get());
         } catch (StartException e) {
             return terminal.fail("Config validation failed: " + e.text());
         } catch (ConfigException e) {
@@ -63,6 +60,15 @@ public final class ValidateCommand implements Command {
             terminal.out().println("Configuration is valid!");
         }
         return 0;
+    }
+
+    /** Loads and checks a configuration. An empty format selects each file's by its name. */
+    public static RuntimeConfig load(List<String> paths, String format) throws ConfigException, StartException {
+        ConfigSources sources = new ConfigSources(
+                false, Map.of(), Map.of(), paths, format, List.of(), List.of(), HostName.ofThisMachine());
+        RuntimeConfig config = ConfigLoader.load(sources, HostAddresses.ofThisMachine());
+        StartupDryRun.check(config);
+        return config;
     }
 
     @Override

@@ -50,6 +50,7 @@ public final class PraetorEndpoints {
                 .body(RecoveryConfirmation.class)
                 .returns(RecoveryResult.class)
                 .handler(new Recover(calls));
+        new MigrationRoutes(calls).register(routes);
         routes.get("/v1/praetor/search", "Search keys, values, the catalog and sessions")
                 .requiredQuery("q=TEXT")
                 .query(READ, "in=KINDS limit=N after=CURSOR")

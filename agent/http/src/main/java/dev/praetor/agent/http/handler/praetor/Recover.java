@@ -1,13 +1,10 @@
 package dev.praetor.agent.http.handler.praetor;
 
 import dev.praetor.agent.http.Handler;
-import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.JsonBody;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.error.ErrorCode;
-import dev.praetor.model.error.ErrorMessages;
 import dev.praetor.model.recovery.RecoveryConfirmationCodec;
 import dev.praetor.model.recovery.RecoveryPlanCodec;
 import dev.praetor.model.recovery.RecoveryRequest;
@@ -24,7 +21,7 @@ record Recover(PraetorCalls calls) implements Handler {
     @Override
     public Reply<Response> handle(Request request) {
         Reply<byte[]> body = request.method().equals("GET") ? plan(request) : recover(request);
-        return body.map(Response::json).otherwise(cause -> Reply.failed(withStatus(cause)));
+        return body.map(Response::json).otherwise(cause -> Reply.failed(PraetorCalls.withConflictStatus(cause)));
     }
 
     private Reply<byte[]> plan(Request request) {
@@ -44,9 +41,5 @@ record Recover(PraetorCalls calls) implements Handler {
                 new WriteRequest(calls.common().token(request)));
         return calls.call(RecoveryMethods.RECOVER, call, request)
                 .map(result -> JsonWriter.encode(result, RecoveryResultCodec.INSTANCE));
-    }
-
-    private static Throwable withStatus(Throwable cause) {
-        return ErrorCode.of(cause) == ErrorCode.CONFLICT ? new HttpError(409, ErrorMessages.original(cause)) : cause;
     }
 }

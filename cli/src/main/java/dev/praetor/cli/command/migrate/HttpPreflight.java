@@ -1,0 +1,200 @@
+package dev.praetor.cli.command.migrate;
+
+import dev.praetor.cli.client.AgentResponse;
+import dev.praetor.cli.client.ClientException;
+import dev.praetor.cli.client.ConsulClient;
+import dev.praetor.cli.client.StreamedDownload;
+import dev.praetor.cli.client.Target;
+import dev.praetor.cli.format.Fields;
+import dev.praetor.cli.terminal.Progress;
+import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.gossip.MemberStatus;
+import dev.praetor.migration.preflight.LanAgent;
+import dev.praetor.migration.preflight.Preflight;
+import dev.praetor.migration.preflight.Warnings;
+import dev.praetor.model.doctor.Finding;
+import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.operator.RaftServer;
+import dev.praetor.state.snapshot.StateCheck;
+import dev.praetor.state.snapshot.archive.ArchiveReader;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the preflight through an agent's HTTP API, with GET requests only. */
+record HttpPreflight(ConsulClient agent, Terminal terminal) {
+    private static final String RETRY = "Use a management token, and check that Consul has a leader";
+
+    @FunctionalInterface
+    private interface Check {
+        Finding run() throws ClientException;
+    }
+
+    /**
+     * Runs the checks.
+     *
+     * @throws ClientException if the agent is unreachable or rejects the token
+     */
+    List<Finding> run() throws ClientException {
+        Map<String, @Nullable Object> self =
+                Fields.object(object("/v1/agent/self").get("Config"));
+        List<LanAgent> agents =
+                list("/v1/agent/members").stream().map(HttpPreflight::lanAgent).toList();
+        Finding version = Preflight.version(agents);
+        List<RaftServer> peers;
+        try {
+            peers = peers();
+        } catch (ClientException e) {
+            // Every other request would wait for a leader too.
+            return List.of(version, Finding.fail("servers", "Cannot read the Raft peers: " + e.getMessage(), RETRY));
+        }
+        return List.of(
+                version,
+                Preflight.servers(agents, peers),
+                snapshot(),
+                attempt("ca", "fail", () -> Preflight.ca(caProvider())),
+                attempt("federation", "fail", () -> Preflight.federation(gatewayMeta())),
+                attempt("sessions", "warn", () -> Warnings.sessions(agents, sessionNodes())),
+                attempt(
+                        "mesh",
+                        "warn",
+                        () -> Warnings.mesh(jwtDestinations(), caProvider().equals("consul") && isSecondary(self))),
+                attempt("addresses", "warn", () -> Warnings.addresses(agents, dialingPeers(), proxyNodes())));
+    }
+
+    private static Finding attempt(String id, String levelOnError, Check check) {
+        try {
+            return check.run();
+        } catch (ClientException e) {
+            return new Finding(id, levelOnError, "Not checked: " + e.getMessage(), RETRY);
+        }
+    }
+
+    private static LanAgent lanAgent(Map<String, @Nullable Object> member) {
+        Map<String, @Nullable Object> tags = Fields.object(member.get("Tags"));
+        MemberStatus status = Stream.of(MemberStatus.values())
+                .filter(each -> Fields.number(member, "Status").equals(Integer.toString(each.number())))
+                .findFirst()
+                .orElse(MemberStatus.NONE);
+        return new LanAgent(
+                Fields.text(member, "Name"),
+                tags.keySet().stream().collect(Collectors.toMap(key -> key, key -> Fields.text(tags, key))),
+                status);
+    }
+
+    private List<RaftServer> peers() throws ClientException {
+        return Fields.objects(object("/v1/operator/raft/configuration").get("Servers")).stream()
+                .map(peer -> new RaftServer(
+                        Fields.text(peer, "ID"),
+                        Fields.text(peer, "Node"),
+                        Fields.text(peer, "Address"),
+                        Boolean.TRUE.equals(peer.get("Leader")),
+                        Fields.text(peer, "ProtocolVersion"),
+                        Boolean.TRUE.equals(peer.get("Voter")),
+                        0))
+                .toList();
+    }
+
+    /** The snapshot holds secrets, so it is never written to disk. */
+    private Finding snapshot() {
+        try (Progress progress = Progress.start(terminal, done -> "Checking a snapshot: " + Progress.bytes(done, 0))) {
+            long size = StreamedDownload.read(
+                            agent,
+                            new Target("/v1/snapshot"),
+                            archive -> ArchiveReader.read(progress.counting(archive), StateCheck::check))
+                    .stateSize();
+            return Finding.ok(
+                    "snapshot",
+                    "Praetor can load the snapshot, which holds " + Progress.bytes(size, 0) + " uncompressed");
+        } catch (IOException e) {
+            return Finding.fail(
+                    "snapshot",
+                    "Praetor cannot load the snapshot: " + e.getMessage(),
+                    "Use a management token, and check the result of: consul snapshot save FILE");
+        }
+    }
+
+    private String caProvider() throws ClientException {
+        return Fields.text(object("/v1/connect/ca/configuration"), "Provider");
+    }
+
+    private List<Map<String, @Nullable Object>> gatewayMeta() throws ClientException {
+        return list("/v1/internal/federation-states").stream()
+                .flatMap(state -> Fields.objects(state.get("MeshGateways")).stream())
+                .map(gateway ->
+                        Fields.object(Fields.object(gateway.get("Service")).get("Meta")))
+                .toList();
+    }
+
+    private Set<String> sessionNodes() throws ClientException {
+        return list("/v1/session/list").stream()
+                .map(session -> Fields.text(session, "Node"))
+                .collect(Collectors.toSet());
+    }
+
+    private List<String> jwtDestinations() throws ClientException {
+        return list("/v1/config/service-intentions").stream()
+                .filter(HttpPreflight::requiresJwt)
+                .map(entry -> Fields.text(entry, "Name"))
+                .toList();
+    }
+
+    private static boolean requiresJwt(Map<String, @Nullable Object> entry) {
+        return entry.get("JWT") != null
+                || Fields.objects(entry.get("Sources")).stream()
+                        .flatMap(source -> Fields.objects(source.get("Permissions")).stream())
+                        .anyMatch(permission -> permission.get("JWT") != null);
+    }
+
+    /** A client agent need not know the primary, but a secondary's built-in CA always has an intermediate. */
+    private boolean isSecondary(Map<String, @Nullable Object> self) throws ClientException {
+        String primary = Fields.text(self, "PrimaryDatacenter");
+        if (!primary.isEmpty() && !primary.equals(Fields.text(self, "Datacenter"))) {
+            return true;
+        }
+        return !Boolean.TRUE.equals(self.get("Server"))
+                && get("/v1/catalog/datacenters") instanceof List<?> datacenters
+                && datacenters.size() > 1
+                && Fields.objects(object("/v1/connect/ca/roots").get("Roots")).stream()
+                        .anyMatch(root ->
+                                !Fields.strings(root, "IntermediateCerts").isEmpty());
+    }
+
+    private List<String> dialingPeers() throws ClientException {
+        return list("/v1/peerings").stream()
+                .filter(peering ->
+                        Fields.strings(peering, "PeerServerAddresses").isEmpty())
+                .map(peering -> Fields.text(peering, "Name"))
+                .toList();
+    }
+
+    private Set<String> proxyNodes() throws ClientException {
+        return list("/v1/internal/ui/services").stream()
+                .filter(service -> !Fields.text(service, "Kind").isEmpty()
+                        && Fields.text(service, "PeerName").isEmpty())
+                .flatMap(service -> Fields.strings(service, "Nodes").stream())
+                .collect(Collectors.toSet());
+    }
+
+    private Map<String, @Nullable Object> object(String path) throws ClientException {
+        return Fields.object(get(path));
+    }
+
+    private List<Map<String, @Nullable Object>> list(String path) throws ClientException {
+        return Fields.objects(get(path));
+    }
+
+    /** Returns null for a disabled feature. */
+    private @Nullable Object get(String path) throws ClientException {
+        AgentResponse response = agent.get(new Target(path));
+        if (response.isFilteredByAcls()) {
+            throw new ClientException("ACLs hide part of " + path + "; use a management token");
+        }
+        ErrorCode error = response.errorCode();
+        return error == ErrorCode.MESH_DISABLED || error == ErrorCode.PEERING_DISABLED ? null : response.json();
+    }
+}

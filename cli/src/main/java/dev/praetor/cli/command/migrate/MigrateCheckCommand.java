@@ -1,0 +1,81 @@
+package dev.praetor.cli.command.migrate;
+
+import dev.praetor.agent.config.ConfigException;
+import dev.praetor.agent.http.JsonLists;
+import dev.praetor.agent.start.StartException;
+import dev.praetor.base.json.JsonTree;
+import dev.praetor.cli.client.ClientException;
+import dev.praetor.cli.client.ClientFlags;
+import dev.praetor.cli.client.CommandSetup;
+import dev.praetor.cli.command.Command;
+import dev.praetor.cli.command.ReportFormat;
+import dev.praetor.cli.command.ValidateCommand;
+import dev.praetor.cli.flag.FlagSet;
+import dev.praetor.cli.flag.Setting;
+import dev.praetor.cli.format.FindingReport;
+import dev.praetor.cli.format.Help;
+import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.model.doctor.Finding;
+import dev.praetor.model.doctor.FindingCodec;
+import java.util.ArrayList;
+import java.util.List;
+
+/** {@code migrate check}: the read-only preflight. */
+public final class MigrateCheckCommand implements Command {
+    private final FlagSet flags = new FlagSet();
+    private final ReportFormat format = new ReportFormat(flags);
+    private final Setting<List<String>> directories = flags.list(
+            "config-dir", "Also validates the new servers' configuration in this directory. Can be repeated.");
+    private final ClientFlags client = new ClientFlags();
+
+    @Override
+    public int run(List<String> arguments, Terminal terminal) {
+        if (!format.accepts(CommandSetup.parse(arguments, flags.and(client.flags()), terminal), terminal)) {
+            return FindingReport.FAILED;
+        }
+        List<Finding> findings = new ArrayList<>();
+        try {
+            findings.addAll(new HttpPreflight(CommandSetup.connect(client, terminal), terminal).run());
+        } catch (ClientException e) {
+            terminal.error().println("Error checking the datacenter: " + e.getMessage());
+            return FindingReport.FAILED;
+        }
+        if (!directories.get().isEmpty()) {
+            findings.add(checkConfig(directories.get()));
+        }
+        return FindingReport.print(
+                JsonTree.parse(JsonLists.encode(findings, FindingCodec.INSTANCE)), format.isJson(), terminal.out());
+    }
+
+    private static Finding checkConfig(List<String> paths) {
+        String names = String.join(" ", paths);
+        String fix = "Correct the configuration, and check it with: praetor validate " + names;
+        try {
+            ValidateCommand.load(paths, "");
+            return Finding.ok("config", "The configuration in " + names + " is valid");
+        } catch (ConfigException e) {
+            return Finding.fail("config", e.text().strip(), fix);
+        } catch (StartException e) {
+            return Finding.fail("config", e.text().strip(), fix);
+        }
+    }
+
+    @Override
+    public int abortedExitCode() {
+        return FindingReport.FAILED;
+    }
+
+    @Override
+    public String help() {
+        return Help.of("""
+            Usage: praetor migrate check [options]
+
+              Checks whether Praetor can take over a running Consul datacenter. Run it
+              against any agent of that datacenter. It sends only GET requests, one of which
+              downloads a snapshot.
+
+              Exits with 0 if all checks pass, 1 after a warning, and 2 after a failure or
+              if the checks cannot run.\
+            """, client.flags(), flags);
+    }
+}

@@ -1,0 +1,68 @@
+package dev.praetor.cli.command.migrate;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.praetor.base.json.JsonTree;
+import dev.praetor.cli.format.IndentedJson;
+import dev.praetor.cli.format.Table;
+import dev.praetor.model.migration.MigrationStatus;
+import dev.praetor.model.migration.MigrationStatusCodec;
+import dev.praetor.model.wire.JsonWriter;
+
+/** Formats the status of a migration. */
+final class StatusText {
+    private StatusText() {}
+
+    static String json(MigrationStatus status) {
+        return new String(
+                IndentedJson.write(JsonTree.parse(JsonWriter.encode(status, MigrationStatusCodec.INSTANCE)), "    "),
+                UTF_8);
+    }
+
+    static String pretty(MigrationStatus status) {
+        Table summary = new Table().row("Phase:", status.phase() + meaning(status.phase()));
+        if (!status.step().isEmpty()) {
+            summary.row("Step:", step(status.step()));
+        }
+        if (status.pauseMs() > 0) {
+            summary.row("Last pause:", pause(status));
+        }
+        if (!status.error().isEmpty()) {
+            summary.row("Last error:", status.error());
+        }
+        Table servers = new Table().row("Consul server", "Following");
+        status.consulServers().forEach(server -> servers.row(server.name(), Boolean.toString(server.following())));
+        return (summary + (status.consulServers().isEmpty() ? "" : "\n" + servers)).stripTrailing();
+    }
+
+    static String pause(MigrationStatus status) {
+        return status.pauseMs() + " ms";
+    }
+
+    static String step(String step) {
+        return switch (step) {
+            case "check" -> "Checking Consul's servers";
+            case "rehearse" -> "Rehearsing the copy";
+            case "hold" -> "Pausing writes";
+            case "fence" -> "Fencing Consul's servers";
+            case "cut" -> "Finding Consul's last write";
+            case "copy" -> "Copying the state";
+            case "seal" -> "Sealing Consul's logs";
+            case "activate" -> "Resuming writes";
+            case "unseal" -> "Restoring Consul's voters";
+            case "elect" -> "Waiting for Consul to elect a leader";
+            default -> "Waiting for the leader";
+        };
+    }
+
+    private static String meaning(String phase) {
+        return switch (phase) {
+            case "none" -> " (no migration is configured)";
+            case "standby" -> " (Consul is in charge)";
+            case "sealing" -> " (moving to Praetor; writes are paused)";
+            case "active" -> " (Praetor is in charge)";
+            case "unsealing" -> " (moving to Consul; writes are paused)";
+            default -> "";
+        };
+    }
+}

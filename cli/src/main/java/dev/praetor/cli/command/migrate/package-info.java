@@ -1,0 +1,5 @@
+/** The {@code migrate} commands. */
+@NullMarked
+package dev.praetor.cli.command.migrate;
+
+import org.jspecify.annotations.NullMarked;

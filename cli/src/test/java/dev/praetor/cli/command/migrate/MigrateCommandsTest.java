@@ -1,0 +1,104 @@
+package dev.praetor.cli.command.migrate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.praetor.cli.FakeAgent;
+import dev.praetor.cli.FakeAgent.CommandResult;
+import dev.praetor.cli.fixture.Run;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+final class MigrateCommandsTest {
+    private static final String STATUS = "GET /v1/praetor/migration";
+    private static final String RUN = "PUT /v1/praetor/migration/run";
+
+    private final FakeAgent agent = new FakeAgent().respond(STATUS, status("standby"));
+
+    private static String status(String phase) {
+        return """
+            {"Phase": "%s", "PauseMs": 850, "ConsulServers": [{"Name": "c1", "Following": true}]}
+            """.formatted(phase);
+    }
+
+    @AfterEach
+    void stop() {
+        agent.close();
+    }
+
+    @Test
+    void runReportsThePauseAndTheServersToRetire() {
+        CommandResult result = agent.respond(RUN, status("active")).run("migrate", "run", "-max-pause=9s", "-force");
+
+        assertThat(agent.lastRequest()).isEqualTo(RUN + " {\"MaxPause\":\"9s\",\"DryRun\":false,\"Force\":true}");
+        assertThat(result.code()).isZero();
+        assertThat(result.out()).contains("Praetor is now in charge", "850 ms", "c1", "consul leave");
+    }
+
+    @Test
+    void aDryRunReportsTheCopy() {
+        CommandResult result = agent.respond(RUN, status("standby")).run("migrate", "run", "-dry-run");
+
+        assertThat(agent.lastRequest()).contains("\"MaxPause\":\"4s\",\"DryRun\":true");
+        assertThat(result.out()).startsWith("The rehearsal copied the state in 850 ms");
+    }
+
+    @Test
+    void aRepeatedCommandClaimsNoPause() {
+        agent.respond("PUT /v1/praetor/migration/back", status("standby"));
+
+        assertThat(agent.run("migrate", "back").out()).startsWith("Consul is already in charge.\n");
+        assertThat(agent.run("migrate", "back", "-format=json").out()).contains("\"Phase\": \"standby\"");
+    }
+
+    @Test
+    void aConflictPrintsItsReason() {
+        assertThat(agent.respond(RUN, 409, "Cannot migrate: too slow").run("migrate", "run"))
+                .isEqualTo(new CommandResult(1, "", "Cannot migrate: too slow\n"));
+    }
+
+    @Test
+    void waitsForTheOutcomeAfterALeaderChange() {
+        agent.respond(STATUS, status("sealing")).respond(RUN, 500, "rpc error making call: EOF");
+        Run run = Run.start(agent.address(), "migrate", "run");
+        await().until(() -> agent.requests().size() > 3);
+
+        agent.respond(STATUS, status("active"));
+
+        await().until(run::hasExited);
+        assertThat(run.code()).isZero();
+        assertThat(agent.requests())
+                .filteredOn(request -> request.startsWith("PUT"))
+                .hasSize(1);
+    }
+
+    @Test
+    void failsIfConsulStaysInChargeAfterAnError() {
+        CommandResult result = agent.respond(RUN, 500, "EOF").run("migrate", "run");
+
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.error()).contains("did not finish: EOF", "Consul is in charge");
+    }
+
+    @Test
+    void sendsNoWriteToConsulOrWithBadFlags() {
+        assertThat(agent.run("migrate", "run", "dry-run").error()).contains("Too many arguments");
+        assertThat(agent.run("migrate", "run", "-max-pause=0").error()).contains("must be positive");
+        assertThat(agent.respond(STATUS, 404, "").run("migrate", "run").error()).contains("-http-addr");
+        assertThat(agent.requests()).containsExactly(STATUS);
+    }
+
+    @Test
+    void statusListsConsulsServers() {
+        assertThat(agent.respond(STATUS, status("active"))
+                        .run("migrate", "status")
+                        .out())
+                .isEqualTo("""
+                    Phase:       active (Praetor is in charge)
+                    Last pause:  850 ms
+
+                    Consul server  Following
+                    c1             true
+                    """);
+    }
+}

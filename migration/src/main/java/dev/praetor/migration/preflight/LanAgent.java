@@ -1,0 +1,37 @@
+package dev.praetor.migration.preflight;
+
+import dev.praetor.base.Version;
+import dev.praetor.gossip.MemberStatus;
+import dev.praetor.gossip.cluster.Pools;
+import java.util.Map;
+
+/** A member of the LAN pool, as gossip or the HTTP API describes it. */
+public record LanAgent(String name, Map<String, String> tags, MemberStatus status) {
+
+    /** Whether the agent runs Consul and has not left. Praetor's HTTP API hides its own tag, so this reads the build. */
+    boolean runsConsul() {
+        return status != MemberStatus.LEFT && !tag("build").endsWith(":" + Version.REVISION);
+    }
+
+    boolean isConsulServer() {
+        return runsConsul() && tag("role").equals(Pools.SERVER_ROLE);
+    }
+
+    String id() {
+        return tag("id");
+    }
+
+    /** Returns the version with any suffix, such as {@code 1.21.4+ent}. */
+    String version() {
+        String version = tag("build").split(":", -1)[0];
+        return version.isEmpty() ? "unknown" : version;
+    }
+
+    boolean isEnterprise() {
+        return version().contains("+ent");
+    }
+
+    private String tag(String key) {
+        return tags.getOrDefault(key, "");
+    }
+}

@@ -1,0 +1,144 @@
+package dev.praetor.migration.preflight;
+
+import dev.praetor.gossip.MemberStatus;
+import dev.praetor.model.doctor.Finding;
+import dev.praetor.model.operator.RaftServer;
+import dev.praetor.state.catalog.MeshGateways;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The checks that prevent a takeover. Each allows only what the tests against a real Consul cover. */
+public final class Preflight {
+    private static final String TESTED_VERSION = "1.21.4";
+    private static final Set<Integer> TESTED_SIZES = Set.of(1, 3, 5);
+    private static final Set<String> TESTED_CA_PROVIDERS = Set.of("consul", "vault");
+
+    private static final String USE_SNAPSHOT = "migrate with a snapshot (see docs/moving.md)";
+
+    private Preflight() {}
+
+    public static Finding version(List<LanAgent> agents) {
+        List<LanAgent> consul = agents.stream().filter(LanAgent::runsConsul).toList();
+        List<String> enterprise = consul.stream()
+                .filter(LanAgent::isEnterprise)
+                .map(LanAgent::name)
+                .toList();
+        if (!enterprise.isEmpty()) {
+            return Finding.fail(
+                    "version",
+                    "Consul Enterprise runs on " + Names.join(enterprise),
+                    "Move to Consul's community edition first");
+        }
+        List<String> untested = consul.stream()
+                .filter(agent -> !agent.version().equals(TESTED_VERSION))
+                .map(agent -> agent.name() + " (" + agent.version() + ")")
+                .toList();
+        return untested.isEmpty()
+                ? Finding.ok("version", "All Consul agents run " + TESTED_VERSION)
+                : Finding.fail(
+                        "version",
+                        "A takeover is untested with the release on " + Names.join(untested),
+                        "Run Consul " + TESTED_VERSION + " there (or Praetor, on a client agent), or " + USE_SNAPSHOT);
+    }
+
+    /** Checks that Consul's servers are alive, are exactly the voters among {@code peers}, and have a leader. */
+    public static Finding servers(List<LanAgent> agents, List<RaftServer> peers) {
+        List<LanAgent> servers =
+                agents.stream().filter(LanAgent::isConsulServer).toList();
+        if (servers.isEmpty()) {
+            return Finding.fail(
+                    "servers",
+                    "No Consul server is in the LAN pool",
+                    "Use a management token and an agent that has joined Consul's datacenter");
+        }
+        List<String> failed = servers.stream()
+                .filter(server -> server.status() != MemberStatus.ALIVE)
+                .map(LanAgent::name)
+                .toList();
+        if (!failed.isEmpty()) {
+            return Finding.fail(
+                    "servers",
+                    "Consul is not running on " + Names.join(failed),
+                    "Start each server, or remove it with: consul force-leave NAME");
+        }
+        List<RaftServer> voters = peers.stream().filter(RaftServer::voter).toList();
+        Set<String> serverIds = servers.stream().map(LanAgent::id).collect(Collectors.toSet());
+        Optional<RaftServer> leader = voters.stream()
+                .filter(voter -> voter.leader() && serverIds.contains(voter.id()))
+                .findFirst();
+        if (leader.isEmpty()) {
+            return Finding.fail(
+                    "servers",
+                    "No Consul server is the leader",
+                    "Restore Consul's quorum, unless Praetor has already taken over; see: praetor migrate status");
+        }
+        List<String> strangers = voters.stream()
+                .filter(voter -> !serverIds.contains(voter.id()))
+                .map(RaftServer::address)
+                .toList();
+        if (!strangers.isEmpty()) {
+            return Finding.fail(
+                    "servers",
+                    "Some voters are not running Consul servers: " + Names.join(strangers),
+                    "Remove each with: consul operator raft remove-peer -address=ADDRESS");
+        }
+        Set<String> voterIds = voters.stream().map(RaftServer::id).collect(Collectors.toSet());
+        List<String> waiting = servers.stream()
+                .filter(server -> !voterIds.contains(server.id()))
+                .map(LanAgent::name)
+                .toList();
+        if (!waiting.isEmpty()) {
+            return Finding.fail(
+                    "servers",
+                    "Some Consul servers are not voters: " + Names.join(waiting),
+                    "Wait for autopilot to promote them; see: consul operator raft list-peers");
+        }
+        if (!TESTED_SIZES.contains(servers.size())) {
+            return Finding.fail(
+                    "servers",
+                    "A takeover is untested with " + servers.size() + " Consul servers",
+                    "Run 1, 3 or 5 servers, or " + USE_SNAPSHOT);
+        }
+        return Finding.ok(
+                "servers", leader.get().node() + " is the leader, and all voters are alive (" + servers.size() + ")");
+    }
+
+    /** Checks the mesh CA's provider, which is empty if the mesh is disabled. */
+    public static Finding ca(String provider) {
+        if (provider.isEmpty()) {
+            return Finding.ok("ca", "The service mesh has no CA");
+        }
+        return TESTED_CA_PROVIDERS.contains(provider)
+                ? Finding.ok("ca", "Praetor supports the CA provider " + provider)
+                : Finding.fail(
+                        "ca",
+                        "Praetor does not support the CA provider " + provider,
+                        "Switch to the consul or vault provider with: consul connect ca set-config");
+    }
+
+    /**
+     * Checks how the datacenters are federated.
+     *
+     * @param gatewayMeta the service metadata of the mesh gateways of all datacenters
+     */
+    public static Finding federation(List<? extends Map<String, ?>> gatewayMeta) {
+        return gatewayMeta.stream().anyMatch(meta -> "1".equals(meta.get(MeshGateways.WAN_FEDERATION_KEY)))
+                ? Finding.fail(
+                        "federation",
+                        "A takeover is untested with WAN federation through mesh gateways",
+                        "Instead, " + USE_SNAPSHOT)
+                : Finding.ok("federation", "No datacenter federates through mesh gateways");
+    }
+
+    /** Returns the failed checks and their fixes as one message, if there are any. */
+    public static Optional<String> refusal(List<Finding> findings) {
+        return findings.stream()
+                .filter(finding -> finding.level().equals("fail"))
+                .map(finding ->
+                        "the check \"" + finding.id() + "\" failed: " + finding.message() + ". " + finding.fix())
+                .reduce((first, second) -> first + "; " + second);
+    }
+}

@@ -1,0 +1,92 @@
+package dev.praetor.migration.preflight;
+
+import dev.praetor.gossip.Member;
+import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.catalog.NodeService;
+import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.federation.FederationState;
+import dev.praetor.model.federation.IndexedFederationStates;
+import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.model.request.QuerySourceCodec;
+import dev.praetor.protocol.ConnectCaMethods;
+import dev.praetor.protocol.FederationMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.OperatorMethods;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the {@link Preflight} checks on a Praetor server. The rehearsal checks the snapshot. */
+public final class RpcPreflight {
+
+    /** Makes a blocking call to a Consul server. A server's error must be among the causes of the exception. */
+    public interface Calls {
+        <Q, R> R call(Method<Q, R> method, Q request) throws IOException;
+    }
+
+    private RpcPreflight() {}
+
+    /**
+     * Returns why the datacenter cannot be taken over, if it cannot.
+     *
+     * @param members the whole LAN pool
+     * @throws IOException if a check cannot run
+     */
+    public static Optional<String> refusal(Collection<Member> members, String datacenter, String token, Calls consul)
+            throws IOException {
+        List<LanAgent> agents = members.stream()
+                .map(member -> new LanAgent(member.name(), member.tags(), member.status()))
+                .toList();
+        // Another release may not understand the calls.
+        Optional<String> version = Preflight.refusal(List.of(Preflight.version(agents)));
+        if (version.isPresent()) {
+            return version;
+        }
+        DCSpecificRequest request = new DCSpecificRequest(
+                datacenter,
+                null,
+                QuerySourceCodec.ZERO,
+                "",
+                new QueryOptionsBuilder().token(token).build());
+        return Preflight.refusal(List.of(
+                Preflight.servers(
+                        agents,
+                        orEmpty(consul.call(OperatorMethods.RAFT_GET_CONFIGURATION, request)
+                                .servers())),
+                Preflight.ca(caProvider(consul, request)),
+                Preflight.federation(gatewayMeta(consul.call(FederationMethods.LIST, request)))));
+    }
+
+    private static String caProvider(Calls consul, DCSpecificRequest request) throws IOException {
+        try {
+            return consul.call(ConnectCaMethods.CONFIGURATION_GET, request).provider();
+        } catch (IOException failure) {
+            if (ErrorCode.of(failure) == ErrorCode.MESH_DISABLED) {
+                return "";
+            }
+            throw failure;
+        }
+    }
+
+    private static List<Map<String, String>> gatewayMeta(IndexedFederationStates federation) {
+        List<Map<String, String>> meta = new ArrayList<>();
+        for (FederationState state : orEmpty(federation.states())) {
+            for (CheckServiceNode gateway : orEmpty(state.meshGateways())) {
+                NodeService service = gateway.service();
+                if (service != null && service.meta() != null) {
+                    meta.add(service.meta());
+                }
+            }
+        }
+        return meta;
+    }
+
+    private static <T> List<T> orEmpty(@Nullable List<T> list) {
+        return list == null ? List.of() : list;
+    }
+}

@@ -1,0 +1,86 @@
+package dev.praetor.migration.preflight;
+
+import dev.praetor.model.doctor.Finding;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The checks that need the operator's attention but do not prevent a takeover. */
+public final class Warnings {
+    private Warnings() {}
+
+    /** Names the Consul servers among the nodes that own sessions. */
+    public static Finding sessions(List<LanAgent> agents, Set<String> sessionNodes) {
+        List<String> owners = agents.stream()
+                .filter(LanAgent::isConsulServer)
+                .map(LanAgent::name)
+                .filter(sessionNodes::contains)
+                .toList();
+        return owners.isEmpty()
+                ? Finding.ok("sessions", "No Consul server owns a session")
+                : Finding.warn(
+                        "sessions",
+                        "Sessions on " + Names.join(owners) + " end when those servers leave",
+                        "Point their applications at client agents or the new servers, and let them create new"
+                                + " sessions");
+    }
+
+    /**
+     * Reports mesh behavior that changes with the takeover.
+     *
+     * @param jwtDestinations the services whose intentions require a JWT
+     * @param builtInSecondary whether this is a secondary datacenter with the built-in CA
+     */
+    public static Finding mesh(List<String> jwtDestinations, boolean builtInSecondary) {
+        List<Finding> found = new ArrayList<>();
+        if (!jwtDestinations.isEmpty()) {
+            found.add(Finding.warn(
+                    "mesh",
+                    "Intentions for " + Names.join(jwtDestinations)
+                            + " require a JWT, which Praetor enforces more strictly",
+                    "Check that all their callers send a valid JWT over HTTP"));
+        }
+        if (builtInSecondary) {
+            found.add(Finding.warn(
+                    "mesh",
+                    "Praetor rejects the certificates that Consul's built-in CA issues in a secondary" + " datacenter",
+                    "Keep the primary reachable, and afterward restart built-in proxies and agents that use"
+                            + " auto_encrypt or auto_config"));
+        }
+        return combine(found, Finding.ok("mesh", "The service mesh needs no changes"));
+    }
+
+    /**
+     * Reports clients that find the servers by address instead of through gossip.
+     *
+     * @param dialingPeers the peerings whose other side dials this datacenter
+     * @param proxyNodes the nodes that have sidecars or gateways; those without an agent use dataplanes
+     */
+    public static Finding addresses(List<LanAgent> agents, List<String> dialingPeers, Set<String> proxyNodes) {
+        List<Finding> found = new ArrayList<>();
+        if (!dialingPeers.isEmpty()) {
+            found.add(Finding.warn(
+                    "addresses",
+                    "These peers dial Consul's servers: " + Names.join(dialingPeers),
+                    "Let the peers reach the grpc_tls port of the new servers"));
+        }
+        Set<String> members = agents.stream().map(LanAgent::name).collect(Collectors.toSet());
+        List<String> agentless =
+                proxyNodes.stream().filter(node -> !members.contains(node)).toList();
+        if (!agentless.isEmpty()) {
+            found.add(Finding.warn(
+                    "addresses",
+                    "Dataplanes on " + Names.join(agentless) + " dial Consul's servers",
+                    "Add the new servers to the dataplanes' server addresses"));
+        }
+        return combine(found, Finding.ok("addresses", "No peer or dataplane dials Consul's servers"));
+    }
+
+    private static Finding combine(List<Finding> warnings, Finding otherwise) {
+        return warnings.stream()
+                .reduce((first, second) -> Finding.warn(
+                        first.id(), first.message() + ". " + second.message(), first.fix() + ". " + second.fix()))
+                .orElse(otherwise);
+    }
+}
