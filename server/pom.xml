@@ -41,6 +41,11 @@
     </dependency>
     <dependency>
       <groupId>dev.praetor</groupId>
+      <artifactId>praetor-check</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.praetor</groupId>
       <artifactId>praetor-state</artifactId>
       <version>${project.version}</version>
     </dependency>

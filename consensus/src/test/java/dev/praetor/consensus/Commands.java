@@ -24,12 +24,16 @@ import dev.praetor.model.acl.ACLTokenBatchDeleteRequest;
 import dev.praetor.model.acl.ACLTokenBatchSetRequest;
 import dev.praetor.model.acl.ACLTokenBootstrapRequest;
 import dev.praetor.model.acl.ACLTokenBuilder;
+import dev.praetor.model.agentless.ClusterRegistrationBuilder;
+import dev.praetor.model.agentless.OwnedCheck;
+import dev.praetor.model.agentless.PruneDefinitions;
 import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupReportRequest;
 import dev.praetor.model.backup.BackupStatus;
 import dev.praetor.model.backup.SharedSchedule;
 import dev.praetor.model.catalog.Coord;
 import dev.praetor.model.catalog.Coordinate;
+import dev.praetor.model.catalog.HealthCheckCodec;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.batch.ConfigBatchRequest;
@@ -84,6 +88,7 @@ import dev.praetor.state.connect.CaStateModule;
 import dev.praetor.state.history.HistoryStateModule;
 import dev.praetor.state.join.JoinStateModule;
 import dev.praetor.state.kv.KeyTtlCommands;
+import dev.praetor.state.lifecycle.AgentlessCommands;
 import dev.praetor.state.mesh.VirtualIpStateModule;
 import dev.praetor.state.migration.MigrationStateModule;
 import dev.praetor.state.modules.MessageType;
@@ -242,6 +247,13 @@ public final class Commands {
                 new Command(VirtualIpStateModule.ENABLE_VIRTUAL_IPS, new EnableVirtualIpsRequest(5)),
                 new Command(VirtualIpStateModule.MANUAL_VIRTUAL_IPS, ServiceVirtualIpCodec.ZERO),
                 new Command(KeyTtlCommands.SET_EXPIRING_KEY, new SetExpiringKey(DirEntryCodec.ZERO, true, 1_000)),
+                new Command(
+                        AgentlessCommands.REGISTER,
+                        new ClusterRegistrationBuilder()
+                                .serviceId("web")
+                                .checks(List.of(new OwnedCheck(HealthCheckCodec.ZERO, "{}")))
+                                .build()),
+                new Command(AgentlessCommands.PRUNE, new PruneDefinitions(List.of("c"))),
                 new Command(KeyTtlCommands.EXPIRE_KEYS, new ExpireKeys(List.of(Bytes.of("a")), 1_000)),
                 new Command(HistoryStateModule.ERASE_HISTORY, EraseRequestCodec.ZERO)
                         .stamped(new Stamp(1_000, new Author("request", "accessor", "ci", "10.0.0.7", "c1"), 2, "s1")),

@@ -16,6 +16,7 @@ public final class AllMethods {
 
     private static final Map<String, Method<?, ?>> BY_NAME = Stream.of(
                     AclMethods.class,
+                    AgentlessMethods.class,
                     BackupMethods.class,
                     CatalogMethods.class,
                     ClusterCaMethods.class,

@@ -31,6 +31,7 @@ import dev.praetor.server.dispatch.AclChanges;
 import dev.praetor.server.dispatch.Services;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.acl.AclModule;
+import dev.praetor.server.endpoint.agentless.AgentlessModule;
 import dev.praetor.server.endpoint.ca.CaModule;
 import dev.praetor.server.endpoint.catalog.CatalogModule;
 import dev.praetor.server.endpoint.config.ConfigModule;
@@ -112,6 +113,7 @@ public final class ServerNode implements AutoCloseable {
     private final BackupModule backups = new BackupModule();
     private final PeeringModule peering = new PeeringModule();
     private final MigrationEndpoints migrationEndpoints = new MigrationEndpoints();
+    private final AgentlessModule agentless = new AgentlessModule();
     private final RequestRouting routing;
     private final Registrations registrations;
     private final Router router;
@@ -256,6 +258,7 @@ public final class ServerNode implements AutoCloseable {
                 backups,
                 new CaModule(),
                 new CatalogModule(),
+                agentless,
                 new CoordinateModule(),
                 new EnrollmentModule(),
                 new FeatureModule(),
@@ -418,6 +421,10 @@ public final class ServerNode implements AutoCloseable {
 
     public JournalService history() {
         return history.journalService();
+    }
+
+    public AgentlessModule agentless() {
+        return agentless;
     }
 
     public PeeringModule peering() {

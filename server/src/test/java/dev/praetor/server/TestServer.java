@@ -6,6 +6,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.consensus.local.LocalConsensus;
+import dev.praetor.model.agentless.AgentlessSettings;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.IndexedDirEntries;
@@ -244,6 +245,12 @@ public final class TestServer implements AutoCloseable {
     /** Runs an action on the server's executor, so that the tasks it causes run only after it has returned. */
     public void withoutInterruption(Runnable action) {
         executor.execute(action);
+    }
+
+    /** Returns settings with {@code agent_api} on and a default lease of ten minutes. */
+    public static AgentlessSettings agentApi(int maxChecks) {
+        return new AgentlessSettings(
+                true, false, Duration.ofMinutes(10), List.of(), maxChecks, Duration.ofMinutes(5), 4096, false);
     }
 
     public void advance(Duration time) {

@@ -11,7 +11,7 @@ import dev.praetor.agent.definition.ConfiguredDefinitionException;
 import dev.praetor.agent.definition.ConfiguredDefinitions;
 import dev.praetor.agent.definition.ServiceDefinition;
 import dev.praetor.agent.http.AclGuard;
-import dev.praetor.agent.http.CommonParameters;
+import dev.praetor.agent.http.handler.agent.ClusterApi;
 import dev.praetor.agent.http.handler.agent.LocalApi;
 import dev.praetor.agent.http.handler.agent.LocalStats;
 import dev.praetor.agent.local.CatalogPush;
@@ -241,8 +241,8 @@ public final class LocalComponents implements AutoCloseable {
     }
 
     /** Returns the dependencies of the service and check endpoints. */
-    public LocalApi api(CommonParameters parameters, AclGuard guard) {
-        return new LocalApi(parameters, guard, node, state, registrar, timers, random);
+    public LocalApi api(ClusterApi cluster, AclGuard guard) {
+        return new LocalApi(cluster.api().parameters(), guard, node, state, registrar, cluster, timers, random);
     }
 
     public LocalStats stats() {

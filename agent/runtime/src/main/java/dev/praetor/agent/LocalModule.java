@@ -9,6 +9,7 @@ import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.definition.ConfiguredDefinitionException;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.handler.agent.AgentRoutes;
+import dev.praetor.agent.http.handler.agent.ClusterApi;
 import dev.praetor.agent.http.handler.coordinate.CoordinateEndpoints;
 import dev.praetor.agent.local.DefinitionStore;
 import dev.praetor.agent.local.FileStore;
@@ -30,7 +31,8 @@ final class LocalModule {
     static LocalComponents install(AgentContext agent, ApiModule http) {
         LocalComponents local = create(agent);
         agent.tokens.onChange(local::tokensChanged);
-        AgentRoutes.registerLocal(agent.routes, local.api(http.api().parameters(), http.guard()));
+        ClusterApi cluster = AgentlessApiModule.install(agent, http.api());
+        AgentRoutes.registerLocal(agent.routes, local.api(cluster, http.guard()));
         agent.lifecycle.onStart(
                 Start.DEFINITIONS, () -> define(() -> local.configure(agent.config.services(), agent.config.checks())));
         agent.lifecycle.onStart(Start.SYNC, () -> {

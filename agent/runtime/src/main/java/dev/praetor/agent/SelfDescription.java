@@ -7,6 +7,7 @@ import dev.praetor.agent.config.TlsConfig;
 import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.http.handler.agent.AgentDescription;
 import dev.praetor.agent.http.handler.agent.AgentRoutes;
+import dev.praetor.agent.http.handler.agent.ClusterApi;
 import dev.praetor.agent.http.handler.agent.Leave;
 import dev.praetor.agent.http.handler.agent.LocalStats;
 import dev.praetor.agent.join.CredentialFiles;
@@ -47,7 +48,7 @@ final class SelfDescription implements AgentDescription {
     void register(ApiModule http, LocalComponents components, Leave.Action leave) {
         AgentRoutes.registerSelf(
                 agent.routes,
-                components.api(http.api().parameters(), http.guard()),
+                components.api(ClusterApi.off(http.api()), http.guard()),
                 this,
                 agent.gossip::get,
                 CredentialFiles.of(agent.config) == null ? null : http.api().router(),

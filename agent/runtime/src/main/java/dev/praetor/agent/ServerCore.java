@@ -6,6 +6,7 @@ import dev.praetor.agent.autoconfig.ServerEnrollment;
 import dev.praetor.agent.cluster.GatewayFederation;
 import dev.praetor.agent.cluster.GossipPools;
 import dev.praetor.agent.cluster.ServerNetwork;
+import dev.praetor.agent.config.AgentlessConfig;
 import dev.praetor.agent.config.CleanupConfig;
 import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.RuntimeConfig;
@@ -126,6 +127,7 @@ record ServerCore(
             }
             throw failure;
         }
+        node.agentless().configure(AgentlessConfig.of(config));
         if (enrollmentEnabled) {
             agent.tls.trustMesh(() ->
                     new ListCaRoots().run(node.consensus().snapshot()).value().all());

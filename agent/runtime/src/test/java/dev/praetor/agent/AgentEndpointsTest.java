@@ -17,6 +17,7 @@ import dev.praetor.agent.http.Routes;
 import dev.praetor.agent.http.events.EventStreams;
 import dev.praetor.agent.http.handler.ServerEndpoints;
 import dev.praetor.agent.http.handler.agent.AgentRoutes;
+import dev.praetor.agent.http.handler.agent.ClusterApi;
 import dev.praetor.agent.http.handler.ui.UiEndpoints;
 import dev.praetor.agent.local.DefinitionStore;
 import dev.praetor.agent.local.FileStore;
@@ -121,7 +122,7 @@ class AgentEndpointsTest {
                 blocking,
                 guard,
                 List.of("consul."));
-        AgentRoutes.registerLocal(routes, local.api(api.parameters(), guard));
+        AgentRoutes.registerLocal(routes, local.api(ClusterApi.off(api), guard));
         http = new HttpServer(routes, new LiveSettings(HttpSettings.defaults()));
         base = "http://127.0.0.1:"
                 + http.bind(new InetSocketAddress("127.0.0.1", 0)).getPort() + "/v1/";
@@ -323,7 +324,7 @@ class AgentEndpointsTest {
         LocalComponents first = newComponents(store);
         first.start();
         Api api = new Api(server.router(), cache, new LiveSettings(HttpSettings.defaults()), "dc1", "n", () -> "");
-        var registrar = first.api(api.parameters(), guard).registrar();
+        var registrar = first.api(ClusterApi.off(api), guard).registrar();
         var done = new CompletableFuture<>();
         registrar.nodeMaintenance(true, "why", "").whenDone(done::complete);
         done.join();
@@ -333,7 +334,7 @@ class AgentEndpointsTest {
         try (FileStore reopened = new FileStore(directory)) {
             LocalComponents second = newComponents(reopened);
             second.start();
-            assertThat(second.api(api.parameters(), guard).state().snapshot().checks())
+            assertThat(second.api(ClusterApi.off(api), guard).state().snapshot().checks())
                     .containsOnlyKeys("_node_maintenance");
             second.close();
         }

@@ -29,6 +29,7 @@ public enum ErrorCode {
             CaErrors.RATE_LIMITED),
     LEADER_RATE_LIMITED("rate limit exceeded for operation that can only be performed by the leader*"),
     STORE_FULL("State store quota exceeded: *", "Raft error when restoring snapshot: State store quota exceeded: *"),
+    TOO_MANY_CHECKS("Too many checks: *"),
     UNKNOWN_METHOD("rpc: can't find *"),
     FEATURE_UNAVAILABLE(FeatureErrors.UNAVAILABLE + "*"),
 

@@ -50,6 +50,9 @@ public record Feature(String name) {
     /** Taking over a running Consul datacenter. */
     public static final Feature MIGRATION = new Feature("migration");
 
+    /** Registrations that the cluster owns, and checks that servers run. */
+    public static final Feature AGENTLESS = new Feature("agentless");
+
     public boolean isGated() {
         return !equals(BASELINE);
     }

@@ -7,6 +7,7 @@ public final class Features {
 
     /** Every feature that this release supports, except {@link Feature#BASELINE}. */
     public static final Set<Feature> SUPPORTED = Set.of(
+            Feature.AGENTLESS,
             Feature.BACKUP,
             Feature.CA_ROTATION,
             Feature.BACKUP_SCHEDULE,

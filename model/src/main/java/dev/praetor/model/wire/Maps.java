@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Maps in the order that Go prints them. */
-final class Maps {
+public final class Maps {
 
     private Maps() {}
 
@@ -27,7 +27,7 @@ final class Maps {
     }
 
     /** Compares strings by their UTF-8 bytes, which differs from UTF-16 order above U+FFFF. */
-    static int compare(String left, String right) {
+    public static int compare(String left, String right) {
         int common = Math.min(left.length(), right.length());
         for (int index = 0; index < common; index++) {
             char one = left.charAt(index);

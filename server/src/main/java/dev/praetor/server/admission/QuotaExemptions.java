@@ -13,6 +13,7 @@ import dev.praetor.state.command.CommandType;
 import dev.praetor.state.connect.CaStateModule;
 import dev.praetor.state.join.JoinStateModule;
 import dev.praetor.state.kv.KeyTtlCommands;
+import dev.praetor.state.lifecycle.AgentlessCommands;
 import dev.praetor.state.mesh.VirtualIpStateModule;
 import dev.praetor.state.migration.MigrationStateModule;
 import dev.praetor.state.modules.MessageType;
@@ -32,6 +33,7 @@ final class QuotaExemptions {
             MessageType.ACL_BOOTSTRAP,
             MessageType.ACL_AUTH_METHOD_DELETE,
             KeyTtlCommands.EXPIRE_KEYS,
+            AgentlessCommands.PRUNE,
             CaStateModule.CONNECT_CA,
             CaStateModule.CONNECT_CA_LEAF,
             MigrationStateModule.MIGRATION,

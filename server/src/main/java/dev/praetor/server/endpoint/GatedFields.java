@@ -2,6 +2,7 @@ package dev.praetor.server.endpoint;
 
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBatchSetRequest;
+import dev.praetor.model.agentless.ClusterRegistration;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.feature.Feature;
@@ -20,6 +21,7 @@ public final class GatedFields {
     public static Command command(CommandType type, Record request) {
         Feature feature = switch (request) {
             case RegisterRequest register when hasPorts(register.service()) -> Feature.PORTS;
+            case ClusterRegistration registration when hasPorts(registration.service()) -> Feature.PORTS;
             case TxnRequest transaction when hasPorts(transaction) -> Feature.PORTS;
             case ACLTokenBatchSetRequest batch when hasNames(batch.tokens()) -> Feature.TOKEN_NAMES;
             default -> type.feature();

@@ -6,7 +6,6 @@ import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.UserEvent;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.gossip.cluster.PraetorTag;
-import dev.praetor.gossip.cluster.RaftClusters;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -103,10 +102,13 @@ public final class Advertisement implements PoolListener {
         refresh();
     }
 
-    /** Gossips the ID of this server's Raft cluster from now on. */
-    public synchronized void setClusterId(String id) {
+    /** Sets a LAN tag, or removes it if the value is empty. */
+    public synchronized void setTag(String tag, String value) {
+        if (tags.getOrDefault(tag, "").equals(value)) {
+            return;
+        }
         Map<String, String> changed = new TreeMap<>(tags);
-        changed.put(RaftClusters.TAG, id);
+        changed.compute(tag, (_, _) -> value.isEmpty() ? null : value);
         tags = changed;
         pools.setLanTags(currentTags());
     }

@@ -22,6 +22,7 @@ import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.AllMethods;
 import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.ConfigMethods;
@@ -208,6 +209,7 @@ class PermissionsTableTest {
                     && Objects.requireNonNull(LEVELS.get(level)) >= Objects.requireNonNull(LEVELS.get(row.access()));
             for (String rules : rules(row, level)) {
                 prepare();
+                prepareAgentless(row);
                 prepareMesh(row);
                 prepareHistory(row);
                 preparePeering(row);
@@ -216,6 +218,16 @@ class PermissionsTableTest {
                         .as("%s with: %s", row, rules)
                         .isEqualTo(allowed ? "" : expected(row, level, token));
             }
+        }
+    }
+
+    private void prepareAgentless(Row row) {
+        asRoot(CatalogMethods.DEREGISTER, "{\"Node\": \"agentless\"}");
+        if (row.method().startsWith("Agentless.")) {
+            server.node.agentless().configure(TestServer.agentApi(10));
+            asRoot(AgentlessMethods.REGISTER, """
+                {"Service": {"Service": "web"}, "Checks": [{"Check": {"CheckID": "c"}, "Definition": "{\\"TTL\\":\\"1h\\"}"}]}
+                """);
         }
     }
 

@@ -34,6 +34,10 @@ import dev.praetor.model.acl.ACLTokenBootstrapRequest;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.acl.ACLTokenDeleteRequest;
 import dev.praetor.model.acl.ACLTokenSetRequest;
+import dev.praetor.model.agentless.Agentless;
+import dev.praetor.model.agentless.ClusterRegistration;
+import dev.praetor.model.agentless.OwnedCheck;
+import dev.praetor.model.agentless.PruneDefinitions;
 import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupReportRequest;
 import dev.praetor.model.backup.BackupStatus;
@@ -109,6 +113,7 @@ import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
 import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.BackupMethods;
 import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.ConfigMethods;
@@ -197,6 +202,8 @@ final class Generators {
                         KvMethods.SET_EXPIRING,
                         new ExpiringKeyRequest(
                                 "dc1", entry(), random.nextBoolean(), Duration.ofSeconds(random.nextInt(5)), TOKEN));
+            case "AGENTLESS_REGISTER" -> commandAndCall(AgentlessMethods.REGISTER, clusterRegistration());
+            case "AGENTLESS_PRUNE" -> new Input(new PruneDefinitions(List.of("c", name())), null);
             case "EXPIRE_KEYS" ->
                 new Input(new ExpireKeys(List.of(entry().key(), entry().key()), random.nextLong()), null);
             case "SESSION" -> input(session(id()), SessionMethods.APPLY, session(any("", id())));
@@ -408,6 +415,21 @@ final class Generators {
                 .checks(List.of(check(node)))
                 .writeRequest(TOKEN)
                 .build();
+    }
+
+    private ClusterRegistration clusterRegistration() {
+        NodeService service =
+                new NodeServiceBuilder().id(name()).service(name()).build();
+        HealthCheck check = HealthCheckBuilder.from(check(Agentless.NODE))
+                .serviceId(service.id())
+                .build();
+        return new ClusterRegistration(
+                "dc1",
+                service.id(),
+                service,
+                List.of(new OwnedCheck(check, any("{\"TTL\":\"1h\"}", "{"))),
+                random.nextBoolean(),
+                TOKEN);
     }
 
     private SessionRequest session(String id) {

@@ -101,6 +101,7 @@ final class ReplicatedServer implements AutoCloseable {
             follower.restore(machine.snapshot());
             return LocalConsensus.start(settings.nodeId(), cluster, machine, recording(machine, listener), executor);
         });
+        leader.agentless().configure(TestServer.agentApi(100));
         advance(Duration.ZERO);
     }
 

@@ -1,5 +1,6 @@
 package dev.praetor.state.catalog;
 
+import dev.praetor.model.agentless.ClusterRegistration;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.RegisterRequest;
@@ -45,6 +46,9 @@ public final class CatalogLimits {
      * @throws CommandRejectedException when it exceeds the limit
      */
     public static long check(Record request, StateReader state) {
+        if (request instanceof ClusterRegistration registration) {
+            return check(registration.toCatalog(), state);
+        }
         CatalogLimits limits = new CatalogLimits(state);
         if (request instanceof RegisterRequest register) {
             limits.addService(register.service());

@@ -1,18 +1,22 @@
 package dev.praetor.state.catalog;
 
+import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckCodec;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeCodec;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.feature.Feature;
+import dev.praetor.state.table.Change;
 import dev.praetor.state.table.Index;
+import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.Names;
 import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.Table;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 
 /** The catalog tables. Names and IDs are case-insensitive (semantics.md row 4.4). */
 public final class CatalogTables {
@@ -30,12 +34,13 @@ public final class CatalogTables {
             NODES.index(node -> node.id().isEmpty() ? null : idKey(Scope.LOCAL, node.id()));
 
     public static final Table<ServiceInstance> SERVICES = new Table<>(
-            5,
-            "services",
-            Feature.BASELINE,
-            ServiceInstance.CODEC,
-            instance -> serviceKey(instance.node(), instance.service().id()),
-            instance -> instance.service().raftIndex().modifyIndex());
+                    5,
+                    "services",
+                    Feature.BASELINE,
+                    ServiceInstance.CODEC,
+                    instance -> serviceKey(instance.node(), instance.service().id()),
+                    instance -> instance.service().raftIndex().modifyIndex())
+            .withInterests(CatalogTables::ownedInterests);
 
     /** Instances by service name, node and ID. */
     public static final Index<ServiceInstance> SERVICES_BY_NAME =
@@ -88,6 +93,18 @@ public final class CatalogTables {
             summary -> 0);
 
     private CatalogTables() {}
+
+    /** Returns the interest in one cluster-owned instance. Their node is too large to watch as a whole. */
+    static Interest ownedInterest(String id) {
+        return new Interest.Subject(Scope.LOCAL, 'A', Names.lower(id));
+    }
+
+    private static void ownedInterests(Change<ServiceInstance> change, Consumer<Interest> visitor) {
+        ServiceInstance instance = change.after() == null ? change.before() : change.after();
+        if (instance != null && Agentless.isNode(instance.node())) {
+            visitor.accept(ownedInterest(instance.service().id()));
+        }
+    }
 
     public static byte[] nodeKey(String node) {
         return nodeKey(Scope.LOCAL, node);

@@ -33,7 +33,7 @@ public final class CatalogStateModule {
                     TableDescriptor.internal(CatalogTables.SERVICES).withIndexRow(),
                     TableDescriptor.internal(CatalogTables.CHECKS).withIndexRow(),
                     TableDescriptor.internal(CatalogTables.SERVICE_NAMES)),
-            List.of(REGISTER, DEREGISTER));
+            List.of(REGISTER, DEREGISTER, AgentlessCommands.REGISTER, AgentlessCommands.PRUNE));
 
     private CatalogStateModule() {}
 }

@@ -5,11 +5,13 @@ import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.session.Session;
+import dev.praetor.state.agentless.CheckDefinitions;
 import dev.praetor.state.catalog.CatalogEquality;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.command.CommandRejectedException;
+import dev.praetor.state.table.Names;
 import dev.praetor.state.table.Transaction;
 
 /** Writes checks within a transaction (semantics.md rows 3.4, 3.6 and 4.6). Runs on the apply thread. */
@@ -41,6 +43,10 @@ public final class CheckStore {
         HealthCheck existing = CatalogReads.check(transaction, check.node(), check.checkId());
         HealthCheck stored = withDefaults(check);
         boolean changed = existing == null || !CatalogEquality.same(existing, stored);
+        if (existing == null || !Names.same(existing.serviceId(), stored.serviceId())) {
+            // A definition belongs to the instance that it was registered for.
+            CheckDefinitions.remove(transaction, stored.node(), stored.checkId());
+        }
         if (changed) {
             long createIndex = existing == null
                     ? transaction.index()
@@ -75,6 +81,7 @@ public final class CheckStore {
     /** Deletes a check, if it exists, and invalidates the sessions that depend on it. */
     public void delete(String node, String checkId) {
         if (transaction.remove(CatalogTables.CHECKS, CatalogTables.checkKey(node, checkId)) != null) {
+            CheckDefinitions.remove(transaction, node, checkId);
             new SessionStore(transaction).destroyForCheck(node, checkId);
         }
     }

@@ -1,5 +1,6 @@
 package dev.praetor.state.precondition;
 
+import dev.praetor.model.agentless.ClusterRegistration;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
@@ -83,6 +84,8 @@ public final class CatalogFacts {
                 collector.addService(register.node(), register.service());
                 CatalogLimits.requestChecks(register).forEach(check -> collector.addCheck(register.node(), check));
             }
+            case ClusterRegistration registration ->
+                collector.facts.addAll(replacedBy(registration.toCatalog(), state));
             case DeregisterRequest deregister -> {
                 collector.addNode(deregister.node(), "");
                 collector.addInstance(deregister.node(), deregister.serviceId());

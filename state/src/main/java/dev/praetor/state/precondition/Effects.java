@@ -10,6 +10,8 @@ import dev.praetor.model.acl.ACLRoleBatchDeleteRequest;
 import dev.praetor.model.acl.ACLRoleBatchSetRequest;
 import dev.praetor.model.acl.ACLTokenBatchDeleteRequest;
 import dev.praetor.model.acl.ACLTokenBatchSetRequest;
+import dev.praetor.model.agentless.Agentless;
+import dev.praetor.model.agentless.ClusterRegistration;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
@@ -83,6 +85,12 @@ public final class Effects {
             case SetExpiringKey write -> addKey("set", write.dirEnt().key());
             case ExpireKeys expired -> each(expired.keys(), key -> addKey("delete", key));
             case RegisterRequest register -> addRegistration(register);
+            case ClusterRegistration registration -> {
+                addRegistration(registration.toCatalog());
+                if (registration.replaceChecks()) {
+                    facts.add(CatalogFacts.instance(Agentless.NODE, registration.serviceId(), null));
+                }
+            }
             case DeregisterRequest deregister -> addDeregistration(deregister);
             case TxnRequest transaction -> each(transaction.ops(), this::addOperation);
             case SessionRequest _ -> facts.add(Fact.SESSIONS);

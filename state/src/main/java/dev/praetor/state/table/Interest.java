@@ -36,7 +36,7 @@ public sealed interface Interest {
     /** All config entries of a kind. */
     record EntryKind(Scope scope, String kind) implements Interest {}
 
-    /** Any other subject that has a mark, identified by the code of the mark's kind. */
+    /** Any other subject. Its kind is the code of its mark's kind, or a capital letter if it has no mark. */
     record Subject(Scope scope, char kind, String name) implements Interest {}
 
     /** Every row of a table. */

@@ -66,6 +66,7 @@ final class ValidationRules {
             throw new ConfigException("encrypt has invalid key: " + key.error());
         }
         MeshRules.check(settings, node, server);
+        AgentlessConfig.validate(config);
         AuditConfig.of(settings, warnings::add);
         if (server) {
             CleanupConfig.validate(settings);

@@ -28,7 +28,7 @@ public final class Maintenance {
                 .build();
     }
 
-    static HealthCheck ofService(String node, NodeService service, String reason) {
+    public static HealthCheck ofService(String node, NodeService service, String reason) {
         return base(node, reason, "service")
                 .checkId(serviceCheckId(service.id()))
                 .name("Service Maintenance Mode")

@@ -17,6 +17,7 @@ import dev.praetor.gossip.cluster.CapacityTag;
 import dev.praetor.gossip.cluster.LoggedJoin;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.gossip.cluster.PraetorTag;
+import dev.praetor.gossip.cluster.RaftClusters;
 import dev.praetor.gossip.swim.PoolTimings;
 import dev.praetor.server.members.Advertisement;
 import dev.praetor.server.members.ClientLog;
@@ -34,7 +35,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +48,7 @@ public final class GossipPools implements AutoCloseable {
     private final LanServers servers;
     private final RetryJoin lanJoin;
     private final @Nullable WanJoin wanJoin;
-    private final Consumer<String> clusterTag;
+    private final BiConsumer<String, String> tagSetter;
     private final @Nullable ServerRediscovery rediscovery;
 
     private GossipPools(
@@ -55,10 +56,10 @@ public final class GossipPools implements AutoCloseable {
             LanServers servers,
             RetryJoin lanJoin,
             @Nullable WanJoin wanJoin,
-            Consumer<String> clusterTag,
+            BiConsumer<String, String> tagSetter,
             @Nullable ServerRediscovery rediscovery) {
         this.rediscovery = rediscovery;
-        this.clusterTag = clusterTag;
+        this.tagSetter = tagSetter;
         this.pools = pools;
         this.servers = servers;
         this.lanJoin = lanJoin;
@@ -146,7 +147,7 @@ public final class GossipPools implements AutoCloseable {
                 servers,
                 retryJoin("LAN", lan, gossip.lan(), attempted, timers, fatal),
                 wanJoin,
-                advertisement::setClusterId,
+                advertisement::setTag,
                 null);
     }
 
@@ -165,7 +166,7 @@ public final class GossipPools implements AutoCloseable {
                 timers,
                 () -> {},
                 reason -> {});
-        return new GossipPools(pools, servers, noJoin, null, _ -> {}, null);
+        return new GossipPools(pools, servers, noJoin, null, (_, _) -> {}, null);
     }
 
     /** Joins the WAN pool once the LAN members are known. */
@@ -226,7 +227,8 @@ public final class GossipPools implements AutoCloseable {
                 () -> servers.alive().isEmpty(),
                 AutoJoin.of("LAN", lan, timers),
                 timers);
-        return new GossipPools(new Pools(lan, events, null, new PoolHub()), servers, join, null, _ -> {}, rediscovery);
+        return new GossipPools(
+                new Pools(lan, events, null, new PoolHub()), servers, join, null, (_, _) -> {}, rediscovery);
     }
 
     private static RetryJoin retryJoin(
@@ -309,7 +311,12 @@ public final class GossipPools implements AutoCloseable {
 
     /** Gossips the ID of this server's Raft cluster from now on. Does not block. */
     public void advertiseCluster(String id) {
-        clusterTag.accept(id);
+        advertise(RaftClusters.TAG, id);
+    }
+
+    /** Sets one of this server's LAN tags, or removes it if the value is empty. Does not block. */
+    public void advertise(String tag, String value) {
+        tagSetter.accept(tag, value);
     }
 
     /** The servers of this datacenter. */

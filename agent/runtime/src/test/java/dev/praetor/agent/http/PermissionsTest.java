@@ -11,6 +11,7 @@ import dev.praetor.agent.definition.ConfiguredDefinitions;
 import dev.praetor.agent.event.UserEvents;
 import dev.praetor.agent.http.handler.agent.AgentDescription;
 import dev.praetor.agent.http.handler.agent.AgentRoutes;
+import dev.praetor.agent.http.handler.agent.ClusterApi;
 import dev.praetor.agent.http.handler.agent.Leave;
 import dev.praetor.agent.http.handler.agent.LocalApi;
 import dev.praetor.agent.http.handler.event.EventEndpoints;
@@ -211,7 +212,7 @@ class PermissionsTest {
         LiveSettings settings = new LiveSettings(HttpSettings.defaults());
         Api servers = new Api(noLeader, cache, settings, "dc1", "n", () -> "");
         AclGuard guard = new AclGuard(PermissionsTest::permissions, servers.parameters()::token, "n");
-        api = local.api(servers.parameters(), guard);
+        api = local.api(ClusterApi.off(servers), guard);
         AgentRoutes.registerLocal(routes, api);
         AgentRoutes.registerSelf(
                 routes,

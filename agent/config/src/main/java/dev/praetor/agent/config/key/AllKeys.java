@@ -13,6 +13,7 @@ public final class AllKeys {
             NetworkKeys.KEYS,
             GossipKeys.KEYS,
             ServerKeys.KEYS,
+            AgentlessKeys.KEYS,
             RpcKeys.KEYS,
             HttpKeys.KEYS,
             DnsKeys.KEYS,

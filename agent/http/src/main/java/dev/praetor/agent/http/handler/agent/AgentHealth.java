@@ -5,6 +5,7 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.agent.local.Maintenance;
+import dev.praetor.model.catalog.HealthCheck;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,19 +17,17 @@ final class AgentHealth {
     private AgentHealth() {}
 
     /** Returns the checks that apply to a service: its own, then the node's. */
-    static List<LocalCheck> checks(LocalSnapshot snapshot, String serviceId) {
+    static List<HealthCheck> checks(LocalSnapshot snapshot, String serviceId) {
         List<LocalCheck> checks = new ArrayList<>(snapshot.checksOf(serviceId));
         checks.addAll(snapshot.checksOf(""));
-        return checks;
+        return checks.stream().map(LocalCheck::check).toList();
     }
 
     /** Returns the worst status, or passing if there are no checks. Maintenance outranks all others. */
-    static String status(List<LocalCheck> checks) {
+    static String status(List<HealthCheck> checks) {
         String worst = "passing";
-        for (LocalCheck check : checks) {
-            String status = Maintenance.isMaintenance(check.id())
-                    ? "maintenance"
-                    : check.check().status();
+        for (HealthCheck check : checks) {
+            String status = Maintenance.isMaintenance(check.checkId()) ? "maintenance" : check.status();
             worst = worse(worst, status);
         }
         return worst;
@@ -73,12 +72,11 @@ final class AgentHealth {
     }
 
     /** Returns the health of one service. A missing service is critical and has no details. */
-    static ServiceHealth of(@Nullable AgentService service, @Nullable List<LocalCheck> checks) {
+    static ServiceHealth of(@Nullable AgentService service, @Nullable List<HealthCheck> checks) {
         if (service == null || checks == null) {
             return new ServiceHealth("critical", null, null);
         }
-        List<AgentCheck> agentChecks =
-                checks.stream().map(check -> AgentCheck.of(check.check())).toList();
+        List<AgentCheck> agentChecks = checks.stream().map(AgentCheck::of).toList();
         return new ServiceHealth(status(checks), service, agentChecks);
     }
 }

@@ -1,6 +1,5 @@
 package dev.praetor.agent.http.handler.agent;
 
-import dev.praetor.agent.local.LocalService;
 import dev.praetor.model.catalog.AccessLogsConfig;
 import dev.praetor.model.catalog.AccessLogsConfigCodec;
 import dev.praetor.model.catalog.ConnectProxyConfig;
@@ -15,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Converts local services to their API representation. Pure. */
+/** Converts services to their API representation. Pure. */
 final class AgentServices {
 
     /** The service kinds whose proxy configuration is returned. */
@@ -26,8 +25,7 @@ final class AgentServices {
 
     private AgentServices() {}
 
-    static AgentService of(LocalService local, String datacenter) {
-        NodeService service = local.service();
+    static AgentService of(NodeService service, String datacenter) {
         List<String> tags = service.tags();
         Map<String, String> meta = service.meta();
         Weights weights = service.weights();
@@ -52,16 +50,15 @@ final class AgentServices {
     }
 
     /** Returns the service as filters see it, with default weights filled in. */
-    static NodeService selectable(LocalService local) {
-        NodeService service = local.service();
+    static NodeService selectable(NodeService service) {
         return service.weights() != null
                 ? service
                 : NodeServiceBuilder.from(service).weights(DEFAULT_WEIGHTS).build();
     }
 
     /** Converts a service and adds its content hash. */
-    static AgentService hashed(LocalService local, String datacenter) {
-        AgentService service = of(local, datacenter);
+    static AgentService hashed(NodeService registered, String datacenter) {
+        AgentService service = of(registered, datacenter);
         return AgentServiceBuilder.from(service)
                 .contentHash(ServiceHash.of(service))
                 .build();

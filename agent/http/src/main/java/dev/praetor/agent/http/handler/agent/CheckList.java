@@ -5,19 +5,24 @@ import dev.praetor.agent.http.LocalHandler;
 import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
-import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.agentless.OwnedInstance;
+import dev.praetor.model.agentless.OwnedInstances;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.HealthCheckCodec;
 import dev.praetor.model.catalog.HealthCheckSelectors;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.filter.FilterException;
+import dev.praetor.model.request.RaftIndexCodec;
 import dev.praetor.model.wire.JsonWriter;
+import dev.praetor.model.wire.Maps;
 import dev.praetor.protocol.auth.Permissions;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** {@code GET /v1/agent/checks}: all checks of this agent by ID. */
@@ -34,20 +39,35 @@ public final class CheckList implements LocalHandler {
         api.parameters().rejectEnterprise(request);
         return permissions -> {
             Filter<HealthCheck> filter = filter(request);
-            JsonWriter out = new JsonWriter();
-            boolean hidden = false;
-            out.beginObject();
-            for (LocalCheck check : api.state().snapshot().checks().values()) {
-                if (!mayRead(permissions, check.check())) {
-                    hidden = true;
-                } else if (filter.test(check.check())) {
-                    out.mapKey(check.id());
-                    out.value(withTags(check.check()), HealthCheckCodec.INSTANCE);
-                }
-            }
-            out.endObject();
-            return Reply.of(QueryMetaHeaders.filtered(Response.json(out.toByteArray()), permissions, hidden));
+            return api.cluster().list(request, "", true, owned -> response(owned, filter, permissions));
         };
+    }
+
+    private Response response(OwnedInstances owned, Filter<HealthCheck> filter, Permissions permissions) {
+        Map<String, HealthCheck> checks = new TreeMap<>(Maps::compare);
+        for (OwnedInstance instance : owned.instancesOrEmpty()) {
+            // An agent's checks have no indexes.
+            instance.checksOrEmpty()
+                    .forEach(check -> checks.put(
+                            check.checkId(),
+                            HealthCheckBuilder.from(check)
+                                    .raftIndex(RaftIndexCodec.ZERO)
+                                    .build()));
+        }
+        api.state().snapshot().checks().forEach((id, local) -> checks.put(id, local.check()));
+        JsonWriter out = new JsonWriter();
+        boolean hidden = owned.meta().resultsFilteredByAcls();
+        out.beginObject();
+        for (HealthCheck check : checks.values()) {
+            if (!mayRead(permissions, check)) {
+                hidden = true;
+            } else if (filter.test(check)) {
+                out.mapKey(check.checkId());
+                out.value(withTags(check), HealthCheckCodec.INSTANCE);
+            }
+        }
+        out.endObject();
+        return QueryMetaHeaders.filtered(Response.json(out.toByteArray()), permissions, hidden);
     }
 
     private static boolean mayRead(Permissions permissions, HealthCheck check) {

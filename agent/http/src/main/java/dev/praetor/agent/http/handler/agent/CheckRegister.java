@@ -15,6 +15,7 @@ import dev.praetor.check.CheckDefinition;
 import dev.praetor.check.CheckDefinitionCodec;
 import dev.praetor.check.CheckRules;
 import dev.praetor.model.wire.JsonMode;
+import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.auth.Permissions;
 import java.util.function.Function;
 
@@ -45,6 +46,19 @@ public final class CheckRegister implements LocalHandler {
         if (violation != null) {
             throw new HttpError(400, "Invalid check: " + violation);
         }
+        boolean isLocal = definition.serviceId().isEmpty()
+                ? api.hasCheck(definition.effectiveId())
+                : api.hasService(definition.serviceId());
+        return api.cluster()
+                .write(
+                        request,
+                        isLocal,
+                        AgentlessMethods.REGISTER,
+                        token -> ClusterRegistrations.ofCheck(definition, token),
+                        () -> registerLocally(request, definition, permissions));
+    }
+
+    private Reply<Response> registerLocally(Request request, CheckDefinition definition, Permissions permissions) {
         try {
             require(permissions, definition);
             return LocalApi.emptyAfter(api.registrar().registerCheck(definition, api.token(request), Origin.API));

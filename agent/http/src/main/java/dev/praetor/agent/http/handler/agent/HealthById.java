@@ -4,14 +4,17 @@ import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.LocalHandler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
-import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.agentless.OwnedInstance;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.auth.Permissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 
@@ -31,7 +34,18 @@ public final class HealthById implements LocalHandler {
             throw new HttpError(500, "Missing serviceID");
         }
         api.parameters().rejectEnterprise(request);
-        return permissions -> Reply.of(response(request, id, permissions));
+        return permissions -> {
+            if (api.hasService(id) || !api.cluster().isEnabled()) {
+                return Reply.of(response(request, id, permissions));
+            }
+            return api.cluster().get(request, id, 0, Duration.ZERO).map(found -> {
+                if (found.instancesOrEmpty().isEmpty()) {
+                    return response(request, id, permissions);
+                }
+                OwnedInstance owned = found.instancesOrEmpty().getFirst();
+                return ClusterApi.owned(response(request, owned.service(), owned.checksOrEmpty()));
+            });
+        };
     }
 
     private Response response(Request request, String id, Permissions permissions) {
@@ -42,7 +56,10 @@ public final class HealthById implements LocalHandler {
             return AgentHealth.response(request, 404, reason, encode(AgentHealth.of(null, null)));
         }
         permissions.require(Resource.SERVICE, Access.READ, service.service().service());
-        List<LocalCheck> checks = AgentHealth.checks(snapshot, id);
+        return response(request, service.service(), AgentHealth.checks(snapshot, id));
+    }
+
+    private Response response(Request request, NodeService service, List<HealthCheck> checks) {
         ServiceHealth health =
                 AgentHealth.of(AgentServices.of(service, api.node().datacenter()), checks);
         String status = health.aggregatedStatus();

@@ -9,6 +9,8 @@ import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.agentless.OwnedInstance;
+import dev.praetor.model.agentless.OwnedInstances;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.auth.Permissions;
 import java.util.ArrayList;
@@ -33,22 +35,27 @@ public final class HealthByName implements LocalHandler {
         api.parameters().rejectEnterprise(request);
         return permissions -> {
             permissions.require(Resource.SERVICE, Access.READ, name);
-            return Reply.of(response(request, name));
+            return api.cluster().list(request, name, true, owned -> response(request, name, owned));
         };
     }
 
-    private Response response(Request request, String name) {
+    private Response response(Request request, String name, OwnedInstances owned) {
         LocalSnapshot snapshot = api.state().snapshot();
         List<ServiceHealth> instances = new ArrayList<>();
-        String worst = "passing";
+        String datacenter = api.node().datacenter();
         for (LocalService service : snapshot.services().values()) {
             if (service.service().service().equals(name)) {
-                ServiceHealth health = AgentHealth.of(
-                        AgentServices.of(service, api.node().datacenter()), AgentHealth.checks(snapshot, service.id()));
-                worst = AgentHealth.worse(worst, health.aggregatedStatus());
-                instances.add(health);
+                instances.add(AgentHealth.of(
+                        AgentServices.of(service.service(), datacenter), AgentHealth.checks(snapshot, service.id())));
             }
         }
+        for (OwnedInstance instance : owned.instancesOrEmpty()) {
+            if (snapshot.service(instance.service().id()) == null) {
+                instances.add(
+                        AgentHealth.of(AgentServices.of(instance.service(), datacenter), instance.checksOrEmpty()));
+            }
+        }
+        String worst = instances.stream().map(ServiceHealth::aggregatedStatus).reduce("passing", AgentHealth::worse);
         byte[] json = encode(instances);
         if (instances.isEmpty()) {
             return AgentHealth.response(request, 404, "ServiceName " + name + " Not Found", json);

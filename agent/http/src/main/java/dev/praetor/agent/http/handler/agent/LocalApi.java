@@ -22,6 +22,7 @@ public record LocalApi(
         NodeIdentity node,
         LocalState state,
         Registrar registrar,
+        ClusterApi cluster,
         Timers timers,
         RandomGenerator random) {
 
@@ -31,6 +32,14 @@ public record LocalApi(
 
     String token(Request request) {
         return parameters.token(request);
+    }
+
+    boolean hasService(String id) {
+        return state.snapshot().service(id) != null;
+    }
+
+    boolean hasCheck(String id) {
+        return state.snapshot().check(id) != null;
     }
 
     /** Returns a local service, or throws a 404. */

@@ -5,6 +5,8 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.local.Done;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.agentless.ClusterDeregistration;
+import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.auth.Permissions;
 import java.util.function.Function;
 
@@ -21,14 +23,21 @@ public final class ServiceDeregister implements LocalHandler {
     public Function<Permissions, Reply<Response>> handle(Request request) {
         api.parameters().rejectEnterprise(request);
         String id = request.argumentText();
-        return permissions -> {
-            LocalWrites.requireServiceWrite(
-                    permissions, api.service(id).service().service());
-            Reply<Done> removal = api.registrar().deregisterService(id);
-            if (removal == null) {
-                throw LocalApi.unknownService(id);
-            }
-            return LocalApi.emptyAfter(removal);
-        };
+        return permissions -> api.cluster()
+                .write(
+                        request,
+                        api.hasService(id),
+                        AgentlessMethods.DEREGISTER,
+                        token -> new ClusterDeregistration("", id, "", token),
+                        () -> deregisterLocally(id, permissions));
+    }
+
+    private Reply<Response> deregisterLocally(String id, Permissions permissions) {
+        LocalWrites.requireServiceWrite(permissions, api.service(id).service().service());
+        Reply<Done> removal = api.registrar().deregisterService(id);
+        if (removal == null) {
+            throw LocalApi.unknownService(id);
+        }
+        return LocalApi.emptyAfter(removal);
     }
 }

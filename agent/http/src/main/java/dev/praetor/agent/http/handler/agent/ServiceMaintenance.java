@@ -4,9 +4,13 @@ import dev.praetor.agent.http.LocalHandler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.local.Done;
+import dev.praetor.agent.local.Maintenance;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.agentless.ClusterDeregistration;
+import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.auth.Permissions;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** {@code PUT /v1/agent/service/maintenance/<id>}. */
 public final class ServiceMaintenance implements LocalHandler {
@@ -23,14 +27,32 @@ public final class ServiceMaintenance implements LocalHandler {
         MaintenanceParameters maintenance = MaintenanceParameters.of(request);
         api.parameters().rejectEnterprise(request);
         return permissions -> {
-            LocalWrites.requireServiceWrite(
-                    permissions, api.service(id).service().service());
-            Reply<Done> change = api.registrar()
-                    .serviceMaintenance(id, maintenance.enable(), maintenance.reason(), api.token(request));
-            if (change == null) {
-                throw LocalApi.unknownService(id);
-            }
-            return LocalApi.emptyAfter(change);
+            Supplier<Reply<Response>> local = () -> setLocally(request, id, maintenance, permissions);
+            ClusterApi cluster = api.cluster();
+            return maintenance.enable()
+                    ? cluster.write(
+                            request,
+                            api.hasService(id),
+                            AgentlessMethods.REGISTER,
+                            token -> ClusterRegistrations.ofMaintenance(id, maintenance.reason(), token),
+                            local)
+                    : cluster.write(
+                            request,
+                            api.hasService(id),
+                            AgentlessMethods.DEREGISTER,
+                            token -> new ClusterDeregistration("", id, Maintenance.serviceCheckId(id), token),
+                            local);
         };
+    }
+
+    private Reply<Response> setLocally(
+            Request request, String id, MaintenanceParameters maintenance, Permissions permissions) {
+        LocalWrites.requireServiceWrite(permissions, api.service(id).service().service());
+        Reply<Done> change =
+                api.registrar().serviceMaintenance(id, maintenance.enable(), maintenance.reason(), api.token(request));
+        if (change == null) {
+            throw LocalApi.unknownService(id);
+        }
+        return LocalApi.emptyAfter(change);
     }
 }

@@ -8,6 +8,7 @@ import dev.praetor.agent.local.LocalService;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.agentless.OwnedInstances;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.auth.Permissions;
 import java.time.Duration;
@@ -30,8 +31,12 @@ public final class ServiceRead implements LocalHandler {
         api.parameters().rejectEnterprise(request);
         String id = request.argumentText();
         return permissions -> {
+            if (!api.hasService(id) && api.cluster().isEnabled()) {
+                return readOwned(request, id);
+            }
             LocalService service = find(id, permissions);
-            AgentService current = AgentServices.hashed(service, api.node().datacenter());
+            AgentService current =
+                    AgentServices.hashed(service.service(), api.node().datacenter());
             if (!current.contentHash().equals(request.parameters().text("hash"))) {
                 return Reply.of(response(current));
             }
@@ -39,14 +44,40 @@ public final class ServiceRead implements LocalHandler {
                     .begin()
                     .then(nothing -> api.guard().permissions(request))
                     .map(latestPermissions -> response(AgentServices.hashed(
-                            find(id, latestPermissions), api.node().datacenter())));
+                            find(id, latestPermissions).service(), api.node().datacenter())));
         };
+    }
+
+    private Reply<Response> readOwned(Request request, String id) {
+        Duration wait = WaitParameters.of(request, api.parameters().queryTimes());
+        ClusterApi cluster = api.cluster();
+        return cluster.get(request, id, 0, Duration.ZERO)
+                .then(found -> {
+                    AgentService current = hashed(found, id);
+                    return current.contentHash().equals(request.parameters().text("hash"))
+                            ? cluster.get(request, id, found.meta().index(), wait)
+                                    .map(later -> hashed(later, id))
+                            : Reply.of(current);
+                })
+                .map(service -> ClusterApi.owned(response(service)));
+    }
+
+    private AgentService hashed(OwnedInstances found, String id) {
+        if (found.instancesOrEmpty().isEmpty()) {
+            throw unknown(id);
+        }
+        return AgentServices.hashed(
+                found.instancesOrEmpty().getFirst().service(), api.node().datacenter());
+    }
+
+    private static HttpError unknown(String id) {
+        return new HttpError(404, "unknown service ID: " + id);
     }
 
     private LocalService find(String id, Permissions permissions) {
         LocalService service = api.state().snapshot().service(id);
         if (service == null) {
-            throw new HttpError(404, "unknown service ID: " + id);
+            throw unknown(id);
         }
         permissions.require(Resource.SERVICE, Access.READ, service.service().service());
         return service;

@@ -11,9 +11,12 @@ import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.agent.local.Origin;
 import dev.praetor.agent.local.ServiceRules;
 import dev.praetor.agent.local.Sidecars;
+import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.wire.JsonMode;
+import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.auth.Permissions;
+import java.net.InetAddress;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -34,23 +37,40 @@ public final class ServiceRegister implements LocalHandler {
         rejectIfViolated(ServiceRules.firstViolation(definition));
         return permissions -> {
             rejectIfViolated(ServiceRules.violation(definition));
-            LocalWrites.requireRegistrationWrite(permissions, api.state().snapshot(), definition);
-            if (definition.sidecar() == null) {
-                return register(request, definition);
-            }
-            ServiceDefinition sidecar = Objects.requireNonNull(Sidecars.of(definition));
-            rejectIfViolated(ServiceRules.sidecarViolation(sidecar));
-            Reply<Permissions> sidecarPermissions = sidecar.token().isEmpty()
-                    ? Reply.of(permissions)
-                    : api.guard().withToken(_ -> sidecar.token()).permissions(request);
-            return sidecarPermissions.then(granted -> {
-                LocalSnapshot snapshot = api.state().snapshot();
-                // Resolving the sidecar's token may have taken long enough for another caller to register this ID.
-                LocalWrites.requireRegistrationWrite(permissions, snapshot, definition);
-                LocalWrites.requireRegistrationWrite(granted, snapshot, sidecar);
-                return register(request, definition);
-            });
+            return api.cluster()
+                    .write(
+                            request,
+                            api.hasService(definition.effectiveId()),
+                            AgentlessMethods.REGISTER,
+                            token -> ClusterRegistrations.ofService(
+                                    definition, callerAddress(request), replacesChecks(request), token),
+                            () -> registerLocally(request, definition, permissions));
         };
+    }
+
+    /** A client of a Unix socket runs on this machine. */
+    private String callerAddress(Request request) {
+        InetAddress address = request.remoteAddress().getAddress();
+        return address == null || address.isAnyLocalAddress() ? api.node().address() : GoAddress.text(address);
+    }
+
+    private Reply<Response> registerLocally(Request request, ServiceDefinition definition, Permissions permissions) {
+        LocalWrites.requireRegistrationWrite(permissions, api.state().snapshot(), definition);
+        if (definition.sidecar() == null) {
+            return register(request, definition);
+        }
+        ServiceDefinition sidecar = Objects.requireNonNull(Sidecars.of(definition));
+        rejectIfViolated(ServiceRules.sidecarViolation(sidecar));
+        Reply<Permissions> sidecarPermissions = sidecar.token().isEmpty()
+                ? Reply.of(permissions)
+                : api.guard().withToken(_ -> sidecar.token()).permissions(request);
+        return sidecarPermissions.then(granted -> {
+            LocalSnapshot snapshot = api.state().snapshot();
+            // Resolving the sidecar's token may have taken long enough for another caller to register this ID.
+            LocalWrites.requireRegistrationWrite(permissions, snapshot, definition);
+            LocalWrites.requireRegistrationWrite(granted, snapshot, sidecar);
+            return register(request, definition);
+        });
     }
 
     private Reply<Response> register(Request request, ServiceDefinition definition) {

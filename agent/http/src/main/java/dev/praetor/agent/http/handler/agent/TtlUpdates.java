@@ -5,6 +5,8 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.local.Done;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.agentless.CheckHeartbeat;
+import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.auth.Permissions;
 import java.util.function.Function;
 
@@ -17,13 +19,22 @@ final class TtlUpdates {
     static Function<Permissions, Reply<Response>> update(LocalApi api, Request request, String status, String output) {
         api.parameters().rejectEnterprise(request);
         String id = request.argumentText();
-        return permissions -> {
-            LocalWrites.requireCheckWrite(permissions, api.check(id).check());
-            Reply<Done> update = api.registrar().updateTtl(id, status, output);
-            if (update == null) {
-                throw new HttpError(500, "CheckID \"" + id + "\" does not have associated TTL");
-            }
-            return LocalApi.emptyAfter(update);
-        };
+        return permissions -> api.cluster()
+                .write(
+                        request,
+                        api.hasCheck(id),
+                        AgentlessMethods.UPDATE,
+                        token -> new CheckHeartbeat("", id, status, output, token),
+                        () -> updateLocally(api, id, status, output, permissions));
+    }
+
+    private static Reply<Response> updateLocally(
+            LocalApi api, String id, String status, String output, Permissions permissions) {
+        LocalWrites.requireCheckWrite(permissions, api.check(id).check());
+        Reply<Done> update = api.registrar().updateTtl(id, status, output);
+        if (update == null) {
+            throw new HttpError(500, "CheckID \"" + id + "\" does not have associated TTL");
+        }
+        return LocalApi.emptyAfter(update);
     }
 }

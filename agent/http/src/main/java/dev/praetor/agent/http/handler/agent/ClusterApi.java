@@ -1,0 +1,129 @@
+package dev.praetor.agent.http.handler.agent;
+
+import dev.praetor.agent.http.Api;
+import dev.praetor.agent.http.Request;
+import dev.praetor.agent.http.Response;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.agentless.ClusterRegistration;
+import dev.praetor.model.agentless.OwnedInstanceRequest;
+import dev.praetor.model.agentless.OwnedInstances;
+import dev.praetor.model.agentless.OwnedInstancesCodec;
+import dev.praetor.model.agentless.OwnedListRequest;
+import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.model.request.WriteRequest;
+import dev.praetor.protocol.AgentlessMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The part of a server's agent API that the leader serves. If the leader has the API off, or does not know an ID, the
+ * request falls back to the local handler, which also produces the usual 404. Thread-safe.
+ *
+ * @param enabled whether to send anything to the leader
+ * @param executor encodes lists, which may be large
+ */
+public record ClusterApi(Api api, BooleanSupplier enabled, Executor executor) {
+
+    private static final List<Response.Header> OWNER = List.of(new Response.Header("X-Praetor-Owner", "cluster"));
+
+    /** For an agent that has only local services. */
+    public static ClusterApi off(Api api) {
+        return new ClusterApi(api, () -> false, Runnable::run);
+    }
+
+    boolean isEnabled() {
+        return enabled.getAsBoolean();
+    }
+
+    static Response owned(Response response) {
+        return response.with(OWNER);
+    }
+
+    /**
+     * Sends a write to the leader.
+     *
+     * @param isLocal whether this agent holds the service or check itself
+     */
+    <Q> Reply<Response> write(
+            Request request,
+            boolean isLocal,
+            Method<Q, Boolean> method,
+            Function<WriteRequest, Q> call,
+            Supplier<Reply<Response>> local) {
+        if (isLocal || !isEnabled()) {
+            return local.get();
+        }
+        Q write = call.apply(new WriteRequest(api.parameters().token(request)));
+        return call(request, method, write)
+                .otherwise(cause -> isGated(cause) && !(write instanceof ClusterRegistration)
+                        ? Reply.of(false)
+                        : Reply.failed(cause))
+                .then(done -> done ? Reply.of(owned(Response.empty())) : local.get());
+    }
+
+    /**
+     * Reads an instance, if it exists.
+     *
+     * @param index the index to wait beyond, or 0
+     */
+    Reply<OwnedInstances> get(Request request, String id, long index, Duration wait) {
+        return read(
+                request,
+                AgentlessMethods.GET,
+                options -> new OwnedInstanceRequest(
+                        "", id, options.minQueryIndex(index).maxQueryTime(wait).build()));
+    }
+
+    /**
+     * Builds a response from the instances that the token may read.
+     *
+     * @param service empty for all services
+     */
+    Reply<Response> list(
+            Request request, String service, boolean withChecks, Function<OwnedInstances, Response> response) {
+        if (!isEnabled()) {
+            return Reply.of(response.apply(OwnedInstancesCodec.ZERO));
+        }
+        return read(
+                        request,
+                        AgentlessMethods.LIST,
+                        options -> new OwnedListRequest("", service, withChecks, options.build()))
+                .then(found -> Reply.by(
+                        executor,
+                        () -> found.instancesOrEmpty().isEmpty()
+                                ? response.apply(found)
+                                : owned(response.apply(found))));
+    }
+
+    /** An agent's reads work without a leader, so these fall back to this server's state. */
+    private <Q> Reply<OwnedInstances> read(
+            Request request, Method<Q, OwnedInstances> method, Function<QueryOptionsBuilder, Q> call) {
+        String token = api.parameters().token(request);
+        return call(request, method, call.apply(new QueryOptionsBuilder().token(token)))
+                .otherwise(cause -> ErrorCode.of(cause) == ErrorCode.NO_LEADER
+                        ? call(
+                                request,
+                                method,
+                                call.apply(
+                                        new QueryOptionsBuilder().token(token).allowStale(true)))
+                        : Reply.failed(cause))
+                .otherwise(cause -> isGated(cause) ? Reply.of(OwnedInstancesCodec.ZERO) : Reply.failed(cause));
+    }
+
+    private <Q, R> Reply<R> call(Request request, Method<Q, R> method, Q call) {
+        return api.praetorRouter()
+                .call(method, call, api.parameters().caller(request))
+                .map(RpcResponse::value);
+    }
+
+    private static boolean isGated(Throwable cause) {
+        return ErrorCode.of(cause) == ErrorCode.FEATURE_UNAVAILABLE;
+    }
+}

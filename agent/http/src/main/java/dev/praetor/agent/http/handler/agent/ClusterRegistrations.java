@@ -1,0 +1,91 @@
+package dev.praetor.agent.http.handler.agent;
+
+import dev.praetor.agent.definition.ServiceDefinition;
+import dev.praetor.agent.definition.ServiceDefinitionBuilder;
+import dev.praetor.agent.http.HttpError;
+import dev.praetor.agent.local.Conversions;
+import dev.praetor.agent.local.Maintenance;
+import dev.praetor.agent.local.Origin;
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.check.CheckDefinition;
+import dev.praetor.check.CheckType;
+import dev.praetor.check.StoredChecks;
+import dev.praetor.model.agentless.Agentless;
+import dev.praetor.model.agentless.ClusterRegistration;
+import dev.praetor.model.agentless.OwnedCheck;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.HealthCheckBuilder;
+import dev.praetor.model.catalog.NodeService;
+import dev.praetor.model.catalog.NodeServiceBuilder;
+import dev.praetor.model.request.WriteRequest;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Converts valid definitions to cluster-owned registrations. Throws a 400 for those that need an agent. Pure. */
+final class ClusterRegistrations {
+
+    private ClusterRegistrations() {}
+
+    /** @param callerAddress replaces an empty address */
+    static ClusterRegistration ofService(
+            ServiceDefinition definition, String callerAddress, boolean replaceChecks, WriteRequest token) {
+        if (!definition.kind().isEmpty()) {
+            throw new HttpError(400, Agentless.kindError(definition.kind()));
+        }
+        if (definition.sidecar() != null) {
+            throw new HttpError(400, "A sidecar proxy (Connect.SidecarService) needs a local agent");
+        }
+        boolean addressed =
+                !definition.address().isEmpty() || !definition.socketPath().isEmpty();
+        NodeService service = Conversions.service(
+                addressed
+                        ? definition
+                        : ServiceDefinitionBuilder.from(definition)
+                                .address(callerAddress)
+                                .build());
+        List<CheckType> types = definition.allChecks();
+        List<OwnedCheck> checks = new ArrayList<>();
+        String tooLarge = Agentless.sizeViolation(service, types.size());
+        if (tooLarge != null) {
+            throw new HttpError(400, tooLarge);
+        }
+        for (CheckType type : types) {
+            HealthCheck row = Conversions.serviceCheck(Agentless.NODE, service, type, checks.size() + 1, types.size());
+            checks.add(owned(row, type));
+        }
+        return new ClusterRegistration("", service.id(), service, checks, replaceChecks, token);
+    }
+
+    static ClusterRegistration ofCheck(CheckDefinition definition, WriteRequest token) {
+        if (definition.serviceId().isEmpty()) {
+            throw new HttpError(400, "A check without a ServiceID needs a local agent");
+        }
+        OwnedCheck check = owned(Conversions.check(Agentless.NODE, definition, null, Origin.API), definition.type());
+        return new ClusterRegistration("", definition.serviceId(), null, List.of(check), false, token);
+    }
+
+    static ClusterRegistration ofMaintenance(String serviceId, String reason, WriteRequest token) {
+        HealthCheck row = Maintenance.ofService(
+                Agentless.NODE, new NodeServiceBuilder().id(serviceId).build(), reason);
+        return new ClusterRegistration("", serviceId, null, List.of(new OwnedCheck(row, "")), false, token);
+    }
+
+    /** The leader fills in the service's ID, name and tags. */
+    private static OwnedCheck owned(HealthCheck row, CheckType type) {
+        String violation = StoredChecks.violation(type);
+        if (violation != null) {
+            throw new HttpError(400, violation);
+        }
+        if (Agentless.isReservedCheck(row.checkId())) {
+            throw new HttpError(400, "The CheckID " + GoQuote.quote(row.checkId()) + " needs a local agent");
+        }
+        return new OwnedCheck(
+                HealthCheckBuilder.from(row)
+                        .status(type.status())
+                        .serviceId("")
+                        .serviceName("")
+                        .serviceTags(null)
+                        .build(),
+                StoredChecks.encode(type));
+    }
+}

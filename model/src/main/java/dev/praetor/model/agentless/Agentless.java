@@ -1,0 +1,48 @@
+package dev.praetor.model.agentless;
+
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.NodeService;
+import org.jspecify.annotations.Nullable;
+
+/** The catalog node of the instances that the cluster owns. */
+public final class Agentless {
+
+    public static final String NODE = "agentless";
+
+    /** The node is not a machine. No instance can have this address, so DNS never refers to the node. */
+    public static final String ADDRESS = "0.0.0.0";
+
+    public static final String RESERVED_NAME =
+            "Node name \"" + NODE + "\" is reserved for services without an agent; choose another name";
+
+    private static final int MAX_CHECKS_BYTES = 1 << 20;
+    private static final int BYTES_PER_CHECK = 1024;
+
+    private Agentless() {}
+
+    /** Returns the error if a registration has too many checks, each of which copies the service's ID and name. */
+    public static @Nullable String sizeViolation(NodeService service, int checks) {
+        long bytes = (long) checks
+                * (BYTES_PER_CHECK + service.id().length() + service.service().length());
+        return bytes <= MAX_CHECKS_BYTES
+                ? null
+                : "Checks is too large: " + checks + " checks need " + bytes
+                        + " bytes, and the limit per registration is " + MAX_CHECKS_BYTES
+                        + "; use fewer checks or a shorter ID and name";
+    }
+
+    /** Returns the error for a proxy or gateway. */
+    public static String kindError(String kind) {
+        return "A service of Kind " + GoQuote.quote(kind) + " needs a local agent";
+    }
+
+    /** Whether a check ID would say something about the whole node, and so about other services. */
+    public static boolean isReservedCheck(String id) {
+        return id.equalsIgnoreCase(HealthCheck.SERF_HEALTH) || id.equalsIgnoreCase("_node_maintenance");
+    }
+
+    public static boolean isNode(String name) {
+        return NODE.equalsIgnoreCase(name);
+    }
+}

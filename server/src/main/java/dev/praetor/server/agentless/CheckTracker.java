@@ -1,0 +1,461 @@
+package dev.praetor.server.agentless;
+
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.Timers;
+import dev.praetor.check.CheckResult;
+import dev.praetor.check.CheckType;
+import dev.praetor.check.Output;
+import dev.praetor.check.Probe;
+import dev.praetor.check.StoredChecks;
+import dev.praetor.consensus.Consensus;
+import dev.praetor.consensus.Submission;
+import dev.praetor.model.agentless.Agentless;
+import dev.praetor.model.agentless.AgentlessSettings;
+import dev.praetor.model.agentless.CheckHeartbeat;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.HealthCheckBuilder;
+import dev.praetor.model.catalog.ServicePolicy;
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.history.Author;
+import dev.praetor.model.request.WriteRequest;
+import dev.praetor.model.txn.TxnRequest;
+import dev.praetor.model.txn.TxnResponse;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.TryAgainException;
+import dev.praetor.server.leader.LeaderTask;
+import dev.praetor.state.ChangeSet;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.agentless.CheckDefinitions;
+import dev.praetor.state.agentless.StoredDefinition;
+import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.catalog.CatalogTables;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.feature.UsedFeatures;
+import dev.praetor.state.modules.MessageType;
+import dev.praetor.state.table.Names;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Receives heartbeats and probe results on the leader, writes changes to the catalog, and ends TTLs and leases. It finds
+ * cluster-owned checks in the state; others are added with {@link #track}. Each term starts every TTL and lease in full.
+ * No timer runs while there are no checks.
+ *
+ * <p>Thread-safe. This object's lock guards the state, and is never held while proposing or completing a reply.
+ */
+public final class CheckTracker implements LeaderTask {
+
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server.agentless");
+
+    /** One periodic sweep is cheaper than moving a timer with every heartbeat. */
+    private static final Duration SWEEP_INTERVAL = Duration.ofMillis(250);
+
+    private record CheckKey(String node, String id) {
+        CheckKey {
+            node = Names.lower(node);
+            id = Names.lower(id);
+        }
+    }
+
+    private final Consensus consensus;
+    private final Supplier<AgentlessSettings> settings;
+    private final RunningTime time;
+    private final Timers timers;
+    private final Executor executor;
+    private final Map<CheckKey, TrackedCheck> checks = new HashMap<>();
+
+    /** New checks of registrations in flight, which already count toward the limit. */
+    private final Set<CheckKey> reserved = new HashSet<>();
+
+    /** Replaced when the task stops, which marks the batches in flight as outdated. */
+    private WriteQueue writes = new WriteQueue();
+
+    private boolean leading;
+    private long term;
+
+    /** Whether the feature is in use. Until then, restored checks stay as they are. */
+    private boolean owning;
+
+    private boolean sweepScheduled;
+    private boolean flushScheduled;
+    private boolean failing;
+    private long expired;
+
+    public CheckTracker(
+            Consensus consensus, Supplier<AgentlessSettings> settings, Clock clock, Timers timers, Executor executor) {
+        this.consensus = consensus;
+        this.settings = settings;
+        this.time = new RunningTime(clock);
+        this.timers = timers;
+        this.executor = executor;
+    }
+
+    @Override
+    public synchronized void start(long newTerm) {
+        term = newTerm;
+        leading = true;
+        load(consensus.snapshot());
+    }
+
+    private void load(StateSnapshot state) {
+        owning = CheckDefinitions.existIn(state) && UsedFeatures.contains(state, Feature.AGENTLESS);
+        if (!owning) {
+            return;
+        }
+        for (HealthCheck row : CatalogReads.checks(state, Agentless.NODE)) {
+            TrackedCheck check = define(state, row.checkId());
+            if (check != null && !check.output().isEmpty()) {
+                // Otherwise every election would write every output.
+                check.markWritten(time.now());
+            }
+        }
+    }
+
+    @Override
+    public synchronized void stop() {
+        leading = false;
+        checks.clear();
+        // A heartbeat is idempotent, so the next leader may repeat it.
+        complete(writes.waiters(), new Outcome.Failure<>(notLeading()));
+        writes = new WriteQueue();
+    }
+
+    /** Called on the apply thread, so a check is known before its registration returns. */
+    public synchronized void committed(StateSnapshot state, ChangeSet changes) {
+        if (!leading) {
+            return;
+        }
+        if (owning) {
+            CheckDefinitions.forEachChange(changes, id -> define(state, id));
+        } else {
+            load(state);
+        }
+        if (!checks.isEmpty()) {
+            changes.forEach(CatalogTables.CHECKS, change -> {
+                HealthCheck row = Objects.requireNonNull(change.after() == null ? change.before() : change.after());
+                refresh(state, row.node(), row.checkId());
+            });
+        }
+    }
+
+    private @Nullable TrackedCheck define(StateSnapshot state, String id) {
+        StoredDefinition stored = CheckDefinitions.get(state, id);
+        CheckType type = stored == null ? null : StoredChecks.decode(stored.json());
+        HealthCheck row = CatalogReads.check(state, Agentless.NODE, id);
+        if (stored == null || type == null || row == null) {
+            untrack(Agentless.NODE, id);
+            return null;
+        }
+        Probe probe = type.probe();
+        return put(
+                row,
+                new TrackedCheck.Rules(
+                        stored.version(),
+                        probe.ttl(),
+                        StoredChecks.hasLease(probe),
+                        probe.deregisterCriticalServiceAfter(),
+                        probe.outputMaxSize()));
+    }
+
+    private TrackedCheck put(HealthCheck row, TrackedCheck.Rules rules) {
+        long now = time.now();
+        CheckKey key = new CheckKey(row.node(), row.checkId());
+        reserved.remove(key);
+        TrackedCheck check = checks.computeIfAbsent(key, _ -> new TrackedCheck(row, rules, now));
+        check.redefine(rules, now);
+        scheduleSweep();
+        return check;
+    }
+
+    private void refresh(StateSnapshot state, String node, String id) {
+        TrackedCheck check = find(node, id);
+        HealthCheck row = check == null ? null : CatalogReads.check(state, node, id);
+        if (check == null || row == null) {
+            untrack(node, id);
+        } else if (writes.latest(check) == null) {
+            check.adopt(row, time.now());
+        }
+    }
+
+    private @Nullable TrackedCheck find(String node, String id) {
+        return checks.get(new CheckKey(node, id));
+    }
+
+    /**
+     * Tracks a check of another node until its row is deleted. Idempotent.
+     *
+     * @param ttl zero for a probe
+     * @param deregisterAfter zero for the default lease
+     * @return false if it does not exist, would exceed {@code max_checks}, or this server is not the leader
+     */
+    public synchronized boolean track(String node, String id, long version, Duration ttl, Duration deregisterAfter) {
+        HealthCheck row = CatalogReads.check(consensus.snapshot(), node, id);
+        if (!leading || row == null || (find(node, id) == null && room() < 1)) {
+            return false;
+        }
+        put(row, new TrackedCheck.Rules(version, ttl, true, deregisterAfter, 0));
+        return true;
+    }
+
+    public synchronized void untrack(String node, String id) {
+        TrackedCheck check = checks.remove(new CheckKey(node, id));
+        if (check != null) {
+            complete(writes.remove(check), new Outcome.Success<>(false));
+        }
+    }
+
+    private int room() {
+        return settings.get().maxChecks() - checks.size() - reserved.size();
+    }
+
+    /**
+     * Reserves room for the checks of a registration, and starts the TTLs of those that exist again.
+     *
+     * @param removed how many checks the registration removes
+     * @return releases the reservation; run it when the registration has succeeded or failed
+     * @throws RpcException if the new checks would exceed {@code max_checks}
+     */
+    public synchronized Runnable admit(List<String> ids, int removed) {
+        requireLeading();
+        List<CheckKey> keys = ids.stream()
+                .map(id -> new CheckKey(Agentless.NODE, id))
+                .distinct()
+                .toList();
+        List<CheckKey> added = keys.stream()
+                .filter(key -> !checks.containsKey(key) && !reserved.contains(key))
+                .toList();
+        if (added.size() - removed > Math.max(0, room())) {
+            throw new RpcException("Too many checks: agentless.max_checks is "
+                    + settings.get().maxChecks() + "; deregister unused services or raise the limit");
+        }
+        reserved.addAll(added);
+        keys.stream().map(checks::get).filter(Objects::nonNull).forEach(check -> check.renewTtl(time.now()));
+        return () -> release(added);
+    }
+
+    private synchronized void release(List<CheckKey> keys) {
+        keys.forEach(reserved::remove);
+    }
+
+    /** Records a probe's result, unless the check has been removed or redefined since. */
+    public synchronized void report(String node, String id, long version, CheckResult result) {
+        TrackedCheck check = find(node, id);
+        if (check == null || check.rules().version() != version) {
+            return;
+        }
+        AgentlessSettings current = settings.get();
+        long now = time.now();
+        if (check.report(result.status(), current.discardOutput() ? "" : result.output(), now)
+                || check.isOutputDue(current, now)) {
+            write(check, Author.CLUSTER);
+        }
+    }
+
+    /**
+     * Updates a cluster-owned TTL check. The reply completes once its status is committed, with whether the check still
+     * exists.
+     *
+     * @param authorize returns whether a state has the check, and throws if the caller may not update it
+     * @throws RpcException if it is not a TTL check
+     */
+    public synchronized Reply<Boolean> heartbeat(
+            CheckHeartbeat beat, Predicate<StateSnapshot> authorize, Supplier<Author> author) {
+        requireLeading();
+        StateSnapshot state = consensus.snapshot();
+        if (!authorize.test(state)) {
+            return Reply.of(false);
+        }
+        TrackedCheck check = find(Agentless.NODE, beat.checkId());
+        if (check == null && CheckDefinitions.get(state, beat.checkId()) != null) {
+            throw new TryAgainException("Check " + GoQuote.quote(beat.checkId()) + " has not been loaded yet");
+        }
+        if (check == null || !check.rules().ttl().isPositive()) {
+            throw new RpcException("CheckID \"" + beat.checkId() + "\" does not have associated TTL");
+        }
+        AgentlessSettings current = settings.get();
+        int ownLimit = check.rules().outputMaxSize();
+        int limit = ownLimit > 0 ? Math.min(ownLimit, current.outputMaxSize()) : current.outputMaxSize();
+        String output = current.discardOutput() ? "" : Output.truncateHead(beat.output(), limit);
+        if (check.heartbeat(beat.status(), output, time.now())) {
+            write(check, author.get());
+        }
+        WriteQueue.Write write = writes.latest(check);
+        if (write == null) {
+            return Reply.of(true);
+        }
+        PendingReply<Boolean> committed = new PendingReply<>();
+        write.waiters().add(committed);
+        return committed;
+    }
+
+    /** Returns the last reported status, which differs from the row's during a hold. Empty if it is unknown. */
+    public synchronized String status(String node, String id) {
+        TrackedCheck check = find(node, id);
+        return check == null ? "" : check.status();
+    }
+
+    /** Returns a row with the latest output, which may not have been written. */
+    public synchronized HealthCheck withLatestOutput(HealthCheck row) {
+        TrackedCheck check = find(row.node(), row.checkId());
+        if (check == null
+                || !check.status().equals(row.status())
+                || check.output().equals(row.output())
+                || ServicePolicy.isHeld(row)) {
+            return row;
+        }
+        return HealthCheckBuilder.from(row).output(check.output()).build();
+    }
+
+    /** Returns the time until a check's lease ends, or null if it is not running. */
+    public synchronized @Nullable Duration leaseLeft(String node, String id) {
+        TrackedCheck check = find(node, id);
+        long left = check == null ? Long.MAX_VALUE : check.leaseLeft(settings.get(), time.now());
+        return left == Long.MAX_VALUE ? null : Duration.ofNanos(Math.max(1, left));
+    }
+
+    /** Returns the number of checks, or 0 if this server is not the leader. */
+    public synchronized int size() {
+        return checks.size();
+    }
+
+    /** Returns how many instances this server has deregistered since it started. */
+    public synchronized long expired() {
+        return expired;
+    }
+
+    /** Requests can arrive between an election and the start of this task. */
+    private void requireLeading() {
+        if (!leading) {
+            throw notLeading();
+        }
+    }
+
+    private static TryAgainException notLeading() {
+        return new TryAgainException("No cluster leader");
+    }
+
+    private void scheduleSweep() {
+        if (!sweepScheduled && !checks.isEmpty()) {
+            sweepScheduled = true;
+            timers.schedule(SWEEP_INTERVAL, () -> executor.execute(this::sweep));
+        }
+    }
+
+    private synchronized void sweep() {
+        sweepScheduled = false;
+        AgentlessSettings current = settings.get();
+        long now = time.now();
+        for (TrackedCheck check : checks.values()) {
+            boolean due = check.leaseLeft(current, now) <= 0 || check.isOutputDue(current, now);
+            if (check.expireTtl(now, current.discardOutput()) || (due && writes.latest(check) == null)) {
+                write(check, Author.CLUSTER);
+            }
+        }
+        scheduleSweep();
+    }
+
+    private void write(TrackedCheck check, Author author) {
+        writes.add(check, author);
+        scheduleFlush();
+    }
+
+    private void scheduleFlush() {
+        if (!flushScheduled) {
+            flushScheduled = true;
+            executor.execute(this::flush);
+        }
+    }
+
+    private void flush() {
+        WriteQueue queue;
+        WriteQueue.Batch batch;
+        long batchTerm;
+        synchronized (this) {
+            flushScheduled = false;
+            queue = writes;
+            batchTerm = term;
+            batch = queue.next(consensus.snapshot(), settings.get(), time.now());
+            if (batch == null) {
+                return;
+            }
+            if (batch.operations().isEmpty()) {
+                finish(queue, batch, true);
+                return;
+            }
+            scheduleFlush();
+        }
+        TxnRequest request = new TxnRequest("", batch.operations(), new WriteRequest(""));
+        consensus
+                .apply(new Command(MessageType.TXN, request).by(batch.author()), batchTerm)
+                .whenDone(outcome -> executor.execute(() -> proposed(queue, batch, outcome)));
+    }
+
+    private synchronized void proposed(WriteQueue queue, WriteQueue.Batch batch, Outcome<Submission> outcome) {
+        String error = Submission.error(outcome);
+        boolean conflict = outcome instanceof Outcome.Success<Submission>(Submission.Applied applied)
+                && applied.result() instanceof TxnResponse response
+                && response.errors() != null;
+        if (error.isEmpty() && !conflict) {
+            failing = false;
+            expired += batch.expired().size();
+            batch.expired()
+                    .forEach(row -> LOG.atInfo()
+                            .addKeyValue("node", row.node())
+                            .addKeyValue("service", row.serviceId())
+                            .addKeyValue("check", row.checkId())
+                            .log("deregistered a service whose lease has expired"));
+            finish(queue, batch, true);
+            return;
+        }
+        if (!conflict && queue.equals(writes) && consensus.leadership().leading()) {
+            if (!failing) {
+                LOG.atWarn().addKeyValue("error", error).log("cannot write check results; retrying");
+            }
+            failing = true;
+            for (WriteQueue.Write write : batch.writes()) {
+                complete(List.copyOf(write.waiters()), new Outcome.Failure<>(new RpcException(error)));
+                write.waiters().clear();
+            }
+        }
+        timers.schedule(SWEEP_INTERVAL, () -> executor.execute(() -> finish(queue, batch, false)));
+    }
+
+    private synchronized void finish(WriteQueue queue, WriteQueue.Batch batch, boolean written) {
+        if (!queue.equals(writes)) {
+            return;
+        }
+        queue.finish(batch);
+        for (WriteQueue.Write write : batch.writes()) {
+            TrackedCheck check = write.check();
+            if (written) {
+                refresh(consensus.snapshot(), check.node, check.id);
+            }
+            boolean exists = check.equals(find(check.node, check.id));
+            if (written || !exists) {
+                complete(write.waiters(), new Outcome.Success<>(exists));
+            } else {
+                queue.retry(write);
+            }
+        }
+        scheduleFlush();
+    }
+
+    private void complete(List<PendingReply<Boolean>> waiters, Outcome<Boolean> outcome) {
+        waiters.forEach(waiter -> executor.execute(() -> waiter.complete(outcome)));
+    }
+}

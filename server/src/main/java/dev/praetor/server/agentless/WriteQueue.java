@@ -1,0 +1,150 @@
+package dev.praetor.server.agentless;
+
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.model.agentless.AgentlessSettings;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.HealthCheckBuilder;
+import dev.praetor.model.catalog.NodeService;
+import dev.praetor.model.history.Author;
+import dev.praetor.model.txn.TxnCheckOp;
+import dev.praetor.model.txn.TxnOp;
+import dev.praetor.model.txn.TxnServiceOp;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.catalog.ServiceInstance;
+import dev.praetor.state.table.HeapSize;
+import dev.praetor.state.table.Names;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The checks whose state must be written, with at most one write in flight for each. Writes are check-and-set
+ * transactions, so they never bring back a removed check or undo a registration. Guarded by the {@link CheckTracker}'s
+ * lock.
+ */
+final class WriteQueue {
+
+    private static final int MAX_BATCHES = 64;
+    private static final int MAX_BATCH_CHECKS = 128;
+    private static final int MAX_BATCH_BYTES = 256 << 10;
+
+    /** @param waiters heartbeats, which get whether the check still exists */
+    record Write(TrackedCheck check, Author author, List<PendingReply<Boolean>> waiters) {}
+
+    /**
+     * One transaction. It has no operations if the writes turned out to be unnecessary.
+     *
+     * @param expired one check of each instance that it deregisters
+     */
+    record Batch(Author author, List<Write> writes, List<TxnOp> operations, List<HealthCheck> expired) {}
+
+    private final Map<TrackedCheck, Write> queued = new LinkedHashMap<>();
+    private final Map<TrackedCheck, Write> inFlight = new HashMap<>();
+    private int batches;
+
+    void add(TrackedCheck check, Author author) {
+        Write earlier = queued.get(check);
+        queued.put(check, new Write(check, author, earlier == null ? new ArrayList<>() : earlier.waiters()));
+    }
+
+    /** Returns the unfinished write that will store the check's latest status, if any. */
+    @Nullable
+    Write latest(TrackedCheck check) {
+        Write write = queued.get(check);
+        return write != null ? write : inFlight.get(check);
+    }
+
+    /** Drops the queued write of a removed check, and returns its waiters. */
+    List<PendingReply<Boolean>> remove(TrackedCheck check) {
+        Write write = queued.remove(check);
+        return write == null ? List.of() : write.waiters();
+    }
+
+    List<PendingReply<Boolean>> waiters() {
+        return Stream.concat(queued.values().stream(), inFlight.values().stream())
+                .flatMap(write -> write.waiters().stream())
+                .toList();
+    }
+
+    /** Starts the oldest writes that share an author. Returns null if none can start now. */
+    @Nullable
+    Batch next(StateSnapshot state, AgentlessSettings settings, long now) {
+        Batch batch = null;
+        long bytes = 0;
+        Iterator<Write> writes = queued.values().iterator();
+        while (batches < MAX_BATCHES && bytes < MAX_BATCH_BYTES && writes.hasNext()) {
+            Write write = writes.next();
+            TrackedCheck check = write.check();
+            if (inFlight.containsKey(check)) {
+                continue;
+            }
+            boolean expired = check.leaseLeft(settings, now) <= 0;
+            Author author = expired ? Author.TTL : write.author();
+            if (batch == null) {
+                batch = new Batch(author, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+            } else if (!batch.author().equals(author) || batch.writes().size() == MAX_BATCH_CHECKS) {
+                break;
+            }
+            writes.remove();
+            inFlight.put(check, write);
+            batch.writes().add(write);
+            check.markWritten(now);
+            HealthCheck row = CatalogReads.check(state, check.node, check.id);
+            if (row == null) {
+                continue;
+            }
+            // A write copies the instance's current name and tags.
+            ServiceInstance instance = CatalogReads.service(state, row.node(), row.serviceId());
+            bytes += HeapSize.of(row) + HeapSize.of(instance) + check.output().length();
+            if (expired && instance != null) {
+                addExpiry(batch, row, instance.service());
+            } else {
+                addStatus(batch, row, check);
+            }
+        }
+        if (batch != null) {
+            batches++;
+        }
+        return batch;
+    }
+
+    private static void addStatus(Batch batch, HealthCheck row, TrackedCheck check) {
+        if (!row.status().equals(check.status()) || !row.output().equals(check.output())) {
+            HealthCheck changed = HealthCheckBuilder.from(row)
+                    .status(check.status())
+                    .output(check.output())
+                    .build();
+            batch.operations().add(new TxnOp(null, null, null, new TxnCheckOp("cas", changed), null));
+        }
+    }
+
+    private static void addExpiry(Batch batch, HealthCheck row, NodeService service) {
+        if (batch.expired().stream()
+                .noneMatch(other ->
+                        Names.same(other.serviceId(), row.serviceId()) && Names.same(other.node(), row.node()))) {
+            batch.expired().add(row);
+            batch.operations().add(new TxnOp(null, null, null, new TxnCheckOp("delete-cas", row), null));
+            batch.operations()
+                    .add(new TxnOp(null, null, new TxnServiceOp("delete-cas", row.node(), service), null, null));
+        }
+    }
+
+    void finish(Batch batch) {
+        batches--;
+        batch.writes().forEach(write -> inFlight.remove(write.check()));
+    }
+
+    /** Queues a finished write again. A newer write of the same check takes over its waiters. */
+    void retry(Write write) {
+        Write newer = queued.putIfAbsent(write.check(), write);
+        if (newer != null) {
+            newer.waiters().addAll(write.waiters());
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package dev.praetor.server.endpoint.agentless;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.consensus.Consensus;
+import dev.praetor.model.agentless.AgentlessSettings;
+import dev.praetor.protocol.AgentlessMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.server.agentless.CheckTracker;
+import dev.praetor.server.agentless.RestoredDefinitions;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
+import dev.praetor.server.endpoint.mesh.VirtualIpActivation;
+import dev.praetor.server.module.CommitListeners;
+import dev.praetor.server.module.ModuleRegistry;
+import dev.praetor.server.module.ServerContext;
+import dev.praetor.server.module.ServerModule;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/** Registrations that the cluster owns, and the settings and tracker of all checks without an agent. Thread-safe. */
+public final class AgentlessModule implements ServerModule {
+
+    private final List<Runnable> settingsListeners = new CopyOnWriteArrayList<>();
+    private volatile AgentlessSettings settings = AgentlessSettings.OFF;
+    private volatile @Nullable CheckTracker tracker;
+
+    @Override
+    public void addListeners(CommitListeners listeners) {
+        listeners.add(
+                "check_tracker",
+                (state, changes) -> {
+                    CheckTracker current = tracker;
+                    if (current != null) {
+                        current.committed(state, changes);
+                    }
+                },
+                _ -> {});
+    }
+
+    @Override
+    public void register(ModuleRegistry registry, ServerContext context) {
+        Consensus consensus = context.consensus();
+        tracker = registry.leaderTask(
+                "check_tracker",
+                executor -> new CheckTracker(consensus, this::settings, context.clock(), context.timers(), executor));
+        registry.leaderTask(
+                "restored_checks", executor -> new RestoredDefinitions(consensus, context.timers(), executor));
+        AgentlessRegister register = new AgentlessRegister(
+                context.datacenter(), context.proposals(), tracker(), new VirtualIpActivation(context));
+        AgentlessReads reads = new AgentlessReads(context.watches(), tracker());
+        whileEnabled(registry, AgentlessMethods.REGISTER, register);
+        whileEnabled(registry, AgentlessMethods.DEREGISTER, new AgentlessDeregister(context.proposals()));
+        whileEnabled(registry, AgentlessMethods.UPDATE, new AgentlessUpdate(tracker()));
+        whileEnabled(registry, AgentlessMethods.GET, reads::get);
+        whileEnabled(registry, AgentlessMethods.LIST, reads::list);
+    }
+
+    /** Implements a method that returns its zero value while the agent API is off. */
+    private <Q, R> void whileEnabled(ModuleRegistry registry, Method<Q, R> method, ServiceMethod<Q, R> endpoint) {
+        registry.method(
+                method,
+                (request, permissions) -> settings.agentApi()
+                        ? endpoint.call(request, permissions)
+                        : Reply.of(Responses.unshared(method.replyCodec().zero())));
+    }
+
+    /** Applies the settings at startup or after a reload. */
+    public void configure(AgentlessSettings changed) {
+        if (!changed.equals(settings)) {
+            settings = changed;
+            settingsListeners.forEach(Runnable::run);
+        }
+    }
+
+    public AgentlessSettings settings() {
+        return settings;
+    }
+
+    /** Adds a listener that runs on any thread after the settings have changed. It must not block. */
+    public void onSettings(Runnable listener) {
+        settingsListeners.add(listener);
+    }
+
+    /** Available once this module is registered. */
+    public CheckTracker tracker() {
+        return Objects.requireNonNull(tracker);
+    }
+}
