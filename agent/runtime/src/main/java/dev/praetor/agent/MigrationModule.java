@@ -9,6 +9,7 @@ import dev.praetor.grpc.Methods;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.http2.GrpcLimits;
 import dev.praetor.grpc.http2.GrpcPort;
+import dev.praetor.migration.Coordinator;
 import dev.praetor.migration.standby.Standby;
 import dev.praetor.model.feature.Features;
 import dev.praetor.protocol.Router;
@@ -16,7 +17,6 @@ import dev.praetor.rpc.ChannelTakeover;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.ServerRelease;
-import dev.praetor.server.module.ServerModule;
 import dev.praetor.server.settings.ServerSettings;
 import java.util.List;
 import java.util.Objects;
@@ -46,7 +46,7 @@ final class MigrationModule {
                         agent.config.acl().remote(),
                         agent.access.observer(),
                         agent.host.fatal()));
-        List<ServerModule> modules = List.of();
+        Coordinator coordinator = new Coordinator(standby, network.dialer());
         node = ServerNode.start(
                 settings,
                 agent.clock,
@@ -56,7 +56,8 @@ final class MigrationModule {
                 new LeaderTelemetry(agent.metrics),
                 standby.links(),
                 agent.host.fatal(),
-                new ServerRelease(Features.SUPPORTED, modules, standby));
+                new ServerRelease(Features.SUPPORTED, List.of(coordinator), standby));
+        node.migrationEndpoints().attach(coordinator);
         // Consul serves peering only over gRPC, which this server's own port pipes to its leader.
         ServerAddress self = Objects.requireNonNull(gossip.servers().server(agent.nodeId));
         router = new ConsulPeering(

@@ -1,0 +1,156 @@
+package dev.praetor.migration;
+
+import dev.praetor.migration.plan.Effects;
+import dev.praetor.migration.raft.AppendEntries;
+import dev.praetor.migration.raft.ConsulRaftClient;
+import dev.praetor.migration.raft.InstallSnapshot;
+import dev.praetor.migration.raft.RaftResponse;
+import dev.praetor.migration.raft.RaftServer;
+import dev.praetor.migration.standby.ConsulServers;
+import dev.praetor.migration.standby.Download;
+import dev.praetor.migration.standby.Export;
+import dev.praetor.migration.standby.LocalCluster;
+import dev.praetor.migration.standby.Standby;
+import dev.praetor.model.migration.ConsulServerLog;
+import dev.praetor.model.migration.MigrationRecord;
+import dev.praetor.model.operator.RaftStats;
+import dev.praetor.protocol.Nothing;
+import dev.praetor.protocol.StatusMethods;
+import dev.praetor.rpc.client.Dialer;
+import dev.praetor.server.module.ServerContext;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** Performs the state machine's calls on the real clusters, during one of Praetor's terms. Thread-safe; calls block. */
+final class ClusterEffects implements Effects {
+
+    /** A backstop: the state machine has shorter timeouts, after which the call is interrupted. */
+    private static final Duration TIMEOUT = Duration.ofHours(1);
+
+    private record ExportedState(Export export, long index, long size) implements State {
+        @Override
+        public InputStream open() throws IOException {
+            return export.open();
+        }
+    }
+
+    private final LocalCluster cluster;
+    private final ConsulServers consul;
+    private final ConsulMembership membership;
+    private final RaftServer self;
+    private final ConsulRaftClient raft;
+    private final long term;
+
+    /** Keeps an abandoned copy from finishing after a later one. */
+    private final Lock copying = new ReentrantLock();
+
+    private volatile String token = "";
+
+    ClusterEffects(Standby standby, ServerContext context, Dialer dialer, long term) {
+        this.cluster = standby.cluster();
+        this.consul = standby.consul();
+        this.membership = new ConsulMembership(consul, context);
+        this.self = new RaftServer(cluster.id(), cluster.address());
+        this.raft = new ConsulRaftClient(dialer, self);
+        this.term = term;
+    }
+
+    RaftServer self() {
+        return self;
+    }
+
+    MigrationRecord record() {
+        return cluster.record();
+    }
+
+    List<String> serverNames() {
+        return membership.names();
+    }
+
+    /** Sets the operator's token for reading from Consul. Recovery and the way back need none. */
+    void useToken(String secret) {
+        token = secret;
+    }
+
+    @Override
+    public List<ConsulServerLog> preflight() throws IOException {
+        return membership.check(token);
+    }
+
+    @Override
+    public RaftResponse append(ConsulServerLog server, AppendEntries request) throws IOException {
+        return raft.appendEntries(membership.locate(server), request, TIMEOUT);
+    }
+
+    @Override
+    public RaftResponse install(ConsulServerLog server, InstallSnapshot request, State state) throws IOException {
+        try (InputStream data = state.open()) {
+            return raft.installSnapshot(membership.locate(server), request, data, TIMEOUT);
+        }
+    }
+
+    @Override
+    public void timeoutNow(ConsulServerLog server) throws IOException {
+        raft.timeoutNow(membership.locate(server), TIMEOUT);
+    }
+
+    @Override
+    public RaftStats stats(ConsulServerLog server) throws IOException {
+        return consul.call(
+                membership.locate(server), StatusMethods.RAFT_STATS, Nothing.INSTANCE, ConsulMembership.RPC_TIMEOUT);
+    }
+
+    @Override
+    public Set<String> voters(ConsulServerLog server) throws IOException {
+        return membership.voters(membership.locate(server), token);
+    }
+
+    @Override
+    public long copy(ConsulServerLog server, long minIndex) throws IOException {
+        try {
+            copying.lockInterruptibly();
+        } catch (InterruptedException abandoned) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        }
+        try (Download download = consul.snapshot(membership.locate(server), token, true)) {
+            if (download.index() >= minIndex) {
+                cluster.restore(term, download.archive());
+            }
+            return download.index();
+        } finally {
+            copying.unlock();
+        }
+    }
+
+    @Override
+    public State export() throws IOException {
+        Export export = cluster.export();
+        return new ExportedState(export, export.index(), export.size());
+    }
+
+    @Override
+    public void hold() throws IOException {
+        cluster.hold(term);
+    }
+
+    @Override
+    public void release() throws IOException {
+        cluster.release(term);
+    }
+
+    @Override
+    public void commit(MigrationRecord record) throws IOException {
+        cluster.commit(term, record);
+    }
+
+    void close() {
+        raft.close();
+    }
+}

@@ -1,0 +1,90 @@
+package dev.praetor.migration;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.consensus.NotLeaderException;
+import dev.praetor.migration.plan.Order;
+import dev.praetor.migration.standby.Standby;
+import dev.praetor.model.migration.MigrationRequest;
+import dev.praetor.model.migration.MigrationStatus;
+import dev.praetor.rpc.client.Dialer;
+import dev.praetor.server.endpoint.migration.MigrationControl;
+import dev.praetor.server.leader.LeaderTask;
+import dev.praetor.server.module.ModuleRegistry;
+import dev.praetor.server.module.ServerContext;
+import dev.praetor.server.module.ServerModule;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a {@link Migration} whenever this server is Praetor's leader. Thread-safe. */
+public final class Coordinator implements ServerModule, MigrationControl {
+
+    private final Standby standby;
+    private final Dialer dialer;
+    private volatile @Nullable MigrationDriver driver;
+
+    public Coordinator(Standby standby, Dialer dialer) {
+        this.standby = standby;
+        this.dialer = dialer;
+    }
+
+    @Override
+    public void register(ModuleRegistry registry, ServerContext context) {
+        registry.raftTask("migration", _ -> new LeaderTask() {
+            @Override
+            public void start(long term) {
+                MigrationDriver started = new MigrationDriver(
+                        new ClusterEffects(standby, context, dialer, term), context.clock(), context.timers());
+                driver = started;
+                started.advance();
+            }
+
+            @Override
+            public void restored(long term) {
+                // A restore keeps the phase, and is one of the takeover's own steps.
+            }
+
+            @Override
+            public void stop() {
+                stopDriver();
+            }
+        });
+        registry.beforeRaftStops(this::stopDriver);
+    }
+
+    @Override
+    public MigrationStatus status() {
+        return driver().status();
+    }
+
+    @Override
+    public Reply<MigrationStatus> run(MigrationRequest request) {
+        return submit(request, false);
+    }
+
+    @Override
+    public Reply<MigrationStatus> back(MigrationRequest request) {
+        return submit(request, true);
+    }
+
+    private Reply<MigrationStatus> submit(MigrationRequest request, boolean back) {
+        long maxPauseMs = request.maxPauseMs() == 0 ? MigrationRequest.DEFAULT_MAX_PAUSE_MS : request.maxPauseMs();
+        return driver().submit(
+                        new Order(back, maxPauseMs, request.dryRun(), request.force()),
+                        request.writeRequest().token());
+    }
+
+    private MigrationDriver driver() {
+        MigrationDriver current = driver;
+        if (current == null) {
+            throw new NotLeaderException("node is not the leader");
+        }
+        return current;
+    }
+
+    private void stopDriver() {
+        MigrationDriver current = driver;
+        driver = null;
+        if (current != null) {
+            current.close();
+        }
+    }
+}

@@ -1,0 +1,168 @@
+package dev.praetor.migration;
+
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.Tasks;
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.Timers;
+import dev.praetor.consensus.NotLeaderException;
+import dev.praetor.migration.plan.Call;
+import dev.praetor.migration.plan.Migration;
+import dev.praetor.migration.plan.Order;
+import dev.praetor.model.migration.ConsulServerStatus;
+import dev.praetor.model.migration.MigrationStatus;
+import dev.praetor.protocol.RpcException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Feeds one term's state machine with time and outcomes, and performs each of its calls on a virtual thread. All state is
+ * guarded by this object's lock, under which nothing blocks.
+ */
+final class MigrationDriver {
+
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server.migration");
+
+    private final ClusterEffects effects;
+    private final Clock clock;
+    private final Timers timers;
+    private final long origin;
+    private final Migration migration;
+    private final Map<Call<?>, Thread> running = new HashMap<>();
+    private final Map<Object, PendingReply<MigrationStatus>> waiters = new ConcurrentHashMap<>();
+    private Timers.Timeout timer = () -> {};
+    private String loggedStep = "";
+    private String loggedError = "";
+    private boolean closed;
+
+    MigrationDriver(ClusterEffects effects, Clock clock, Timers timers) {
+        this.effects = effects;
+        this.clock = clock;
+        this.timers = timers;
+        this.origin = clock.nanoTime();
+        this.migration = new Migration(effects.self(), effects.record(), 0);
+    }
+
+    synchronized MigrationStatus status() {
+        return withCurrentServers(migration.status());
+    }
+
+    /** Starts or joins an operation, which continues if the reply is canceled. */
+    synchronized Reply<MigrationStatus> submit(Order order, String token) {
+        if (closed) {
+            throw new NotLeaderException("node is not the leader");
+        }
+        if (!migration.isBusy()) {
+            effects.useToken(token);
+        }
+        if (!migration.submit(order, now())) {
+            throw conflict(
+                    "another operation is at the step " + migration.status().step() + "; wait for it to finish");
+        }
+        Object key = new Object();
+        PendingReply<MigrationStatus> reply = new PendingReply<>(() -> waiters.remove(key));
+        waiters.put(key, reply);
+        dispatch();
+        return reply;
+    }
+
+    synchronized void advance() {
+        if (!closed) {
+            migration.advance(now());
+            dispatch();
+        }
+    }
+
+    synchronized void close() {
+        closed = true;
+        timer.cancel();
+        running.values().forEach(Thread::interrupt);
+        effects.close();
+        respond(new Outcome.Failure<>(
+                conflict("Praetor's leader changed; check praetor migrate status, and repeat the command")));
+    }
+
+    private synchronized <R> void complete(Call<R> call, Outcome<R> outcome) {
+        running.remove(call);
+        if (!closed) {
+            migration.complete(call, outcome, now());
+            dispatch();
+        }
+    }
+
+    private void dispatch() {
+        MigrationStatus result = migration.result();
+        log(result);
+        running.entrySet().removeIf(entry -> {
+            boolean abandoned = !entry.getKey().isAwaited();
+            if (abandoned) {
+                entry.getValue().interrupt();
+            }
+            return abandoned;
+        });
+        migration.takeCalls().forEach(this::perform);
+        timer.cancel();
+        long next = migration.nextTimer();
+        if (next != Long.MAX_VALUE) {
+            timer = timers.schedule(Duration.ofMillis(next - now()), this::advance);
+        }
+        if (!migration.isBusy()) {
+            effects.useToken("");
+        }
+        if (!migration.isBusy() && !waiters.isEmpty()) {
+            respond(
+                    result.error().isEmpty()
+                            ? new Outcome.Success<>(withCurrentServers(result))
+                            : new Outcome.Failure<>(conflict(result.error())));
+        }
+    }
+
+    private <R> void perform(Call<R> call) {
+        running.put(call, start(() -> complete(call, call.perform(effects))));
+    }
+
+    private void respond(Outcome<MigrationStatus> outcome) {
+        // A reply runs its consumer, which must not happen under the lock.
+        waiters.values().forEach(reply -> start(() -> reply.complete(outcome)));
+        waiters.clear();
+    }
+
+    /** Lists the servers that are in the LAN pool, so that one disappears from the status when it is retired. */
+    private MigrationStatus withCurrentServers(MigrationStatus status) {
+        List<ConsulServerStatus> servers = effects.serverNames().stream()
+                .map(name -> new ConsulServerStatus(
+                        name, status.consulServers().contains(new ConsulServerStatus(name, true))))
+                .toList();
+        return new MigrationStatus(status.phase(), status.pauseMs(), servers, status.step(), status.error());
+    }
+
+    private void log(MigrationStatus status) {
+        if (!status.step().equals(loggedStep) && !status.step().isEmpty()) {
+            LOG.atInfo().addKeyValue("step", status.step()).log("started migration step");
+        }
+        if (!status.error().equals(loggedError) && !status.error().isEmpty()) {
+            LOG.atWarn().addKeyValue("error", status.error()).log("migration step failed");
+        }
+        loggedStep = status.step();
+        loggedError = status.error();
+    }
+
+    private long now() {
+        return TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - origin);
+    }
+
+    private static Thread start(Runnable task) {
+        return Thread.ofVirtual().name("migration").start(() -> Tasks.run("migration", task));
+    }
+
+    private static RpcException conflict(String reason) {
+        return new RpcException(MigrationStatus.CONFLICT + reason);
+    }
+}

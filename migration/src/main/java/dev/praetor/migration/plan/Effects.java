@@ -1,0 +1,55 @@
+package dev.praetor.migration.plan;
+
+import dev.praetor.migration.raft.AppendEntries;
+import dev.praetor.migration.raft.InstallSnapshot;
+import dev.praetor.migration.raft.RaftResponse;
+import dev.praetor.model.migration.ConsulServerLog;
+import dev.praetor.model.migration.MigrationRecord;
+import dev.praetor.model.operator.RaftStats;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The operations that the state machine requests through a {@link Call}. It never invokes them itself. An operation that
+ * fails or times out may still take effect, at any later time if it is a message to Consul. Operations that change
+ * Praetor's cluster take effect in order, and only during the leader's term.
+ */
+public interface Effects {
+
+    /** Praetor's state at one index, in Consul's snapshot format. */
+    interface State {
+        long index();
+
+        long size();
+
+        InputStream open() throws IOException;
+    }
+
+    /** Runs the preflight checks, and returns Consul's voters without log positions. */
+    List<ConsulServerLog> preflight() throws IOException;
+
+    RaftResponse append(ConsulServerLog server, AppendEntries request) throws IOException;
+
+    RaftResponse install(ConsulServerLog server, InstallSnapshot request, State state) throws IOException;
+
+    void timeoutNow(ConsulServerLog server) throws IOException;
+
+    RaftStats stats(ConsulServerLog server) throws IOException;
+
+    /** Returns the IDs of the voters in a server's latest configuration. */
+    Set<String> voters(ConsulServerLog server) throws IOException;
+
+    /** Takes a stale snapshot, restores it unless it is older than {@code minIndex}, and returns its index. */
+    long copy(ConsulServerLog server, long minIndex) throws IOException;
+
+    State export() throws IOException;
+
+    /** Holds requests and waits for writes in flight. The hold ends with the leader's term or a change of phase. */
+    void hold() throws IOException;
+
+    void release() throws IOException;
+
+    void commit(MigrationRecord record) throws IOException;
+}

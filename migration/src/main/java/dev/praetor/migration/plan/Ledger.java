@@ -1,0 +1,95 @@
+package dev.praetor.migration.plan;
+
+import dev.praetor.model.migration.MigrationRecord;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
+
+/** Changes the replicated record and the hold, one change at a time. */
+final class Ledger {
+
+    /** The distance to Consul's term, which its own elections do not cover while a migration runs. */
+    static final long TERM_STEP = 1_000;
+
+    private static final long RETRY_DELAY = 200;
+
+    private final Scope scope;
+    private final Queue<Runnable> changes = new ArrayDeque<>();
+    private MigrationRecord record;
+
+    Ledger(Scope scope, MigrationRecord record) {
+        this.scope = scope;
+        this.record = record;
+    }
+
+    /** Returns the last record that is known to be committed. */
+    MigrationRecord record() {
+        return record;
+    }
+
+    /**
+     * Commits a term before it is used, so that no two leaders or attempts share one. Consul then rejects their delayed
+     * messages. The term is at least {@link #TERM_STEP} above {@code highest} and every earlier one.
+     */
+    void reserveTerm(Scope caller, long highest, LongConsumer next) {
+        commit(
+                old -> new MigrationRecord(
+                        old.phase(),
+                        Math.max(highest, old.term()) + TERM_STEP,
+                        old.pauseMs(),
+                        old.index(),
+                        old.servers()),
+                () -> {
+                    if (caller.isOpen()) {
+                        next.accept(record.term());
+                    }
+                });
+    }
+
+    void commitPhase(String phase, long pauseMs, Runnable next) {
+        commit(old -> new MigrationRecord(phase, old.term(), pauseMs, old.index(), old.servers()), next);
+    }
+
+    /** Retries until the leader's term ends, because a commit that failed may still have taken effect. */
+    void commit(UnaryOperator<MigrationRecord> update, Runnable next) {
+        enqueue(() -> {
+            MigrationRecord updated = update.apply(record);
+            retry(effects -> effects.commit(updated), () -> {
+                record = updated;
+                next.run();
+            });
+        });
+    }
+
+    void hold(Scope caller, Runnable next, Consumer<String> onFailure) {
+        enqueue(() -> scope.change(
+                Effects::hold,
+                () -> finish(() -> caller.after(0, next)),
+                reason -> finish(() -> caller.after(0, () -> onFailure.accept("could not hold requests: " + reason)))));
+    }
+
+    void release(Runnable next) {
+        enqueue(() -> retry(Effects::release, next));
+    }
+
+    private void retry(Call.Action action, Runnable next) {
+        scope.change(action, () -> finish(next), _ -> scope.after(RETRY_DELAY, () -> retry(action, next)));
+    }
+
+    private void enqueue(Runnable change) {
+        changes.add(change);
+        if (changes.size() == 1) {
+            change.run();
+        }
+    }
+
+    private void finish(Runnable next) {
+        next.run();
+        changes.remove();
+        if (!changes.isEmpty()) {
+            changes.element().run();
+        }
+    }
+}

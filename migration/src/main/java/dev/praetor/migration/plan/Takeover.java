@@ -1,0 +1,203 @@
+package dev.praetor.migration.plan;
+
+import dev.praetor.migration.raft.AppendEntries;
+import dev.praetor.migration.raft.RaftResponse;
+import dev.praetor.model.migration.ConsulServerLog;
+import dev.praetor.model.migration.MigrationRecord;
+import dev.praetor.model.operator.RaftStats;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** One attempt to take over, up to the phase {@code sealing}. Any failure leaves Consul in charge. */
+final class Takeover {
+
+    private static final long CHECK_TIMEOUT = 60_000;
+    private static final long COPY_GRACE = 60_000;
+    private static final long SNAPSHOT_RETRY_DELAY = 20;
+    private static final long SEALING_COMMIT_TIMEOUT = 10_000;
+
+    private final Context context;
+    private final Order order;
+    private final Following following;
+    private final Scope scope;
+
+    /** Consul's voters, with the longest log first once that is known. */
+    private List<ConsulServerLog> servers = List.of();
+
+    private OptionalLong pausedAt = OptionalLong.empty();
+    private boolean fenced;
+
+    Takeover(Context context, Order order, Following following) {
+        this.context = context;
+        this.order = order;
+        this.following = following;
+        this.scope = context.newScope();
+    }
+
+    void start() {
+        context.progress().enter("check");
+        scope.call(
+                CHECK_TIMEOUT,
+                Effects::preflight,
+                voters -> {
+                    servers = voters;
+                    context.progress().enter("rehearse");
+                    // The first copy warms up the JVM.
+                    rehearse(() -> rehearse(this::readTerms));
+                },
+                this::abort);
+    }
+
+    private void rehearse(Runnable next) {
+        long started = context.now();
+        copy(0, _ -> {
+            context.progress().rehearsed(context.now() - started);
+            next.run();
+        });
+    }
+
+    private void readTerms() {
+        callAll("a Raft request", (effects, server) -> effects.append(server, AppendEntries.readTerm()), terms -> {
+            long copyMs = context.progress().rehearsalMs();
+            if (!order.allows(copyMs)) {
+                abort(order.tooSlow(copyMs));
+            } else if (order.dryRun()) {
+                context.progress().succeed();
+            } else {
+                sortByLog(terms);
+                context.ledger().reserveTerm(scope, terms.max(RaftResponse::term), this::hold);
+            }
+        });
+    }
+
+    private void hold(long term) {
+        context.progress().enter("hold");
+        pausedAt = OptionalLong.of(context.now());
+        scope.after(order.maxPauseMs(), () -> abort(order.exceeded()));
+        context.ledger().hold(scope, () -> fence(term), this::abort);
+    }
+
+    private void fence(long term) {
+        context.progress().enter("fence");
+        fenced = true;
+        scope.callEach(
+                servers,
+                (effects, server) -> Responses.accepted(effects.append(server, AppendEntries.fence(term))),
+                fences -> {
+                    sortByLog(fences);
+                    if (fences.hasFailures()) {
+                        abort("the fence failed on " + fences.failures());
+                        return;
+                    }
+                    servers.forEach(server -> context.heartbeats().start(server, term));
+                    context.progress().enter("cut");
+                    callAll("Status.RaftStats", Effects::stats, stats -> cut(term, fences, stats));
+                });
+    }
+
+    private void cut(long term, Responses<RaftResponse> fences, Responses<RaftStats> stats) {
+        long lastTerm = stats.max(RaftStats::lastTerm);
+        List<ConsulServerLog> logs = new ArrayList<>();
+        for (ConsulServerLog server : servers) {
+            RaftStats log = stats.of(server);
+            if (log.lastTerm() != lastTerm
+                    || lastTerm >= term
+                    || log.lastIndex() != fences.of(server).lastLog()) {
+                abort("the log of " + server.name() + " has not settled (index " + log.lastIndex() + ", term "
+                        + log.lastTerm() + "); try again");
+                return;
+            }
+            logs.add(new ConsulServerLog(server.id(), server.name(), server.address(), log.lastIndex(), lastTerm));
+        }
+        servers = List.copyOf(logs);
+        // Logs that end in the same term are prefixes of the longest one.
+        long cut = servers.get(Context.majority(servers) - 1).lastIndex();
+        callAll("reading the Raft configuration", Effects::voters, voters -> {
+            Set<String> ids = servers.stream().map(ConsulServerLog::id).collect(Collectors.toSet());
+            if (servers.stream().allMatch(server -> voters.of(server).equals(ids))) {
+                commitCut(term, cut);
+            } else {
+                abort("Consul's voters changed after the preflight; try again");
+            }
+        });
+    }
+
+    private void commitCut(long term, long cut) {
+        ConsulServerLog longest = servers.getFirst();
+        AppendEntries commit = AppendEntries.commit(term, longest.lastIndex(), longest.lastTerm(), cut);
+        scope.call(
+                Scope.MESSAGE_TIMEOUT,
+                effects -> Responses.accepted(effects.append(longest, commit)),
+                _ -> copyCut(term, cut),
+                reason -> abort("could not commit index " + cut + " on " + longest.name() + ": " + reason));
+    }
+
+    private void copyCut(long term, long cut) {
+        context.progress().enter("copy");
+        copy(cut, index -> {
+            if (index < cut) {
+                scope.after(SNAPSHOT_RETRY_DELAY, () -> copyCut(term, cut));
+            } else if (index > cut) {
+                abort("Consul committed index " + index + " after the cut at " + cut + "; try again");
+            } else {
+                commitSealing(term, cut);
+            }
+        });
+    }
+
+    private void commitSealing(long term, long cut) {
+        scope.close();
+        context.progress().enter("seal");
+        // A leader that cannot commit must not keep Consul fenced.
+        Scope committing = context.newScope();
+        committing.after(SEALING_COMMIT_TIMEOUT, context.heartbeats()::stop);
+        context.ledger().commit(_ -> new MigrationRecord(MigrationRecord.SEALING, term, 0, cut, servers), () -> {
+            committing.close();
+            new Sealing(context, following, pausedAt).seal(servers);
+        });
+    }
+
+    private void copy(long minIndex, Consumer<Long> next) {
+        ConsulServerLog source = servers.getFirst();
+        scope.call(
+                COPY_GRACE + 2 * order.maxPauseMs(),
+                effects -> effects.copy(source, minIndex),
+                next,
+                reason -> abort("could not copy the snapshot of " + source.name() + ": " + reason));
+    }
+
+    private <R> void callAll(String description, Scope.Request<R> request, Consumer<Responses<R>> next) {
+        scope.callEach(servers, request, responses -> {
+            if (responses.hasFailures()) {
+                abort(description + " failed on " + responses.failures());
+            } else {
+                next.accept(responses);
+            }
+        });
+    }
+
+    /** Orders the servers by descending log length, and drops those that did not respond. */
+    private void sortByLog(Responses<RaftResponse> responses) {
+        servers = responses.servers().stream()
+                .sorted(Comparator.comparingLong(server -> -responses.of(server).lastLog()))
+                .toList();
+    }
+
+    private void abort(String reason) {
+        scope.close();
+        if (pausedAt.isEmpty()) {
+            context.progress().fail(reason);
+            return;
+        }
+        context.heartbeats().stop();
+        context.startElection(
+                context.newScope(),
+                fenced ? servers : List.of(),
+                () -> context.ledger().release(() -> context.progress().fail(reason + ". Consul is still in charge")));
+    }
+}

@@ -1,0 +1,81 @@
+package dev.praetor.migration.plan;
+
+import dev.praetor.migration.raft.AppendEntries;
+import dev.praetor.migration.raft.RaftResponse;
+import dev.praetor.migration.raft.RaftServer;
+import dev.praetor.model.migration.ConsulServerLog;
+import dev.praetor.model.migration.MigrationRecord;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * The phase {@code unsealing}: the recorded servers have the final snapshot, and become voters again. Consul may have a
+ * leader at any moment, so Praetor can never return to {@code active} from here.
+ */
+final class Unsealing {
+
+    /** TimeoutNow interrupts an election in progress, so it is repeated slowly. */
+    private static final long RETRY_DELAY = 3_000;
+
+    private final Context context;
+    private final OptionalLong pausedAt;
+    private final MigrationRecord record;
+    private final List<RaftServer> voters;
+    private final Scope scope;
+
+    Unsealing(Context context, OptionalLong pausedAt) {
+        this.context = context;
+        this.pausedAt = pausedAt;
+        this.record = context.ledger().record();
+        this.voters = record.servers().stream()
+                .map(server -> new RaftServer(server.id(), server.address()))
+                .toList();
+        this.scope = context.newScope();
+    }
+
+    void start() {
+        ElectionWatch.start(scope, record, () -> {
+            context.heartbeats().stop();
+            context.endPause(MigrationRecord.STANDBY, pausedAt, context.progress()::succeed);
+        });
+        readLogs();
+    }
+
+    private void readLogs() {
+        scope.callEach(
+                record.servers(), (effects, server) -> effects.append(server, AppendEntries.readTerm()), this::unseal);
+    }
+
+    private void unseal(Responses<RaftResponse> logs) {
+        if (logs.max(RaftResponse::lastLog) > record.index() + 1) {
+            // A leader has already appended an entry. It replicates the configuration, and TimeoutNow would depose it.
+            scope.after(RETRY_DELAY, this::readLogs);
+            return;
+        }
+        // The entry always has the recorded term. The request has the server's, which a delayed TimeoutNow may have
+        // raised.
+        scope.callEach(
+                logs.servers(server -> logs.of(server).lastLog() == record.index()),
+                (effects, server) -> Responses.accepted(effects.append(
+                        server,
+                        AppendEntries.configuration(
+                                logs.of(server).term(), record.index(), record.term(), record.term(), voters))),
+                appends -> elect(logs, appends.servers()));
+    }
+
+    private void elect(Responses<RaftResponse> logs, List<ConsulServerLog> appended) {
+        context.heartbeats().stop();
+        context.progress().enter("elect");
+        List<ConsulServerLog> unsealed = logs.servers(
+                server -> appended.contains(server) || logs.of(server).lastLog() > record.index());
+        Runnable retry = () -> scope.after(RETRY_DELAY, this::readLogs);
+        if (unsealed.size() < Context.majority(record.servers())) {
+            context.progress()
+                    .stall("only " + unsealed.size() + " of " + voters.size()
+                            + " Consul servers can vote; start the others");
+            retry.run();
+        } else {
+            context.startElection(scope, unsealed, retry);
+        }
+    }
+}
