@@ -29,7 +29,7 @@ public record QueryMeta(
         int backend,
         @Key("ResultsFilteredByACLs") boolean resultsFilteredByAcls,
         @Addition @Nullable Boolean past,
-        @Addition @Key("Protected") @Nullable Boolean isProtected) {
+        @Addition @Key("HealthFilterSkipped") @Nullable Boolean isProtected) {
 
     /** The {@code backend} of a result that came from a stream. */
     public static final int STREAMING = 1;
