@@ -84,6 +84,16 @@ class SyncPlanTest {
     }
 
     @Test
+    void aFailureOfAHeldCheckIsNotDeferred() {
+        HealthCheck failed = HealthCheckBuilder.from(CHECK).status("critical").build();
+        HealthCheck held =
+                HealthCheckBuilder.from(failed).output("Flapping: held").build();
+        assertThat(steps(local(List.of(WEB), List.of(failed)), remote(List.of(WEB), List.of(held))))
+                .singleElement()
+                .isInstanceOf(SyncStep.PushCheck.class);
+    }
+
+    @Test
     void theNodeComesFirstThenServicesWithTheirChecks() {
         LocalSnapshot local = local(
                 List.of(WEB),
