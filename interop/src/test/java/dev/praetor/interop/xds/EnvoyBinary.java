@@ -3,10 +3,10 @@ package dev.praetor.interop.xds;
 import dev.praetor.interop.agent.ExternalProgram;
 
 /** Finds Envoy through {@code ENVOY_BINARY} or on the {@code PATH}. */
-final class EnvoyBinary {
+public final class EnvoyBinary {
     private EnvoyBinary() {}
 
-    static String path() {
+    public static String path() {
         String configured = System.getenv("ENVOY_BINARY");
         if (configured != null && !configured.isEmpty()) {
             return configured;

@@ -60,7 +60,7 @@ public final class RawCall extends ClientCall.Listener<byte[]> implements AutoCl
         return this;
     }
 
-    RawCall finish() {
+    public RawCall finish() {
         call.halfClose();
         return this;
     }
