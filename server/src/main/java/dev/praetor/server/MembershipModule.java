@@ -41,7 +41,7 @@ final class MembershipModule implements ServerModule {
             return;
         }
         if (!settings.bootstrap()) {
-            MissingClusterWarning.of(settings, consensus, tools.pools().lan(), tools.timers())
+            MissingClusterWarning.of(settings, consensus, tools.pools().lan(), tools.serverRule(), tools.timers())
                     .start();
         }
         boolean readReplica = !tools.pools().lan().self().tag("read_replica").isEmpty();

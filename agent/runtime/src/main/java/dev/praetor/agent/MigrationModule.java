@@ -2,6 +2,7 @@ package dev.praetor.agent;
 
 import dev.praetor.agent.cluster.GossipPools;
 import dev.praetor.agent.cluster.ServerNetwork;
+import dev.praetor.agent.connect.RootsQuery;
 import dev.praetor.agent.stream.ConsulPeering;
 import dev.praetor.agent.telemetry.LeaderTelemetry;
 import dev.praetor.agent.telemetry.LogTelemetry;
@@ -9,8 +10,11 @@ import dev.praetor.grpc.Methods;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.http2.GrpcLimits;
 import dev.praetor.grpc.http2.GrpcPort;
+import dev.praetor.mesh.leaf.Watch;
 import dev.praetor.migration.Coordinator;
 import dev.praetor.migration.standby.Standby;
+import dev.praetor.model.connect.CARoot;
+import dev.praetor.model.connect.IndexedCARoots;
 import dev.praetor.model.feature.Features;
 import dev.praetor.protocol.Router;
 import dev.praetor.rpc.ChannelTakeover;
@@ -20,14 +24,21 @@ import dev.praetor.server.ServerRelease;
 import dev.praetor.server.settings.ServerSettings;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A server with {@code migration.from_consul}. No other agent loads the migration's classes. */
 final class MigrationModule {
+    private static final Logger log = LoggerFactory.getLogger("agent.server.migration");
+
     private final Standby standby;
     private final ServerNode node;
     private final ServerNetwork network;
     private final ConsulPeering router;
+    private @Nullable Watch rootsWatch;
+    private volatile List<CARoot> consulRoots = List.of();
 
     /** Starts the server. Blocks while reading the Raft log. */
     MigrationModule(AgentContext agent, ServerSettings settings, GossipPools gossip, @Nullable ServerNetwork network) {
@@ -72,6 +83,26 @@ final class MigrationModule {
         return router;
     }
 
+    /** Returns the roots that sign the certificates of client agents. A standby follows Consul's. Call it once. */
+    Supplier<List<CARoot>> meshRoots(AgentContext agent, Supplier<List<CARoot>> stored) {
+        RootsQuery query = new RootsQuery(
+                router, agent.config.node().datacenter(), agent.config.http().queryTimes(), agent.host.time());
+        rootsWatch = query.follow(new Watch.Listener<>() {
+            @Override
+            public void changed(IndexedCARoots roots) {
+                consulRoots = roots.all();
+            }
+
+            @Override
+            public void failed(Throwable cause) {
+                log.atWarn()
+                        .addKeyValue("error", cause.getMessage())
+                        .log("failed to read the CA roots for client agents");
+            }
+        });
+        return () -> standby.relays() ? consulRoots : stored.get();
+    }
+
     /** Wraps the handler for gRPC on the server port. */
     ChannelTakeover serverPort(ChannelTakeover local) {
         return standby.connections().serverPort(local, network.dialer());
@@ -85,6 +116,9 @@ final class MigrationModule {
     }
 
     void close() {
+        if (rootsWatch != null) {
+            rootsWatch.close();
+        }
         router.close();
     }
 }

@@ -39,6 +39,7 @@ import dev.praetor.grpc.peering.LeaderStreams;
 import dev.praetor.grpc.peering.PeerPort;
 import dev.praetor.grpc.registry.PublicMethods;
 import dev.praetor.grpc.registry.ServerMethods;
+import dev.praetor.model.connect.CARoot;
 import dev.praetor.protocol.RateClass;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.settings.Enrollment;
@@ -50,6 +51,8 @@ import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.state.connect.ListCaRoots;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -129,8 +132,9 @@ record ServerCore(
         }
         node.agentless().configure(AgentlessConfig.of(config));
         if (enrollmentEnabled) {
-            agent.tls.trustMesh(() ->
-                    new ListCaRoots().run(node.consensus().snapshot()).value().all());
+            Supplier<List<CARoot>> roots = () ->
+                    new ListCaRoots().run(node.consensus().snapshot()).value().all();
+            agent.tls.trustMesh(migration == null ? roots : migration.meshRoots(agent, roots));
         }
         if (federation != null) {
             federation.readStatesFrom(node.consensus()::snapshot);

@@ -1,35 +1,37 @@
 package dev.praetor.interop.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
+
+import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.ExternalProgram;
-import java.nio.file.Files;
-import java.net.http.HttpClient;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.List;
-import java.util.Map;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
 import java.net.URI;
-import java.io.UncheckedIOException;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import dev.praetor.build.Ports;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
-import org.xbill.DNS.DClass;
-import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Section;
+import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
+
 /**
  * A Consul or Praetor agent that keeps its ports and data across restarts. Requests carry the management token and are
  * thread-safe; the test thread owns the process.
@@ -37,9 +39,11 @@ import org.xbill.DNS.Type;
 final class Machine implements AutoCloseable {
     static final String TOKEN = "11111111-1111-1111-1111-111111111111";
 
-    private static final List<String> PORTS = List.of("http", "dns", "server", "serf_lan", "serf_wan", "grpc", "grpc_tls");
+    private static final List<String> PORTS =
+            List.of("http", "dns", "server", "serf_lan", "serf_wan", "grpc", "grpc_tls");
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
-    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private final String executable;
     private final String name;
@@ -70,8 +74,11 @@ final class Machine implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of(executable, "agent"));
         command.addAll(flags);
         try {
-            process = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile())).start();
+            process = new ProcessBuilder(command)
+                    .directory(directory.toFile())
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()))
+                    .start();
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
@@ -92,8 +99,12 @@ final class Machine implements AutoCloseable {
     }
 
     CompletableFuture<HttpResponse<String>> sendAsync(String method, String path, String body) {
-        return HTTP.sendAsync(HttpRequest.newBuilder(URI.create("http://" + address("http") + path))
-                .header("X-Consul-Token", TOKEN).timeout(TIMEOUT).method(method, HttpRequest.BodyPublishers.ofString(body)).build(),
+        return HTTP.sendAsync(
+                HttpRequest.newBuilder(URI.create("http://" + address("http") + path))
+                        .header("X-Consul-Token", TOKEN)
+                        .timeout(TIMEOUT)
+                        .method(method, HttpRequest.BodyPublishers.ofString(body))
+                        .build(),
                 HttpResponse.BodyHandlers.ofString());
     }
 
@@ -105,7 +116,9 @@ final class Machine implements AutoCloseable {
     /** Returns the body of a request that must succeed. */
     String call(String method, String path, String body) {
         HttpResponse<String> response = send(method, path, body);
-        assertThat(response.statusCode()).as("%s %s on %s: %s", method, path, name, response.body()).isEqualTo(200);
+        assertThat(response.statusCode())
+                .as("%s %s on %s: %s", method, path, name, response.body())
+                .isEqualTo(200);
         return response.body();
     }
 
@@ -126,9 +139,13 @@ final class Machine implements AutoCloseable {
 
     /** Returns the A records of a name. */
     List<String> resolve(String host) throws IOException {
-        SimpleResolver resolver = new SimpleResolver(new InetSocketAddress(InetAddress.getLoopbackAddress(), port("dns")));
-        Message query = Message.newQuery(org.xbill.DNS.Record.newRecord(Name.fromString(host, Name.root), Type.A, DClass.IN));
-        return resolver.send(query).getSection(Section.ANSWER).stream().map(org.xbill.DNS.Record::rdataToString).toList();
+        SimpleResolver resolver =
+                new SimpleResolver(new InetSocketAddress(InetAddress.getLoopbackAddress(), port("dns")));
+        Message query =
+                Message.newQuery(org.xbill.DNS.Record.newRecord(Name.fromString(host, Name.root), Type.A, DClass.IN));
+        return resolver.send(query).getSection(Section.ANSWER).stream()
+                .map(org.xbill.DNS.Record::rdataToString)
+                .toList();
     }
 
     /** Returns the variables that point a CLI at this agent. */
@@ -155,7 +172,12 @@ final class Machine implements AutoCloseable {
 
     /** Sends a signal, such as {@code STOP}. */
     void signal(String signal) {
-        ExternalProgram.run(directory, Map.of(), "sh", "-c", "kill -" + signal + " " + Objects.requireNonNull(process).pid());
+        ExternalProgram.run(
+                directory,
+                Map.of(),
+                "sh",
+                "-c",
+                "kill -" + signal + " " + Objects.requireNonNull(process).pid());
     }
 
     /** Runs {@code leave}, and waits for the process to exit. */
@@ -165,7 +187,11 @@ final class Machine implements AutoCloseable {
     }
 
     int awaitExit() {
-        return Objects.requireNonNull(process).onExit().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join().exitValue();
+        return Objects.requireNonNull(process)
+                .onExit()
+                .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .join()
+                .exitValue();
     }
 
     /** Returns the output of all starts. */

@@ -1,49 +1,49 @@
 package dev.praetor.interop.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.ArrayList;
-import org.awaitility.Awaitility;
-import java.util.stream.Collectors;
-import java.time.Duration;
+
+import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
+import dev.praetor.interop.agent.RealConsul;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
-import dev.praetor.interop.agent.RealConsul;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
-import dev.praetor.interop.agent.Executable;
+
 /**
  * A datacenter of real Consul agents and Praetor standbys, with ACLs, TLS and a gossip key. Datacenters in one directory
  * share their CA. Each agent's output is in {@code NAME.log} there. Owned by the test thread.
  */
 final class MigratingDatacenter implements AutoCloseable {
     private static final String COMMON = """
-            datacenter = "%1$s"
-            encrypt = "pUqJrVyVRj5jsiYEkM/tFQYfWyJIv4s3XkvDwy7Cu5s="
-            retry_interval = "1s"
-            retry_interval_wan = "1s"
-            performance { leave_drain_time = "1s" }
-            acl {
-              enabled = true
-              default_policy = "deny"
-              tokens { agent = "%2$s", dns = "%2$s", replication = "%2$s" }
+        encrypt = "pUqJrVyVRj5jsiYEkM/tFQYfWyJIv4s3XkvDwy7Cu5s="
+        retry_interval = "1s"
+        retry_interval_wan = "1s"
+        performance { leave_drain_time = "1s" }
+        acl {
+          enabled = true
+          default_policy = "deny"
+          tokens { agent = "%1$s", dns = "%1$s", replication = "%1$s" }
             }
             tls {
-              defaults { ca_file = "consul-agent-ca.pem", verify_outgoing = true }
-              internal_rpc { verify_server_hostname = true }
-            }
-            """;
+          defaults { ca_file = "consul-agent-ca.pem", verify_outgoing = true }
+          internal_rpc { verify_server_hostname = true }
+        }
+        """.formatted(Machine.TOKEN);
     private static final String SERVER = """
-            server = true
-            bootstrap_expect = %d
-            acl { tokens { initial_management = "%s" } }
-            auto_encrypt { allow_tls = true }
-            autopilot { server_stabilization_time = "1s" }
-            tls { internal_rpc { verify_incoming = true } }
-            """;
+        server = true
+        acl { tokens { initial_management = "%s" } }
+        auto_encrypt { allow_tls = true }
+        autopilot { server_stabilization_time = "1s" }
+        tls { internal_rpc { verify_incoming = true } }
+        """.formatted(Machine.TOKEN);
 
     private final String consul = RealConsul.require().executable();
     private final Path directory;
@@ -71,14 +71,19 @@ final class MigratingDatacenter implements AutoCloseable {
     }
 
     static void eventually(ThrowingRunnable assertion) {
-        Awaitility.await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(250)).ignoreExceptions().untilAsserted(assertion);
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .pollInterval(Duration.ofMillis(250))
+                .ignoreExceptions()
+                .untilAsserted(assertion);
     }
 
     /** Starts Consul's servers, and waits until they are all healthy voters. */
     List<Machine> startConsul(int count) {
         startServers(consul, "consul", count, "", consulServers);
         consulServers.forEach(this::awaitRegistered);
-        eventually(() -> assertThat(consulServers.getFirst().get("/v1/operator/autopilot/health")).doesNotContain("\"Voter\":false"));
+        eventually(() -> assertThat(consulServers.getFirst().get("/v1/operator/autopilot/health"))
+                .doesNotContain("\"Voter\":false"));
         return consulServers();
     }
 
@@ -97,8 +102,11 @@ final class MigratingDatacenter implements AutoCloseable {
 
     private void startServers(String executable, String kind, int count, String config, List<Machine> servers) {
         for (int number = 1; number <= count; number++) {
-            servers.add(machine(executable, kind + number).configure(certificate("server"))
-                    .configure(SERVER.formatted(count, Machine.TOKEN)).configure(config).configure(extraConfig));
+            servers.add(machine(executable, kind + number)
+                    .configure(certificate("server"))
+                    .configure(SERVER + "bootstrap_expect = " + count)
+                    .configure(config)
+                    .configure(extraConfig));
         }
         servers.forEach(server -> server.configure(join(servers())).start());
     }
@@ -111,7 +119,8 @@ final class MigratingDatacenter implements AutoCloseable {
     /** Starts a Consul client agent that gets its certificate from one server. */
     Machine startAutoEncryptClient(Machine server) {
         // Consul sends the request to the join address, on the client's own server port.
-        return startClient("auto_encrypt { tls = true }\nports { server = %d }\n%s".formatted(server.port("server"), join(List.of(server))));
+        return startClient("auto_encrypt { tls = true }\nports { server = %d }\n%s"
+                .formatted(server.port("server"), join(List.of(server))));
     }
 
     private Machine startClient(String config) {
@@ -122,20 +131,26 @@ final class MigratingDatacenter implements AutoCloseable {
     }
 
     private Machine machine(String executable, String node) {
-        return new Machine(executable, name + "-" + node, directory).configure(COMMON.formatted(name, Machine.TOKEN));
+        return new Machine(executable, name + "-" + node, directory)
+                .configure(COMMON + "datacenter = \"" + name + "\"");
     }
 
     private String certificate(String role) {
-        return "tls { defaults { cert_file = \"%1$s.pem\", key_file = \"%1$s-key.pem\" } }\n".formatted(name + "-" + role + "-consul-0");
+        return "tls { defaults { cert_file = \"%1$s.pem\", key_file = \"%1$s-key.pem\" } }\n"
+                .formatted(name + "-" + role + "-consul-0");
     }
 
     /** Returns the HCL that joins these agents. */
     static String join(List<Machine> members) {
-        return members.stream().map(member -> "\"" + member.address("serf_lan") + "\"").collect(Collectors.joining(", ", "retry_join = [", "]"));
+        return members.stream()
+                .map(member -> "\"" + member.address("serf_lan") + "\"")
+                .collect(Collectors.joining(", ", "retry_join = [", "]"));
     }
 
     private void awaitRegistered(Machine agent) {
-        eventually(() -> assertThat(!agent.isRunning() || agent.get("/v1/health/node/" + agent.name()).contains("passing")).isTrue());
+        eventually(() -> assertThat(!agent.isRunning()
+                        || agent.get("/v1/health/node/" + agent.name()).contains("passing"))
+                .isTrue());
         assertThat(agent.isRunning()).as(agent::log).isTrue();
     }
 
@@ -153,8 +168,11 @@ final class MigratingDatacenter implements AutoCloseable {
 
     /** Waits until one of these servers leads its Raft cluster. */
     static Machine leaderOf(List<Machine> servers) {
-        return Awaitility.await().atMost(Duration.ofSeconds(60)).ignoreExceptions()
-                .until(() -> servers.stream().filter(Machine::isLeader).findFirst(), Optional::isPresent).orElseThrow();
+        return Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .ignoreExceptions()
+                .until(() -> servers.stream().filter(Machine::isLeader).findFirst(), Optional::isPresent)
+                .orElseThrow();
     }
 
     /** Runs {@code migrate run} or {@code migrate back}, with a pause that suits an overloaded machine. */

@@ -1,29 +1,29 @@
 package dev.praetor.interop.migration;
 
+import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import io.grpc.Grpc;
-import java.io.IOException;
-import io.grpc.InsecureChannelCredentials;
-import java.util.List;
-import io.grpc.ManagedChannel;
+
 import dev.praetor.base.protobuf.MessageWriter;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.nio.file.Path;
 import dev.praetor.grpc.registry.PublicMethods;
 import dev.praetor.interop.xds.RawCall;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
-import java.net.http.HttpResponse;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Three standbys beside three real Consul servers, before any takeover. */
 @Tag("consul")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -55,23 +55,30 @@ final class StandbyTest {
             server.put("/v1/kv/relayed", server.name());
             assertThat(consul.getFirst().get("/v1/kv/relayed?raw")).isEqualTo(server.name());
             assertThat(server.get("/v1/kv/relayed?raw&stale")).isEqualTo(server.name());
-            assertThat(server.get("/v1/status/leader")).isEqualTo(consul.getFirst().get("/v1/status/leader"));
+            assertThat(server.get("/v1/status/leader"))
+                    .isEqualTo(consul.getFirst().get("/v1/status/leader"));
         }
         consul.getFirst().put("/v1/catalog/register", """
-                {"Node": "db", "Address": "127.0.0.9", "Service": {"Service": "db"}}""");
+            {"Node": "db", "Address": "127.0.0.9", "Service": {"Service": "db"}}\
+            """);
         assertThat(standby.resolve("db.service.consul")).containsExactly("127.0.0.9");
     }
 
     @Test
     void resolvesTokensAtConsul() {
         String token = Machine.field(consul.getFirst().put("/v1/acl/token", """
-                {"ServiceIdentities": [{"ServiceName": "web"}]}"""), "SecretID");
+            {"ServiceIdentities": [{"ServiceName": "web"}]}\
+            """), "SecretID");
         String register = "/v1/agent/service/register?token=" + token;
         standby.put(register, "{\"Name\": \"web\"}");
-        assertThat(standby.send("PUT", register, "{\"Name\": \"other\"}").statusCode()).isEqualTo(403);
-        assertThat(standby.send("PUT", "/v1/kv/denied?token=" + token, "").statusCode()).isEqualTo(403);
-        assertThat(standby.send("GET", "/v1/agent/self?token=unknown", "").body()).contains("ACL not found");
-        eventually(() -> assertThat(consul.getFirst().get("/v1/catalog/service/web")).contains(standby.name()));
+        assertThat(standby.send("PUT", register, "{\"Name\": \"other\"}").statusCode())
+                .isEqualTo(403);
+        assertThat(standby.send("PUT", "/v1/kv/denied?token=" + token, "").statusCode())
+                .isEqualTo(403);
+        assertThat(standby.send("GET", "/v1/agent/self?token=unknown", "").body())
+                .contains("ACL not found");
+        eventually(() ->
+                assertThat(consul.getFirst().get("/v1/catalog/service/web")).contains(standby.name()));
     }
 
     @Test
@@ -96,9 +103,11 @@ final class StandbyTest {
 
     @Test
     void rejectsCallsOnTheExternalGrpcPort() {
-        ManagedChannel channel = Grpc.newChannelBuilder(standby.address("grpc"), InsecureChannelCredentials.create()).build();
+        ManagedChannel channel = Grpc.newChannelBuilder(standby.address("grpc"), InsecureChannelCredentials.create())
+                .build();
         try (RawCall call = new RawCall(channel, PublicMethods.DATAPLANE_FEATURES, Machine.TOKEN)) {
-            assertThat(call.send(new MessageWriter()).finish().end()).startsWith("UNAVAILABLE: this server is a standby");
+            assertThat(call.send(new MessageWriter()).finish().end())
+                    .startsWith("UNAVAILABLE: this server is a standby");
         } finally {
             channel.shutdownNow();
         }
@@ -110,7 +119,9 @@ final class StandbyTest {
         eventually(() -> assertThat(leader.get("/v1/agent/members?wan=1")).contains(standby.name()));
         eventually(() -> assertThat(leader.log()).contains("must remain a non-voter"));
         assertThat(leader.run("operator", "raft", "list-peers").assertSuccess().lines())
-                .filteredOn(line -> line.contains("praetor")).hasSize(3).allMatch(line -> line.contains(" false "));
+                .filteredOn(line -> line.contains("praetor"))
+                .hasSize(3)
+                .allMatch(line -> line.contains(" false "));
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.Pool;
 import dev.praetor.server.members.ServerMember;
+import dev.praetor.server.members.ServerRule;
 import dev.praetor.server.settings.ServerSettings;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -30,22 +31,24 @@ public record MissingClusterWarning(
     private static final Duration MAX_INTERVAL = Duration.ofMinutes(10);
 
     /** Creates an instance that writes warnings to the server's log. */
-    public static MissingClusterWarning of(ServerSettings settings, Consensus consensus, Pool lan, Timers timers) {
+    public static MissingClusterWarning of(
+            ServerSettings settings, Consensus consensus, Pool lan, ServerRule rule, Timers timers) {
         return new MissingClusterWarning(
                 settings.bootstrapExpect(),
-                () -> servers(settings.datacenter(), lan),
+                () -> servers(settings.datacenter(), lan, rule),
                 () -> !consensus.members().isEmpty()
                         || consensus.stats().state().equals("Shutdown"),
                 timers,
                 LOG::warn);
     }
 
-    private static int servers(String datacenter, Pool lan) {
+    private static int servers(String datacenter, Pool lan, ServerRule rule) {
         return (int) lan.members().stream()
                 .filter(member -> member.status() == MemberStatus.ALIVE)
                 .map(ServerMember::of)
                 .filter(server -> server != null
                         && !server.nonVoter()
+                        && !rule.ignores(server)
                         && server.datacenter().equals(datacenter))
                 .count();
     }

@@ -18,9 +18,9 @@ import java.time.Duration;
 import java.util.Random;
 
 /** Follows a datacenter's CA roots with blocking queries. */
-record RootsQuery(Router router, String datacenter, QueryTimes times, Time time) {
+public record RootsQuery(Router router, String datacenter, QueryTimes times, Time time) {
 
-    Watch follow(Watch.Listener<IndexedCARoots> listener) {
+    public Watch follow(Watch.Listener<IndexedCARoots> listener) {
         BlockingQueryLoop<IndexedCARoots> loop = new BlockingQueryLoop<>(
                 new BlockingQueryLoop.Subject<>(
                         this::read, roots -> Math.max(1, roots.meta().index())),
