@@ -1,5 +1,6 @@
 package dev.praetor.server.recovery;
 
+import dev.praetor.state.migration.MigrationStateModule;
 import dev.praetor.base.metrics.GcPauses;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.QuorumRecovery;
@@ -119,6 +120,7 @@ public final class RecoveryModule implements ServerModule {
                 .ifPresent(findings::add);
         findings.addAll(ClusterCaReport.findings(
                 context.consensus().snapshot(), context.pools().lan().members(), now));
+        MigrationCheck.of(MigrationStateModule.read(context.consensus().snapshot()), context.pools().lan().members()).ifPresent(findings::add);
         // Without a leader, this server may be the one that is cut off.
         if (!context.consensus().leadership().leaderId().isEmpty()) {
             List<String> raftPeers = context.consensus().members().stream()
