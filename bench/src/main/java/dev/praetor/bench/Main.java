@@ -1,5 +1,6 @@
 package dev.praetor.bench;
 
+import dev.praetor.bench.scenario.MigrationPause;
 import dev.praetor.bench.load.Https;
 import dev.praetor.bench.load.RequestRejectedException;
 import dev.praetor.bench.report.Measurement;
@@ -38,6 +39,7 @@ public final class Main {
         Table table =
                 new Table(options.subjects().stream().map(Options.Subject::name).toList());
         List<String> failed = measureProduction(options, table);
+        failed.addAll(measureMigration(options, table));
         if (options.servers() == 0) {
             measureBinaries(options, table);
         }
@@ -85,6 +87,25 @@ public final class Main {
                 if (!outcome.passed()) {
                     failed.add(run);
                 }
+            }
+        }
+        return failed;
+    }
+
+    /** Returns the names of the runs that failed. */
+    private static List<String> measureMigration(Options options, Table table) throws InterruptedException {
+        List<String> failed = new ArrayList<>();
+        Options.Subject praetor = options.subjects().getFirst();
+        for (MigrationPause scenario : MigrationPause.ALL) {
+            if (!options.isSelected(scenario.name())) {
+                continue;
+            }
+            System.err.println(scenario.name());
+            try {
+                table.add(praetor.name(), scenario.measure(praetor.location(), options.subjects().getLast().location(), options.servers() == 0 ? 3 : options.servers()));
+            } catch (IOException failure) {
+                System.err.println(scenario.name() + ": " + failure.getMessage());
+                failed.add(scenario.name());
             }
         }
         return failed;

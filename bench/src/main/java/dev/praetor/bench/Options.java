@@ -47,6 +47,8 @@ record Options(
           -scenarios=A,B run only these scenarios (default all)
                          production load, only if named: production for both production/small and production/large,
                            production-dns, production-clients, production-endurance
+                         takeover, only if named, with Praetor and then Consul as the subjects: migration for all of
+                           migration/1mb, migration/10mb and migration/100mb
                          any subject: kv-get, kv-put, kv-list-1000, health-service-10, dns-srv-3, dnsperf-srv-3,
                            dns-a-3, dns-query-a-3, key-watchers, flap-100-instances, flap-100-instances-early, checks-200,
                            events-1000-instances (run it with -watchers=10000)
@@ -114,7 +116,7 @@ record Options(
 
     /** Returns whether a scenario is selected, either by name or by group (the part of its name before the slash). */
     boolean isSelected(String scenario) {
-        return (scenarios.isEmpty() && !ONLY_BY_NAME.contains(scenario) && !scenario.startsWith("production"))
+        return (scenarios.isEmpty() && !ONLY_BY_NAME.contains(scenario) && !scenario.startsWith("production") && !scenario.startsWith("migration"))
                 || scenarios.contains(scenario)
                 || scenarios.contains(scenario.replaceFirst("/.*", ""));
     }
@@ -180,6 +182,9 @@ record Options(
         }
         if (scenarios.contains("start-limited") && cgroup == null) {
             throw new IllegalArgumentException("start-limited requires -cgroup");
+        }
+        if (scenarios.stream().anyMatch(name -> name.startsWith("migration")) && (subjects.size() != 2 || subjects.stream().anyMatch(Subject::remote))) {
+            throw new IllegalArgumentException("migration requires two executables: Praetor, then Consul");
         }
         Duration time = Duration.ofSeconds(seconds < 0 ? 5 : seconds);
         Duration warmUpTime = warmUp < 0 ? time.multipliedBy(3) : Duration.ofSeconds(warmUp);

@@ -41,6 +41,7 @@ public final class Servers implements Target {
     private final List<Process> processes = new ArrayList<>();
     private final Settings settings;
     private final List<CpuLimit> limits = new ArrayList<>();
+    private final @Nullable Servers neighbors;
     private int leader;
     private int killedServer;
 
@@ -60,7 +61,8 @@ public final class Servers implements Target {
             List<String> hcl,
             @Nullable Path cgroup) {}
 
-    private Servers(String executable, Settings settings) throws IOException {
+    private Servers(String executable, Settings settings, @Nullable Servers neighbors) throws IOException {
+this.neighbors = neighbors;
         this.executable = executable;
         this.settings = settings;
         addresses = freeAddresses(settings.servers() + settings.clients());
@@ -74,20 +76,28 @@ public final class Servers implements Target {
      *     a log
      */
     public static Servers start(String executable, Settings settings) throws IOException, InterruptedException {
-        return start(executable, settings, true);
+        return start(executable, settings, true, null);
     }
 
     /** Starts the agents and returns once all of them report a leader. */
     public static Servers startUntilLeader(String executable, Settings settings)
             throws IOException, InterruptedException {
-        return start(executable, settings, false);
+        return start(executable, settings, false, null);
     }
 
-    private static Servers start(String executable, Settings settings, boolean writable)
+    /** Starts as many migration standbys as this cluster has servers, and returns once they relay writes to it. */
+    public Servers startStandbys(String praetor) throws IOException, InterruptedException {
+        List<String> hcl = new ArrayList<>(settings.hcl());
+        hcl.add("migration { from_consul = true }");
+        hcl.add("retry_join = [\"%s:%d\"]".formatted(addresses.getFirst(), SERVER + 1));
+        return start(praetor, new Settings(settings.servers(), 0, settings.tls(), settings.secured(), hcl, null), true, this);
+    }
+
+    private static Servers start(String executable, Settings settings, boolean writable, @Nullable Servers neighbors)
             throws IOException, InterruptedException {
-        Servers servers = new Servers(executable, settings);
+        Servers servers = new Servers(executable, settings, neighbors);
         try {
-            if (settings.tls()) {
+            if (settings.tls() && neighbors == null) {
                 HttpsFiles.create(executable, servers.directory);
             }
             for (int number = 0; number < servers.addresses.size(); number++) {
@@ -96,6 +106,11 @@ public final class Servers implements Target {
                     servers.awaitWritable();
                 }
                 servers.processes.add(servers.launch(number));
+            }
+            if (neighbors != null) {
+                // Standbys report their neighbors' leader.
+                servers.awaitWritable();
+                return servers;
             }
             // Poll slowly, because the requests use the CPU of the starting agents.
             servers.awaitAll("report a leader", 250, number -> servers.leaderAccordingTo(number) >= 0);
@@ -131,12 +146,11 @@ public final class Servers implements Target {
         Path serverDirectory = Files.createDirectories(directory.resolve("s" + number));
         Path configuration = serverDirectory.resolve("agent.json");
         Files.writeString(configuration, """
-            {"node_name": "bench-%1$d", "bind_addr": "%2$s", "client_addr": "%2$s", "log_level": "warn",
+            {"node_name": "%1$s", "bind_addr": "%2$s", "client_addr": "%2$s", "log_level": "warn",
              "disable_update_check": true, "data_dir": "%3$s", "performance": {"raft_multiplier": 1},
              "ports": {"http": %4$d, "server": %5$d, "serf_lan": %6$d, "serf_wan": %7$d, "dns": %8$d, "grpc": -1,
                        "grpc_tls": -1}, %9$s, "acl": %10$s}
-            """.formatted(
-                        number,
+            """.formatted((neighbors == null ? "bench-" : "standby-") + number,
                         addresses.get(number),
                         serverDirectory.resolve("data"),
                         HTTP,
@@ -145,7 +159,7 @@ public final class Servers implements Target {
                         SERVER + 2,
                         DNS,
                         settings.tls()
-                                ? new HttpsFiles(directory).rpcConfiguration(server ? "server" : "client")
+                                ? new HttpsFiles(neighbors == null ? directory : neighbors.directory).rpcConfiguration(server ? "server" : "client")
                                 : "\"tls\": {}",
                         settings.secured() ? AgentProcess.ACL_CONFIG : "{}"));
         List<String> command = new ArrayList<>();

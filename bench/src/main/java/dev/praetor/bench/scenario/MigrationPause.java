@@ -1,0 +1,135 @@
+package dev.praetor.bench.scenario;
+
+import java.net.InetSocketAddress;
+import java.io.ByteArrayInputStream;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.TimeUnit;
+import java.time.Duration;
+import dev.praetor.bench.report.Measurement;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.ArrayList;
+import java.util.zip.GZIPInputStream;
+import java.io.InputStream;
+import java.util.concurrent.atomic.AtomicBoolean;
+import dev.praetor.bench.load.SimpleClient;
+import java.io.IOException;
+import dev.praetor.bench.load.Requests;
+import dev.praetor.bench.subject.Servers;
+import java.util.concurrent.FutureTask;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+/**
+ * Measures the write pause of a takeover from Consul, and of the way back.
+ *
+ * @param megabytes the approximate size of the uncompressed snapshot
+ */
+public record MigrationPause(int megabytes) {
+    public static final List<MigrationPause> ALL = List.of(new MigrationPause(1), new MigrationPause(10), new MigrationPause(100));
+
+    /** The snapshot bytes for each node of {@link ProductionData}. */
+    private static final int BYTES_PER_NODE = 75_000;
+
+    private static final String API = "/v1/praetor/migration";
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Pattern PAUSE = Pattern.compile("\"PauseMs\":\\s*(\\d+)");
+
+    public String name() {
+        return "migration/" + megabytes + "mb";
+    }
+
+    /**
+     * Runs one round trip with {@code count} servers of each product.
+     *
+     * @throws IOException if a migration fails or loses a write
+     */
+    public List<Measurement> measure(String praetor, String consul, int count) throws IOException, InterruptedException {
+        // The default timing, because the servers share this machine's cores while they load the state.
+        List<String> hcl = List.of("performance { raft_multiplier = 5 }");
+        try (Servers old = Servers.start(consul, new Servers.Settings(count, 1, true, true, hcl, null))) {
+            ProductionData data = new ProductionData(Math.ceilDiv(megabytes * 1_000_000, BYTES_PER_NODE));
+            Bulk.send(old, data.transactions(), data::transaction);
+            List<Measurement> results = new ArrayList<>();
+            results.add(new Measurement(name() + ": uncompressed snapshot", "MB", snapshotBytes(old.address()) / 1e6));
+            try (Servers standbys = old.startStandbys(praetor)) {
+                awaitCount(old.address(), "/v1/operator/raft/configuration", "\"standby-", count);
+                awaitCount(standbys.address(), API, "\"standby\"", 1);
+                results.addAll(migrate("run", standbys.address(), old.clients().getFirst()));
+                awaitCount(standbys.address(), API, "\"Following\":true", count);
+                results.addAll(migrate("back", standbys.address(), old.clients().getFirst()));
+            }
+            return results;
+        }
+    }
+
+    private List<Measurement> migrate(String direction, InetSocketAddress server, InetSocketAddress agent) throws IOException, InterruptedException {
+        AtomicBoolean finished = new AtomicBoolean();
+        FutureTask<Long> longestGap = new FutureTask<>(() -> write(agent, "bench/" + direction + "/", finished));
+        Thread.ofVirtual().start(longestGap);
+        try (SimpleClient client = new SimpleClient(server, TIMEOUT)) {
+            String status = client.call(Requests.put(API + "/" + direction, "{\"MaxPause\": \"2m\"}")).body();
+            finished.set(true);
+            Matcher pause = PAUSE.matcher(status);
+            if (!pause.find()) {
+                throw new IOException("migrate " + direction + " failed: " + status);
+            }
+            String prefix = name() + ": " + direction;
+            return List.of(
+                    new Measurement(prefix + ", reported pause", "ms", Long.parseLong(pause.group(1))),
+                    new Measurement(prefix + ", longest gap between writes", "ms", longestGap.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS) / 1e6));
+        } catch (ExecutionException | TimeoutException failure) {
+            throw new IOException("the writer failed: " + failure, failure);
+        } finally {
+            longestGap.cancel(true);
+        }
+    }
+
+    /** Writes until a write succeeds after the migration, and returns the longest gap in nanoseconds. */
+    private static long write(InetSocketAddress agent, String prefix, AtomicBoolean finished) throws IOException {
+        try (SimpleClient client = new SimpleClient(agent, TIMEOUT)) {
+            long previous = System.nanoTime();
+            long longest = 0;
+            int acknowledged = 0;
+            for (boolean done = false; !done; ) {
+                boolean last = finished.get();
+                if (client.call(Requests.put("/v1/kv/" + prefix + acknowledged, "x")).status() == 200) {
+                    long now = System.nanoTime();
+                    longest = Math.max(longest, now - previous);
+                    previous = now;
+                    acknowledged++;
+                    done = last;
+                }
+                Pause.ofMillis(20);
+            }
+            int stored = occurrences(client.mustCall(Requests.get("/v1/kv/" + prefix + "?keys&consistent")).body(), prefix);
+            if (stored != acknowledged) {
+                throw new IOException(stored + " of " + acknowledged + " acknowledged writes are stored");
+            }
+            return longest;
+        }
+    }
+
+    private static long snapshotBytes(InetSocketAddress server) throws IOException {
+        try (SimpleClient client = new SimpleClient(server, TIMEOUT);
+                InputStream archive = new GZIPInputStream(new ByteArrayInputStream(client.download(Requests.get("/v1/snapshot"))))) {
+            return archive.transferTo(OutputStream.nullOutputStream());
+        }
+    }
+
+    private static void awaitCount(InetSocketAddress server, String path, String text, int count) throws IOException {
+        long started = System.nanoTime();
+        try (SimpleClient client = new SimpleClient(server, TIMEOUT)) {
+            while (occurrences(client.call(Requests.get(path)).body(), text) < count) {
+                if (System.nanoTime() - started > TIMEOUT.toNanos()) {
+                    throw new IOException(path + " did not list " + text + " " + count + " times within five minutes");
+                }
+                Pause.ofMillis(250);
+            }
+        }
+    }
+
+    private static int occurrences(String body, String text) {
+        return body.split(Pattern.quote(text), -1).length - 1;
+    }
+}
