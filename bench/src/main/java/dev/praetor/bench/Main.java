@@ -1,6 +1,5 @@
 package dev.praetor.bench;
 
-import dev.praetor.bench.scenario.MigrationPause;
 import dev.praetor.bench.load.Https;
 import dev.praetor.bench.load.RequestRejectedException;
 import dev.praetor.bench.report.Measurement;
@@ -10,6 +9,7 @@ import dev.praetor.bench.scenario.Commands;
 import dev.praetor.bench.scenario.EtcdWrites;
 import dev.praetor.bench.scenario.GossipPool;
 import dev.praetor.bench.scenario.Load;
+import dev.praetor.bench.scenario.MigrationPause;
 import dev.praetor.bench.scenario.Production;
 import dev.praetor.bench.scenario.Scenario;
 import dev.praetor.bench.scenario.Scenarios;
@@ -102,7 +102,12 @@ public final class Main {
             }
             System.err.println(scenario.name());
             try {
-                table.add(praetor.name(), scenario.measure(praetor.location(), options.subjects().getLast().location(), options.servers() == 0 ? 3 : options.servers()));
+                table.add(
+                        praetor.name(),
+                        scenario.measure(
+                                praetor.location(),
+                                options.subjects().getLast().location(),
+                                options.servers() == 0 ? 3 : options.servers()));
             } catch (IOException failure) {
                 System.err.println(scenario.name() + ": " + failure.getMessage());
                 failed.add(scenario.name());

@@ -116,7 +116,10 @@ record Options(
 
     /** Returns whether a scenario is selected, either by name or by group (the part of its name before the slash). */
     boolean isSelected(String scenario) {
-        return (scenarios.isEmpty() && !ONLY_BY_NAME.contains(scenario) && !scenario.startsWith("production") && !scenario.startsWith("migration"))
+        return (scenarios.isEmpty()
+                        && !ONLY_BY_NAME.contains(scenario)
+                        && !scenario.startsWith("production")
+                        && !scenario.startsWith("migration"))
                 || scenarios.contains(scenario)
                 || scenarios.contains(scenario.replaceFirst("/.*", ""));
     }
@@ -183,7 +186,8 @@ record Options(
         if (scenarios.contains("start-limited") && cgroup == null) {
             throw new IllegalArgumentException("start-limited requires -cgroup");
         }
-        if (scenarios.stream().anyMatch(name -> name.startsWith("migration")) && (subjects.size() != 2 || subjects.stream().anyMatch(Subject::remote))) {
+        if (scenarios.stream().anyMatch(name -> name.startsWith("migration"))
+                && (subjects.size() != 2 || subjects.stream().anyMatch(Subject::remote))) {
             throw new IllegalArgumentException("migration requires two executables: Praetor, then Consul");
         }
         Duration time = Duration.ofSeconds(seconds < 0 ? 5 : seconds);

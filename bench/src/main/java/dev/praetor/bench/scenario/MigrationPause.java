@@ -1,32 +1,34 @@
 package dev.praetor.bench.scenario;
 
-import java.net.InetSocketAddress;
-import java.io.ByteArrayInputStream;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.TimeUnit;
-import java.time.Duration;
-import dev.praetor.bench.report.Measurement;
-import java.io.OutputStream;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.zip.GZIPInputStream;
-import java.io.InputStream;
-import java.util.concurrent.atomic.AtomicBoolean;
-import dev.praetor.bench.load.SimpleClient;
-import java.io.IOException;
 import dev.praetor.bench.load.Requests;
+import dev.praetor.bench.load.SimpleClient;
+import dev.praetor.bench.report.Measurement;
 import dev.praetor.bench.subject.Servers;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.regex.Pattern;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+
 /**
  * Measures the write pause of a takeover from Consul, and of the way back.
  *
  * @param megabytes the approximate size of the uncompressed snapshot
  */
 public record MigrationPause(int megabytes) {
-    public static final List<MigrationPause> ALL = List.of(new MigrationPause(1), new MigrationPause(10), new MigrationPause(100));
+    public static final List<MigrationPause> ALL =
+            List.of(new MigrationPause(1), new MigrationPause(10), new MigrationPause(100));
 
     /** The snapshot bytes for each node of {@link ProductionData}. */
     private static final int BYTES_PER_NODE = 75_000;
@@ -44,7 +46,8 @@ public record MigrationPause(int megabytes) {
      *
      * @throws IOException if a migration fails or loses a write
      */
-    public List<Measurement> measure(String praetor, String consul, int count) throws IOException, InterruptedException {
+    public List<Measurement> measure(String praetor, String consul, int count)
+            throws IOException, InterruptedException {
         // The default timing, because the servers share this machine's cores while they load the state.
         List<String> hcl = List.of("performance { raft_multiplier = 5 }");
         try (Servers old = Servers.start(consul, new Servers.Settings(count, 1, true, true, hcl, null))) {
@@ -63,12 +66,14 @@ public record MigrationPause(int megabytes) {
         }
     }
 
-    private List<Measurement> migrate(String direction, InetSocketAddress server, InetSocketAddress agent) throws IOException, InterruptedException {
+    private List<Measurement> migrate(String direction, InetSocketAddress server, InetSocketAddress agent)
+            throws IOException, InterruptedException {
         AtomicBoolean finished = new AtomicBoolean();
         FutureTask<Long> longestGap = new FutureTask<>(() -> write(agent, "bench/" + direction + "/", finished));
         Thread.ofVirtual().start(longestGap);
         try (SimpleClient client = new SimpleClient(server, TIMEOUT)) {
-            String status = client.call(Requests.put(API + "/" + direction, "{\"MaxPause\": \"2m\"}")).body();
+            String status = client.call(Requests.put(API + "/" + direction, "{\"MaxPause\": \"2m\"}"))
+                    .body();
             finished.set(true);
             Matcher pause = PAUSE.matcher(status);
             if (!pause.find()) {
@@ -77,7 +82,10 @@ public record MigrationPause(int megabytes) {
             String prefix = name() + ": " + direction;
             return List.of(
                     new Measurement(prefix + ", reported pause", "ms", Long.parseLong(pause.group(1))),
-                    new Measurement(prefix + ", longest gap between writes", "ms", longestGap.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS) / 1e6));
+                    new Measurement(
+                            prefix + ", longest gap between writes",
+                            "ms",
+                            longestGap.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS) / 1e6));
         } catch (ExecutionException | TimeoutException failure) {
             throw new IOException("the writer failed: " + failure, failure);
         } finally {
@@ -93,7 +101,9 @@ public record MigrationPause(int megabytes) {
             int acknowledged = 0;
             for (boolean done = false; !done; ) {
                 boolean last = finished.get();
-                if (client.call(Requests.put("/v1/kv/" + prefix + acknowledged, "x")).status() == 200) {
+                if (client.call(Requests.put("/v1/kv/" + prefix + acknowledged, "x"))
+                                .status()
+                        == 200) {
                     long now = System.nanoTime();
                     longest = Math.max(longest, now - previous);
                     previous = now;
@@ -102,7 +112,10 @@ public record MigrationPause(int megabytes) {
                 }
                 Pause.ofMillis(20);
             }
-            int stored = occurrences(client.mustCall(Requests.get("/v1/kv/" + prefix + "?keys&consistent")).body(), prefix);
+            int stored = occurrences(
+                    client.mustCall(Requests.get("/v1/kv/" + prefix + "?keys&consistent"))
+                            .body(),
+                    prefix);
             if (stored != acknowledged) {
                 throw new IOException(stored + " of " + acknowledged + " acknowledged writes are stored");
             }
@@ -112,7 +125,8 @@ public record MigrationPause(int megabytes) {
 
     private static long snapshotBytes(InetSocketAddress server) throws IOException {
         try (SimpleClient client = new SimpleClient(server, TIMEOUT);
-                InputStream archive = new GZIPInputStream(new ByteArrayInputStream(client.download(Requests.get("/v1/snapshot"))))) {
+                InputStream archive =
+                        new GZIPInputStream(new ByteArrayInputStream(client.download(Requests.get("/v1/snapshot"))))) {
             return archive.transferTo(OutputStream.nullOutputStream());
         }
     }

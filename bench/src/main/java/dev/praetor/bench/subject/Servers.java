@@ -62,7 +62,7 @@ public final class Servers implements Target {
             @Nullable Path cgroup) {}
 
     private Servers(String executable, Settings settings, @Nullable Servers neighbors) throws IOException {
-this.neighbors = neighbors;
+        this.neighbors = neighbors;
         this.executable = executable;
         this.settings = settings;
         addresses = freeAddresses(settings.servers() + settings.clients());
@@ -90,7 +90,11 @@ this.neighbors = neighbors;
         List<String> hcl = new ArrayList<>(settings.hcl());
         hcl.add("migration { from_consul = true }");
         hcl.add("retry_join = [\"%s:%d\"]".formatted(addresses.getFirst(), SERVER + 1));
-        return start(praetor, new Settings(settings.servers(), 0, settings.tls(), settings.secured(), hcl, null), true, this);
+        return start(
+                praetor,
+                new Settings(settings.servers(), 0, settings.tls(), settings.secured(), hcl, null),
+                true,
+                this);
     }
 
     private static Servers start(String executable, Settings settings, boolean writable, @Nullable Servers neighbors)
@@ -150,7 +154,8 @@ this.neighbors = neighbors;
              "disable_update_check": true, "data_dir": "%3$s", "performance": {"raft_multiplier": 1},
              "ports": {"http": %4$d, "server": %5$d, "serf_lan": %6$d, "serf_wan": %7$d, "dns": %8$d, "grpc": -1,
                        "grpc_tls": -1}, %9$s, "acl": %10$s}
-            """.formatted((neighbors == null ? "bench-" : "standby-") + number,
+            """.formatted(
+                        (neighbors == null ? "bench-" : "standby-") + number,
                         addresses.get(number),
                         serverDirectory.resolve("data"),
                         HTTP,
@@ -159,7 +164,8 @@ this.neighbors = neighbors;
                         SERVER + 2,
                         DNS,
                         settings.tls()
-                                ? new HttpsFiles(neighbors == null ? directory : neighbors.directory).rpcConfiguration(server ? "server" : "client")
+                                ? new HttpsFiles(neighbors == null ? directory : neighbors.directory)
+                                        .rpcConfiguration(server ? "server" : "client")
                                 : "\"tls\": {}",
                         settings.secured() ? AgentProcess.ACL_CONFIG : "{}"));
         List<String> command = new ArrayList<>();

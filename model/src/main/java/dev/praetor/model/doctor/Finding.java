@@ -30,7 +30,7 @@ public record Finding(@Key("ID") String id, String level, String message, String
             "proxies",
             "dns",
             "peering",
-"migration",
+            "migration",
             "backup");
 
     private static final List<String> LEVELS = List.of("ok", "warn", "fail");

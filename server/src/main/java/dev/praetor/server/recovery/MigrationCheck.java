@@ -1,16 +1,17 @@
 package dev.praetor.server.recovery;
 
-import java.util.Optional;
-import dev.praetor.model.migration.MigrationRecord;
-import org.jspecify.annotations.Nullable;
-import dev.praetor.model.migration.StoredMigration;
-import java.util.Collection;
+import dev.praetor.gossip.Member;
+import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.model.doctor.Finding;
+import dev.praetor.model.migration.MigrationRecord;
+import dev.praetor.model.migration.StoredMigration;
+import java.util.Collection;
+import java.util.Optional;
 import java.util.stream.Collectors;
-import dev.praetor.gossip.Member;
-import dev.praetor.gossip.MemberStatus;
+import org.jspecify.annotations.Nullable;
+
 /** Reports a migration from Consul that has not finished. Stateless. */
 final class MigrationCheck {
     private static final String ID = "migration";
@@ -24,19 +25,34 @@ final class MigrationCheck {
         String phase = migration.progress().phase();
         return switch (phase) {
             case MigrationRecord.ACTIVE -> remainingServers(members);
-            case MigrationRecord.STANDBY -> Optional.of(Finding.warn(ID, "Praetor's servers are on standby, and Consul is in charge", "Take over with: praetor migrate run"));
-            default -> Optional.of(Finding.fail(ID, "Writes are paused in the phase " + phase, "Keep a majority of both Consul's and Praetor's servers running; see: praetor migrate status"));
+            case MigrationRecord.STANDBY ->
+                Optional.of(Finding.warn(
+                        ID,
+                        "Praetor's servers are on standby, and Consul is in charge",
+                        "Take over with: praetor migrate run"));
+            default ->
+                Optional.of(Finding.fail(
+                        ID,
+                        "Writes are paused in the phase " + phase,
+                        "Keep a majority of both Consul's and Praetor's servers running; see: praetor migrate status"));
         };
     }
 
     private static Optional<Finding> remainingServers(Collection<Member> members) {
         String names = members.stream()
-                .filter(member -> member.tag("role").equals(Pools.SERVER_ROLE) && !PraetorTag.isSet(member) && member.status() != MemberStatus.LEFT)
+                .filter(member -> member.tag("role").equals(Pools.SERVER_ROLE)
+                        && !PraetorTag.isSet(member)
+                        && member.status() != MemberStatus.LEFT)
                 .map(Member::name)
                 .sorted()
                 .collect(Collectors.joining(", "));
-        return names.isEmpty() ? Optional.empty() : Optional.of(Finding.warn(ID,
-                "Praetor is in charge, but these Consul servers remain and serve outdated stale reads: " + names,
-                "Retire each with consul leave, or praetor force-leave NAME if it has stopped, and keep its data directory"));
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Finding.warn(
+                        ID,
+                        "Praetor is in charge, but these Consul servers remain and serve outdated stale reads: "
+                                + names,
+                        "Retire each with consul leave, or praetor force-leave NAME if it has stopped, and"
+                                + " keep its data directory"));
     }
 }

@@ -1,38 +1,45 @@
 package dev.praetor.server.recovery;
 
-import dev.praetor.model.migration.MigrationRecord;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.praetor.model.migration.StoredMigration;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-import java.net.InetAddress;
-import dev.praetor.gossip.cluster.PraetorTag;
-import java.util.List;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.ArrayList;
-import dev.praetor.model.doctor.Finding;
-import java.net.InetSocketAddress;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
+import dev.praetor.gossip.cluster.PraetorTag;
+import dev.praetor.model.doctor.Finding;
+import dev.praetor.model.migration.MigrationRecord;
+import dev.praetor.model.migration.StoredMigration;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class MigrationCheckTest {
     private static final Map<String, String> SERVER = Map.of("role", "consul");
 
     @Test
     void namesConsulsServersUntilTheyHaveLeft() {
-        List<Member> members = new ArrayList<>(List.of(member("p1", PraetorTag.addTo(SERVER), MemberStatus.ALIVE), member("web1", Map.of("role", "node"), MemberStatus.ALIVE), member("c1", SERVER, MemberStatus.LEFT)));
+        List<Member> members = new ArrayList<>(List.of(
+                member("p1", PraetorTag.addTo(SERVER), MemberStatus.ALIVE),
+                member("web1", Map.of("role", "node"), MemberStatus.ALIVE),
+                member("c1", SERVER, MemberStatus.LEFT)));
         assertThat(MigrationCheck.of(in("active"), members)).isEmpty();
 
         members.add(member("c3", SERVER, MemberStatus.FAILED));
         members.add(member("c2", SERVER, MemberStatus.ALIVE));
-        assertThat(MigrationCheck.of(in("active"), members).orElseThrow().message()).endsWith(": c2, c3");
+        assertThat(MigrationCheck.of(in("active"), members).orElseThrow().message())
+                .endsWith(": c2, c3");
         assertThat(MigrationCheck.of(null, members)).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"standby, warn", "sealing, fail", "unsealing, fail"})
     void neverAdvisesRetiringServersThatAreStillNeeded(String phase, String level) {
-        Finding finding = MigrationCheck.of(in(phase), List.of(member("c1", SERVER, MemberStatus.ALIVE))).orElseThrow();
+        Finding finding = MigrationCheck.of(in(phase), List.of(member("c1", SERVER, MemberStatus.ALIVE)))
+                .orElseThrow();
 
         assertThat(finding.level()).isEqualTo(level);
         assertThat(finding.fix()).doesNotContain("leave");
@@ -43,6 +50,11 @@ class MigrationCheckTest {
     }
 
     private static Member member(String name, Map<String, String> tags, MemberStatus status) {
-        return new Member(name, new InetSocketAddress(InetAddress.getLoopbackAddress(), 8301), tags, status, new Member.Versions(1, 5, 2, 2, 5, 4));
+        return new Member(
+                name,
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 8301),
+                tags,
+                status,
+                new Member.Versions(1, 5, 2, 2, 5, 4));
     }
 }
