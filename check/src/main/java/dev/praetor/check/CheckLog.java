@@ -7,6 +7,9 @@ import org.slf4j.event.Level;
 /** Writes log lines tagged with a check ID. */
 public record CheckLog(String checkId) {
 
+    /** Logs nothing. Servers use it, because errors quote the targets of thousands of checks. */
+    public static final CheckLog SILENT = new CheckLog("");
+
     private static final Logger log = LoggerFactory.getLogger("agent");
 
     /**
@@ -14,6 +17,9 @@ public record CheckLog(String checkId) {
      * @param key the field name for the value, such as {@code error}
      */
     void write(Level level, String message, String key, Object value) {
+        if (equals(SILENT)) {
+            return;
+        }
         log.atLevel(level).addKeyValue("check", checkId).addKeyValue(key, value).log(message);
     }
 }

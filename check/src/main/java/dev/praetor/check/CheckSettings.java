@@ -27,8 +27,8 @@ public record CheckSettings(
     public static final CheckSettings DEFAULTS = new CheckSettings(
             false, false, 4096, false, Duration.ofMinutes(1), Duration.ofSeconds(30), () -> CheckTls.PLAIN);
 
-    /** Returns a check's output limit in bytes. A definition can lower the agent's limit but not raise it. */
+    /** Returns a check's output limit in bytes. */
     public int outputMaximum(Probe probe) {
-        return probe.outputMaxSize() > 0 ? Math.min(probe.outputMaxSize(), outputMaxSize) : outputMaxSize;
+        return Output.maximum(probe, outputMaxSize);
     }
 }

@@ -8,6 +8,11 @@ public final class Output {
 
     private Output() {}
 
+    /** Returns a check's output limit in bytes. A definition can lower the agent's limit but not raise it. */
+    public static int maximum(Probe probe, int agentLimit) {
+        return probe.outputMaxSize() > 0 ? Math.min(probe.outputMaxSize(), agentLimit) : agentLimit;
+    }
+
     /** Truncates the output of a TTL update, keeping its start and appending the total size. */
     public static String truncateHead(String output, int maximum) {
         byte[] bytes = output.getBytes(StandardCharsets.UTF_8);

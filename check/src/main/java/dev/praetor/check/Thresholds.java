@@ -30,6 +30,16 @@ public final class Thresholds {
         this.failures = failuresBeforeCritical;
     }
 
+    /** Returns thresholds that must be reached in full to leave a status. An empty status means a new check. */
+    public static Thresholds resuming(Probe probe, String status) {
+        Thresholds thresholds = new Thresholds(probe);
+        if (!status.isEmpty()) {
+            thresholds.successes = status.equals(CheckResult.PASSING) ? thresholds.successes : 0;
+            thresholds.failures = status.equals(CheckResult.CRITICAL) ? thresholds.failures : 0;
+        }
+        return thresholds;
+    }
+
     /** Records a result and returns the new status, or {@code null} to keep the current status. */
     @Nullable
     public String update(String status) {

@@ -39,6 +39,7 @@ public final class AllMethods {
                     OperatorMethods.class,
                     PeeringMethods.class,
                     PraetorMethods.class,
+                    ProbeMethods.class,
                     QueryMethods.class,
                     RecoveryMethods.class,
                     SessionMethods.class,

@@ -76,6 +76,7 @@ import dev.praetor.server.module.Relay;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
 import dev.praetor.server.module.ServerTools;
+import dev.praetor.server.probe.ProbeModule;
 import dev.praetor.server.recovery.RecoveryModule;
 import dev.praetor.server.replication.Replication;
 import dev.praetor.server.route.RpcCalls;
@@ -108,6 +109,7 @@ public final class ServerNode implements AutoCloseable {
     private final Watches watches;
     private final SessionModule sessions;
     private final HistoryModule history;
+    private final ProbeModule probes;
     private final OperatorModule operator = new OperatorModule();
     private final CleanupModule cleanup = new CleanupModule();
     private final BackupModule backups = new BackupModule();
@@ -141,6 +143,7 @@ public final class ServerNode implements AutoCloseable {
         sessions = new SessionModule(tools.clock(), tools.timers());
         history = new HistoryModule(settings, tools);
         Relay relay = release.relay();
+        probes = new ProbeModule(agentless, tools.clock(), tools.timers());
         List<ServerModule> modules = new ArrayList<>(modules(settings, tools));
         if (relay != null) {
             modules.add(relay);
@@ -259,6 +262,7 @@ public final class ServerNode implements AutoCloseable {
                 new CaModule(),
                 new CatalogModule(),
                 agentless,
+                probes,
                 new CoordinateModule(),
                 new EnrollmentModule(),
                 new FeatureModule(),
@@ -272,7 +276,8 @@ public final class ServerNode implements AutoCloseable {
                 new KeyringModule(),
                 migrationEndpoints,
                 peering,
-                new PraetorModule(tools.clock(), tools.timers(), ConsensusFactories.directory(settings)),
+                new PraetorModule(
+                        tools.clock(), tools.timers(), ConsensusFactories.directory(settings), probes::serverOf),
                 new QueryModule(),
                 new RecoveryModule(ConsensusFactories.directory(settings), backups),
                 new SidecarModule(),
@@ -425,6 +430,10 @@ public final class ServerNode implements AutoCloseable {
 
     public AgentlessModule agentless() {
         return agentless;
+    }
+
+    public ProbeModule probes() {
+        return probes;
     }
 
     public PeeringModule peering() {

@@ -12,6 +12,7 @@ import dev.praetor.model.wire.OmitEmpty;
  * @param before an upper bound on that time if {@code since} is empty; otherwise empty
  * @param cure a sentence on how to make the check pass
  * @param held whether flap damping holds the check critical
+ * @param probedBy the node name of the server that runs the check; only the leader knows it
  */
 @GoStruct("ExplainedCheck")
 public record ExplainedCheck(
@@ -27,4 +28,5 @@ public record ExplainedCheck(
         String since,
         String before,
         String cure,
-        @OmitEmpty boolean held) {}
+        @OmitEmpty boolean held,
+        @OmitEmpty String probedBy) {}

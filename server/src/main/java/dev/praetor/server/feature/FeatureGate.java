@@ -133,6 +133,19 @@ public final class FeatureGate {
                         .toList());
     }
 
+    /**
+     * Returns whether every server that responds supports a feature. For work that writes no gated command and must
+     * continue while a server is down.
+     */
+    public Reply<Boolean> isSupportedByLiveServers(Feature feature) {
+        return isOpen(feature)
+                ? Reply.of(true)
+                : surveyor.statsPoller()
+                        .map(survey -> survey.reports().values().stream()
+                                .allMatch(report ->
+                                        !report.responded() || report.features().contains(feature.name())));
+    }
+
     /** Returns whether a feature needs no further checks. Once true, this stays true. */
     boolean isOpen(Feature feature) {
         return !feature.isGated() || UsedFeatures.contains(raft.snapshot(), feature);

@@ -153,7 +153,7 @@ class RpcRateLimiterTest {
         for (Method<?, ?> method : AllMethods.list()) {
             String name = method.name();
             boolean exempt = name.matches(
-                    "(Status|Operator|FederationState)\\..*|Praetor\\.(SupportedFeatures|ServerStatus|Doctor|Recover.*|.*Journal.*)");
+                    "(Status|Operator|FederationState)\\..*|Praetor\\.(SupportedFeatures|ServerStatus|Doctor|Recover.*|.*Journal.*|.*Probes)");
             boolean writes = name.matches(
                             "Peering\\.(GenerateToken|Establish|ExchangeSecret)|ClusterCA\\.(Rotate|Confirm)|Join\\.(TokenCreate|Enroll|AgentToken)|ACL\\.OIDC(AuthURL|Callback)|Praetor\\.((Report|Offer)Backups|Migration(Run|Back)|Rollback|EraseHistory|SetExpiringKey)")
                     || !name.equals("Join.Renew")

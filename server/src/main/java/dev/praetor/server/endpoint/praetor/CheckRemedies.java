@@ -1,5 +1,6 @@
 package dev.praetor.server.endpoint.praetor;
 
+import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.ServicePolicy;
 import dev.praetor.server.endpoint.ShellWord;
@@ -67,8 +68,16 @@ final class CheckRemedies {
         };
     }
 
+    /** Describes a check that a server runs, for a cluster-owned instance or an external node. */
+    static String probedBy(String server, HealthCheck check) {
+        String remedy = Agentless.isNode(check.node()) || ServicePolicy.isHeld(check)
+                ? of(check, true)
+                : "The target in the check's definition must respond.";
+        return remedy + " Server " + server + " runs this check.";
+    }
+
     private static String intervalSuffix(HealthCheck check) {
-        return check.interval().isEmpty()
+        return check.interval().isEmpty() || Agentless.isNode(check.node())
                 ? "."
                 : ". The agent on node " + check.node() + " checks every " + check.interval() + ".";
     }

@@ -27,6 +27,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Explains why a service or node is unhealthy: which checks fail, since when, and how to fix them. */
 public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, IndexedHealthExplanation> {
@@ -35,10 +36,12 @@ public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, 
 
     private final Watches watches;
     private final CheckHistory history;
+    private final Function<HealthCheck, String> probingServer;
 
-    public ExplainHealth(Watches watches, CheckHistory history) {
+    public ExplainHealth(Watches watches, CheckHistory history, Function<HealthCheck, String> probingServer) {
         this.watches = watches;
         this.history = history;
+        this.probingServer = probingServer;
     }
 
     @Override
@@ -95,6 +98,7 @@ public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, 
                 .truncatedTo(ChronoUnit.SECONDS)
                 .toString();
         HealthCheck serfCheck = CatalogReads.check(state, check.node(), HealthCheck.SERF_HEALTH);
+        String server = probingServer.apply(check);
         return new ExplainedCheck(
                 check.node(),
                 check.serviceName(),
@@ -107,7 +111,11 @@ public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, 
                 check.output(),
                 since.exact() ? time : "",
                 since.exact() ? "" : time,
-                CheckRemedies.of(check, serfCheck == null || serfCheck.status().equals(PASSING)),
-                ServicePolicy.isHeld(check));
+                !server.isEmpty()
+                        ? CheckRemedies.probedBy(server, check)
+                        : CheckRemedies.of(
+                                check, serfCheck == null || serfCheck.status().equals(PASSING)),
+                ServicePolicy.isHeld(check),
+                server);
     }
 }

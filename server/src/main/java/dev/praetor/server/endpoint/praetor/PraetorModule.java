@@ -3,6 +3,7 @@ package dev.praetor.server.endpoint.praetor;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.CommitListener;
+import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.protocol.PraetorMethods;
 import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.server.history.CheckHistory;
@@ -15,17 +16,22 @@ import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import java.nio.file.Path;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Search and explanations, with the history of check statuses that explanations use. */
 public final class PraetorModule implements ServerModule {
 
     private final CheckHistory history;
+    private final Function<HealthCheck, String> probingServer;
 
     /**
      * @param directory where the history is stored; {@code null} keeps it in memory
+     * @param probingServer returns the name of the server that runs a check, or an empty string
      */
-    public PraetorModule(Clock clock, Timers timers, @Nullable Path directory) {
+    public PraetorModule(
+            Clock clock, Timers timers, @Nullable Path directory, Function<HealthCheck, String> probingServer) {
+        this.probingServer = probingServer;
         history = new CheckHistory(
                 clock, timers, task -> Thread.ofVirtual().name("check-history").start(task), directory);
     }
@@ -55,7 +61,7 @@ public final class PraetorModule implements ServerModule {
         Watches watches = context.watches();
         AclSettings acl = context.settings().acl();
         registry.method(PraetorMethods.SEARCH, new PraetorSearch(watches, acl.keyList()));
-        registry.method(PraetorMethods.EXPLAIN_HEALTH, new ExplainHealth(watches, history));
+        registry.method(PraetorMethods.EXPLAIN_HEALTH, new ExplainHealth(watches, history, probingServer));
         registry.method(
                 PraetorMethods.EXPLAIN_LISTING,
                 new ExplainListing(watches, context.pools().lan(), context.clock()));

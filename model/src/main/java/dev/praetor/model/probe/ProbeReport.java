@@ -1,0 +1,8 @@
+package dev.praetor.model.probe;
+
+import dev.praetor.model.wire.GoStruct;
+import dev.praetor.model.wire.Key;
+
+/** A result for the order with this ID, after thresholds. */
+@GoStruct("ProbeReport")
+public record ProbeReport(@Key("ID") long id, String status, String output) {}

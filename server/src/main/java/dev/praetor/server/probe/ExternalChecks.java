@@ -1,0 +1,95 @@
+package dev.praetor.server.probe;
+
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.server.agentless.CheckTracker;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.catalog.CatalogReads;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the checks of external nodes, as many as {@code max_checks} allows. Owned by the leader's executor. */
+final class ExternalChecks {
+
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server");
+
+    private final CheckTracker tracker;
+    private final ProbeCoordinator coordinator;
+
+    /** Each running check's row from when it started. Its modify index is the version of the definition. */
+    private final Map<CheckKey, HealthCheck> running = new HashMap<>();
+
+    private final SequencedSet<CheckKey> overLimit = new LinkedHashSet<>();
+
+    ExternalChecks(CheckTracker tracker, ProbeCoordinator coordinator) {
+        this.tracker = tracker;
+        this.coordinator = coordinator;
+    }
+
+    /** Starts, restarts or stops a check to match the state. */
+    void update(StateSnapshot state, CheckKey key) {
+        HealthCheck row = CatalogReads.check(state, key.node(), key.checkId());
+        if (row == null
+                || !ExternalDefinitions.hasTarget(row)
+                || !ExternalDefinitions.isExternal(CatalogReads.node(state, key.node()))) {
+            overLimit.remove(key);
+            stop(key);
+            return;
+        }
+        HealthCheck started = running.get(key);
+        if (started != null
+                && started.definition().equals(row.definition())
+                && started.raftIndex().createIndex() == row.raftIndex().createIndex()) {
+            coordinator.reconcile(key);
+            return;
+        }
+        long version = row.raftIndex().modifyIndex();
+        if (tracker.track(
+                key.node(),
+                key.checkId(),
+                version,
+                Duration.ZERO,
+                row.definition().deregisterCriticalServiceAfter())) {
+            overLimit.remove(key);
+            running.put(key, row);
+            coordinator.put(row, ExternalDefinitions.encode(row.definition()), version);
+            return;
+        }
+        stop(key);
+        if (overLimit.isEmpty()) {
+            LOG.atWarn()
+                    .addKeyValue("node", row.node())
+                    .addKeyValue("check", row.checkId())
+                    .log("some checks of external nodes are not running; raise agentless.max_checks");
+        }
+        overLimit.add(key);
+    }
+
+    /** Starts the checks for which there is now room. */
+    void admitWaiting(StateSnapshot state) {
+        while (!overLimit.isEmpty()) {
+            CheckKey first = overLimit.getFirst();
+            update(state, first);
+            if (overLimit.contains(first)) {
+                return;
+            }
+        }
+    }
+
+    void stopAll() {
+        overLimit.clear();
+        List.copyOf(running.keySet()).forEach(this::stop);
+    }
+
+    private void stop(CheckKey key) {
+        if (running.remove(key) != null) {
+            coordinator.remove(key);
+            tracker.untrack(key.node(), key.checkId());
+        }
+    }
+}

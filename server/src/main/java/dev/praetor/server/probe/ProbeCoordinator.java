@@ -1,0 +1,324 @@
+package dev.praetor.server.probe;
+
+import dev.praetor.check.CheckResult;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.probe.ProbeOrder;
+import dev.praetor.model.probe.ProbeReport;
+import dev.praetor.server.endpoint.agentless.AgentlessModule;
+import dev.praetor.server.leader.TaskSchedule;
+import dev.praetor.server.module.ServerContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Assigns each check to one healthy server, and passes results to the tracker. A failure needs a second opinion from
+ * another server, which takes the check over if it disagrees. Lives for one term; owned by the leader's executor.
+ */
+final class ProbeCoordinator implements WorkerLink.Listener {
+
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server");
+
+    private final ServerContext context;
+    private final AgentlessModule agentless;
+    private final ProbeCalls calls;
+    private final TaskSchedule schedule;
+    private final Consumer<CheckKey> refresh;
+    private final Map<CheckKey, Assignment> checks = new ConcurrentHashMap<>();
+    private final Map<Long, Assignment> byOrder = new HashMap<>();
+
+    /** Empty while there are no checks; ticks run only while it is not. */
+    private final Map<String, WorkerLink> links = new TreeMap<>();
+
+    private List<WorkerLink> healthy = List.of();
+
+    /** Whether no other server can be expected to give a second opinion. */
+    private boolean alone;
+
+    private long lastOrder;
+
+    private record Order(WorkerLink link, long id) {}
+
+    private static final class Assignment {
+        final CheckKey key;
+        final String definition;
+        final long version;
+
+        /** The status last passed to the tracker, or found there. Empty if the check has never had a result. */
+        String status;
+
+        volatile @Nullable Order owner;
+
+        /** Whether the owner took the check over, and so keeps it while it is healthy. */
+        boolean handedOver;
+
+        /** The owner's output while its failure is unconfirmed. */
+        @Nullable
+        String failure;
+
+        @Nullable
+        Order secondOpinion;
+
+        int opinions;
+        long opinionNanos;
+
+        Assignment(CheckKey key, String definition, long version, String status) {
+            this.key = key;
+            this.definition = definition;
+            this.version = version;
+            this.status = status;
+        }
+
+        boolean isCritical() {
+            return status.isEmpty() || status.equals(CheckResult.CRITICAL);
+        }
+    }
+
+    /** @param refresh applies a check's pending catalog changes; called before each of its results */
+    ProbeCoordinator(
+            ServerContext context,
+            AgentlessModule agentless,
+            ProbeCalls calls,
+            Executor executor,
+            Consumer<CheckKey> refresh) {
+        this.context = context;
+        this.agentless = agentless;
+        this.calls = calls;
+        this.schedule = new TaskSchedule(context.timers(), executor);
+        this.refresh = refresh;
+    }
+
+    /** Returns the node name of the server that runs a check, or an empty string. Thread-safe. */
+    String serverOf(CheckKey key) {
+        Assignment check = checks.get(key);
+        Order owner = check == null ? null : check.owner;
+        return owner == null ? "" : context.nodeNames().apply(owner.link().server);
+    }
+
+    /** Returns whether a check is running with this version of its definition. */
+    boolean runs(CheckKey key, long version) {
+        Assignment check = checks.get(key);
+        return check != null && check.version == version;
+    }
+
+    /** Starts a check, or replaces its definition. */
+    void put(HealthCheck row, String definition, long version) {
+        CheckKey key = CheckKey.of(row);
+        remove(key);
+        if (links.isEmpty()) {
+            updateServers();
+            schedule.after(Duration.ZERO, this::tick);
+        }
+        boolean isNew = row.status().equals(CheckResult.CRITICAL)
+                && row.raftIndex().createIndex() == row.raftIndex().modifyIndex();
+        Assignment check = new Assignment(key, definition, version, isNew ? "" : row.status());
+        checks.put(key, check);
+        assign(check, ranked(check).getFirst(), false);
+    }
+
+    /** Probes a check again if someone else has changed its status, because its server reports only changes. */
+    void reconcile(CheckKey key) {
+        Assignment check = checks.get(key);
+        String status = agentless.tracker().status(key.node(), key.checkId());
+        if (check != null && !check.status.isEmpty() && !check.status.equals(status)) {
+            check.status = status;
+            assign(check, ownerOf(check), false);
+        }
+    }
+
+    void remove(CheckKey key) {
+        Assignment check = checks.remove(key);
+        if (check != null) {
+            cancel(check.owner);
+            cancel(check.secondOpinion);
+        }
+    }
+
+    void close() {
+        schedule.cancel();
+    }
+
+    private void tick() {
+        if (checks.isEmpty() && links.values().stream().noneMatch(WorkerLink::hasUnsentOrders)) {
+            schedule.cancel();
+            links.clear();
+            healthy = List.of();
+            return;
+        }
+        updateServers();
+        links.values().forEach(WorkerLink::tick);
+        schedule.after(WorkerLink.TICK, this::tick);
+    }
+
+    private void updateServers() {
+        String self = context.settings().nodeId();
+        Set<String> members = new HashSet<>(Set.of(self));
+        context.consensus().members().forEach(member -> members.add(member.id()));
+        links.keySet().retainAll(members);
+        for (String member : members) {
+            links.computeIfAbsent(
+                    member, id -> new WorkerLink(id, calls, agentless::settings, schedule.callbacks(), this));
+        }
+        List<WorkerLink> current = links.values().stream()
+                .filter(link -> link.isHealthy() || link.server.equals(self))
+                .toList();
+        boolean nowAlone = links.values().stream().allMatch(link -> link.isLost() || link.server.equals(self));
+        if (current.equals(healthy) && nowAlone == alone) {
+            return;
+        }
+        healthy = current;
+        alone = nowAlone;
+        if (!checks.isEmpty()) {
+            List<String> names = current.stream()
+                    .map(link -> context.nodeNames().apply(link.server))
+                    .toList();
+            LOG.atInfo().addKeyValue("servers", names).log("redistributing checks over the healthy servers");
+            checks.values().forEach(this::rebalance);
+        }
+    }
+
+    private void rebalance(Assignment check) {
+        WorkerLink owner = ownerOf(check);
+        check.handedOver &= healthy.contains(owner);
+        WorkerLink preferred = check.handedOver ? owner : ranked(check).getFirst();
+        if (!preferred.equals(owner)) {
+            assign(check, preferred, false);
+        } else if (check.failure != null
+                && (check.secondOpinion == null || !healthy.contains(check.secondOpinion.link()))) {
+            requestSecondOpinion(check);
+        }
+    }
+
+    @Override
+    public void opened(WorkerLink link) {
+        for (Assignment check : checks.values()) {
+            if (ownerOf(check).equals(link)) {
+                assign(check, link, false);
+            } else if (check.secondOpinion != null && check.secondOpinion.link().equals(link)) {
+                requestSecondOpinion(check);
+            }
+        }
+    }
+
+    @Override
+    public void reported(List<ProbeReport> reports) {
+        reports.forEach(this::onReport);
+        healthy.forEach(WorkerLink::flush);
+    }
+
+    private void onReport(ProbeReport report) {
+        Assignment check = byOrder.get(report.id());
+        if (check == null) {
+            return;
+        }
+        refresh.accept(check.key);
+        if (!byOrder.containsKey(report.id())) {
+            return;
+        }
+        boolean failed = report.status().equals(CheckResult.CRITICAL);
+        Order opinion = check.secondOpinion;
+        if (opinion != null && opinion.id() == report.id()) {
+            onSecondOpinion(check, opinion.link(), failed);
+        } else if (!failed) {
+            accept(check, new CheckResult(report.status().intern(), report.output()));
+        } else if (check.failure == null) {
+            onFailure(check, report.output());
+        }
+    }
+
+    /** A critical check also gets second opinions, or it would never recover on a server that is cut off from it. */
+    private void onFailure(Assignment check, String output) {
+        check.failure = output;
+        boolean recentOpinion = check.opinions > 0
+                && context.clock().nanoTime() - check.opinionNanos < ProbeJob.RECHECK_INTERVAL.toNanos() / 2;
+        if (check.isCritical() && recentOpinion) {
+            acceptFailure(check);
+        } else {
+            requestSecondOpinion(check);
+        }
+    }
+
+    /** If no other server is healthy at the moment, the failure waits for {@link #rebalance}. */
+    private void requestSecondOpinion(Assignment check) {
+        cancel(check.secondOpinion);
+        check.secondOpinion = null;
+        List<WorkerLink> others = ranked(check);
+        others.remove(ownerOf(check));
+        if (!others.isEmpty()) {
+            WorkerLink second = others.get(Math.floorMod(check.opinions, others.size()));
+            check.secondOpinion = send(check, second, new ProbeOrder(++lastOrder, check.definition, "", true, false));
+        } else if (alone) {
+            acceptFailure(check);
+        }
+    }
+
+    private void onSecondOpinion(Assignment check, WorkerLink second, boolean failed) {
+        check.opinions++;
+        check.opinionNanos = context.clock().nanoTime();
+        if (failed) {
+            acceptFailure(check);
+            return;
+        }
+        check.handedOver = true;
+        // Without the delay, a target that fails every other request would be probed in a tight loop.
+        assign(check, second, !check.isCritical());
+    }
+
+    private void acceptFailure(Assignment check) {
+        accept(check, CheckResult.critical(Objects.requireNonNull(check.failure)));
+    }
+
+    private void accept(Assignment check, CheckResult result) {
+        forgetFailure(check);
+        check.status = result.status();
+        agentless.tracker().report(check.key.node(), check.key.checkId(), check.version, result);
+    }
+
+    private void assign(Assignment check, WorkerLink link, boolean delayed) {
+        forgetFailure(check);
+        cancel(check.owner);
+        check.owner = send(check, link, new ProbeOrder(++lastOrder, check.definition, check.status, false, delayed));
+    }
+
+    private void forgetFailure(Assignment check) {
+        cancel(check.secondOpinion);
+        check.secondOpinion = null;
+        check.failure = null;
+    }
+
+    private Order send(Assignment check, WorkerLink link, ProbeOrder order) {
+        byOrder.put(order.id(), check);
+        link.start(order);
+        return new Order(link, order.id());
+    }
+
+    private void cancel(@Nullable Order order) {
+        if (order != null) {
+            byOrder.remove(order.id());
+            order.link().stop(order.id());
+        }
+    }
+
+    private List<WorkerLink> ranked(Assignment check) {
+        List<WorkerLink> ranked = new ArrayList<>(healthy);
+        ranked.sort(Comparator.comparingLong(link -> check.key.weight(link.server)));
+        return ranked;
+    }
+
+    private static WorkerLink ownerOf(Assignment check) {
+        return Objects.requireNonNull(check.owner).link();
+    }
+}

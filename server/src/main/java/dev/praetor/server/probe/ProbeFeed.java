@@ -1,0 +1,215 @@
+package dev.praetor.server.probe;
+
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.check.CheckKind;
+import dev.praetor.check.CheckType;
+import dev.praetor.check.StoredChecks;
+import dev.praetor.model.agentless.Agentless;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.Node;
+import dev.praetor.model.feature.Feature;
+import dev.praetor.server.endpoint.agentless.AgentlessModule;
+import dev.praetor.server.leader.TaskSchedule;
+import dev.praetor.server.module.ServerContext;
+import dev.praetor.state.ChangeSet;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.agentless.CheckDefinitions;
+import dev.praetor.state.agentless.StoredDefinition;
+import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.catalog.CatalogTables;
+import dev.praetor.state.feature.UsedFeatures;
+import dev.praetor.state.tree.Cursor;
+import java.time.Duration;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Keeps the coordinator's checks in step with the catalog for one term. The apply thread only marks changed checks;
+ * everything else runs on the leader's executor.
+ */
+final class ProbeFeed {
+
+    private static final Duration GATE_RETRY = Duration.ofSeconds(5);
+
+    /** Lets other leader tasks run while a new leader loads many checks. */
+    private static final int CHECKS_PER_TURN = 256;
+
+    private final ServerContext context;
+    private final AgentlessModule agentless;
+    private final TaskSchedule gateSchedule;
+    private final Executor executor;
+    private final ProbeCoordinator coordinator;
+    private final ExternalChecks external;
+    private final Set<CheckKey> changed = ConcurrentHashMap.newKeySet();
+    private final Queue<CheckKey> changeOrder = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean drainScheduled = new AtomicBoolean();
+    private final AtomicBoolean probesOwned = new AtomicBoolean();
+    private volatile boolean probesExternal;
+    private boolean closed;
+
+    ProbeFeed(ServerContext context, AgentlessModule agentless, ProbeCalls calls, Executor leaderExecutor) {
+        this.context = context;
+        this.agentless = agentless;
+        this.executor = task -> leaderExecutor.execute(() -> {
+            if (!closed) {
+                task.run();
+            }
+        });
+        this.gateSchedule = new TaskSchedule(context.timers(), executor);
+        this.coordinator = new ProbeCoordinator(context, agentless, calls, executor, this::refresh);
+        this.external = new ExternalChecks(agentless.tracker(), coordinator);
+    }
+
+    /** Loads the existing checks. Commits must already reach this object. */
+    void start() {
+        loadOwnedOnceAllowed(state());
+        applySettings();
+    }
+
+    void close() {
+        closed = true;
+        gateSchedule.cancel();
+        external.stopAll();
+        coordinator.close();
+    }
+
+    /** Thread-safe. */
+    String serverOf(HealthCheck check) {
+        return coordinator.serverOf(CheckKey.of(check));
+    }
+
+    /** Thread-safe. */
+    void settingsChanged() {
+        executor.execute(this::applySettings);
+    }
+
+    /** Called on the apply thread. */
+    void committed(StateSnapshot state, ChangeSet changes) {
+        loadOwnedOnceAllowed(state);
+        if (!probesOwned.get() && !probesExternal) {
+            return;
+        }
+        CheckDefinitions.forEachChange(changes, id -> mark(new CheckKey(Agentless.NODE, id)));
+        changes.forEach(CatalogTables.CHECKS, change -> {
+            if (Agentless.isNode(change.row().node())
+                    || ExternalDefinitions.hasTarget(change.before())
+                    || ExternalDefinitions.hasTarget(change.after())) {
+                mark(CheckKey.of(change.row()));
+            }
+        });
+        changes.forEach(CatalogTables.NODES, change -> {
+            if (ExternalDefinitions.isExternal(change.before()) != ExternalDefinitions.isExternal(change.after())) {
+                markNode(state, change.row().node());
+            }
+        });
+    }
+
+    /** A restore can bring definitions into a cluster whose feature gate is still closed. */
+    private void loadOwnedOnceAllowed(StateSnapshot state) {
+        if (!probesOwned.get()
+                && CheckDefinitions.existIn(state)
+                && UsedFeatures.contains(state, Feature.AGENTLESS)
+                && probesOwned.compareAndSet(false, true)) {
+            executor.execute(() -> markNode(state(), Agentless.NODE));
+        }
+    }
+
+    private void applySettings() {
+        gateSchedule.cancel();
+        if (!agentless.settings().externalNodes()) {
+            probesExternal = false;
+            external.stopAll();
+        } else if (probesExternal) {
+            external.admitWaiting(state());
+        } else {
+            Executor callbacks = gateSchedule.callbacks();
+            context.features()
+                    .isSupportedByLiveServers(Feature.AGENTLESS)
+                    .whenDone(outcome -> callbacks.execute(() -> {
+                        if (outcome instanceof Outcome.Success<Boolean>(Boolean supported) && supported) {
+                            loadExternal();
+                        } else {
+                            gateSchedule.after(GATE_RETRY, this::applySettings);
+                        }
+                    }));
+        }
+    }
+
+    private void loadExternal() {
+        probesExternal = true;
+        StateSnapshot state = state();
+        Cursor<Node> nodes = state.table(CatalogTables.NODES).rows().prefix(new byte[0]);
+        while (nodes.next()) {
+            if (ExternalDefinitions.isExternal(nodes.value())) {
+                markNode(state, nodes.value().node());
+            }
+        }
+    }
+
+    private void markNode(StateSnapshot state, String node) {
+        CatalogReads.checks(state, node).forEach(check -> mark(CheckKey.of(check)));
+    }
+
+    private void mark(CheckKey key) {
+        if (changed.add(key)) {
+            changeOrder.add(key);
+            scheduleDrain();
+        }
+    }
+
+    private void scheduleDrain() {
+        if (drainScheduled.compareAndSet(false, true)) {
+            executor.execute(this::drain);
+        }
+    }
+
+    private void drain() {
+        drainScheduled.set(false);
+        for (int count = 0; count < CHECKS_PER_TURN && !changeOrder.isEmpty(); count++) {
+            refresh(changeOrder.remove());
+        }
+        external.admitWaiting(state());
+        if (!changeOrder.isEmpty()) {
+            scheduleDrain();
+        }
+    }
+
+    private void refresh(CheckKey key) {
+        if (!changed.remove(key)) {
+            return;
+        }
+        boolean owned = Agentless.isNode(key.node());
+        if (owned && probesOwned.get()) {
+            updateOwned(state(), key);
+        } else if (!owned && probesExternal) {
+            external.update(state(), key);
+        }
+    }
+
+    private void updateOwned(StateSnapshot state, CheckKey key) {
+        HealthCheck row = CatalogReads.check(state, key.node(), key.checkId());
+        StoredDefinition stored = CheckDefinitions.get(state, key.checkId());
+        if (row == null || stored == null) {
+            coordinator.remove(key);
+        } else if (coordinator.runs(key, stored.version())) {
+            coordinator.reconcile(key);
+        } else if (isProbe(stored)) {
+            coordinator.put(row, stored.json(), stored.version());
+        } else {
+            coordinator.remove(key);
+        }
+    }
+
+    private static boolean isProbe(StoredDefinition stored) {
+        CheckType type = StoredChecks.decode(stored.json());
+        return type != null && CheckKind.running(type.probe()).isProbe();
+    }
+
+    private StateSnapshot state() {
+        return context.consensus().snapshot();
+    }
+}

@@ -1,0 +1,69 @@
+package dev.praetor.server.probe;
+
+import dev.praetor.base.time.Timers;
+import dev.praetor.check.CheckResult;
+import dev.praetor.check.CheckType;
+import dev.praetor.check.CheckTypeBuilder;
+import dev.praetor.check.Output;
+import dev.praetor.check.Probe;
+import dev.praetor.check.ProbeBuilder;
+import dev.praetor.check.Thresholds;
+import dev.praetor.model.probe.ProbeOrder;
+import dev.praetor.model.probe.ProbeReport;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** A check on the server that runs it. Decides which results to report. Guarded by the worker's lock. */
+final class ProbeJob {
+
+    /** Limits how long one probe can hold a slot. */
+    static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
+
+    /** How often a critical check is reported again, so that the leader can try it on another server. */
+    static final Duration RECHECK_INTERVAL = Duration.ofMinutes(1);
+
+    /** Room in the output for the URL and status that precede the response. */
+    private static final int OUTPUT_PREFIX_BYTES = 1024;
+
+    final long id;
+    final boolean once;
+    final CheckType check;
+    Timers.Timeout nextRun = () -> {};
+
+    private final Thresholds thresholds;
+    private String reportedStatus = "";
+    private long reportedNanos;
+
+    ProbeJob(ProbeOrder order, CheckType definition) {
+        Probe probe = definition.probe();
+        id = order.id();
+        once = order.once();
+        check = probe.timeout().compareTo(MAX_TIMEOUT) <= 0
+                ? definition
+                : CheckTypeBuilder.from(definition)
+                        .probe(ProbeBuilder.from(probe).timeout(MAX_TIMEOUT).build())
+                        .build();
+        thresholds = Thresholds.resuming(probe, order.status());
+    }
+
+    Duration interval() {
+        return check.probe().interval();
+    }
+
+    /** Records a result, and returns null if the leader does not need it. */
+    @Nullable
+    ProbeReport report(CheckResult result, long nowNanos, Duration updateInterval, int outputMaxSize) {
+        String status = thresholds.update(result.status());
+        if (status == null) {
+            return null;
+        }
+        long elapsed = nowNanos - reportedNanos;
+        boolean recheck = status.equals(CheckResult.CRITICAL) && elapsed >= RECHECK_INTERVAL.toNanos();
+        if (status.equals(reportedStatus) && elapsed < updateInterval.toNanos() && !recheck) {
+            return null;
+        }
+        reportedStatus = status;
+        reportedNanos = nowNanos;
+        return new ProbeReport(id, status, Output.truncateHead(result.output(), outputMaxSize + OUTPUT_PREFIX_BYTES));
+    }
+}

@@ -1,0 +1,72 @@
+package dev.praetor.server.probe;
+
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.Timers;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.server.endpoint.agentless.AgentlessModule;
+import dev.praetor.server.leader.LeaderTask;
+import dev.praetor.server.module.CommitListeners;
+import dev.praetor.server.module.ModuleRegistry;
+import dev.praetor.server.module.ServerContext;
+import dev.praetor.server.module.ServerModule;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Runs checks on the servers. Must be listed after the {@link AgentlessModule}. Thread-safe. */
+public final class ProbeModule implements ServerModule {
+
+    private final AgentlessModule agentless;
+    private final ProbeWorker worker;
+
+    /** Null unless this server is the leader. */
+    private volatile @Nullable ProbeFeed feed;
+
+    public ProbeModule(AgentlessModule agentless, Clock clock, Timers timers) {
+        this.agentless = agentless;
+        this.worker = new ProbeWorker(clock, timers);
+    }
+
+    @Override
+    public void addListeners(CommitListeners listeners) {
+        listeners.add("probes", (state, changes) -> ifLeading(current -> current.committed(state, changes)), _ -> {});
+    }
+
+    @Override
+    public void register(ModuleRegistry registry, ServerContext context) {
+        ProbeCalls calls = new ProbeCalls(context, worker);
+        calls.register(registry);
+        agentless.onSettings(() -> ifLeading(ProbeFeed::settingsChanged));
+        registry.afterRaftStops(worker::endSession);
+        registry.leaderTask("probes", executor -> new LeaderTask() {
+            @Override
+            public void start(long term) {
+                ProbeFeed started = new ProbeFeed(context, agentless, calls, executor);
+                feed = started;
+                started.start();
+            }
+
+            @Override
+            public void stop() {
+                ifLeading(ProbeFeed::close);
+                feed = null;
+            }
+        });
+    }
+
+    /** Returns the node name of the server that probes a check. Empty if none does, or if this is not the leader. */
+    public String serverOf(HealthCheck check) {
+        ProbeFeed current = feed;
+        return current == null ? "" : current.serverOf(check);
+    }
+
+    ProbeWorker worker() {
+        return worker;
+    }
+
+    private void ifLeading(Consumer<ProbeFeed> action) {
+        ProbeFeed current = feed;
+        if (current != null) {
+            action.accept(current);
+        }
+    }
+}

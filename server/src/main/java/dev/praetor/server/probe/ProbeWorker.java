@@ -1,0 +1,155 @@
+package dev.praetor.server.probe;
+
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.Timers;
+import dev.praetor.check.CheckCidrs;
+import dev.praetor.check.CheckResult;
+import dev.praetor.check.CheckType;
+import dev.praetor.check.Output;
+import dev.praetor.check.StoredChecks;
+import dev.praetor.model.probe.ProbeOrder;
+import dev.praetor.model.probe.ProbeReport;
+import dev.praetor.model.probe.ProbeReports;
+import dev.praetor.model.probe.ProbeSession;
+import dev.praetor.model.probe.ProbeSync;
+import dev.praetor.protocol.RpcException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the checks that the leader has assigned to this server, with the leader's settings. It reads no replicated
+ * state, and drops all checks when the leader stops syncing. Guarded by this object's lock.
+ */
+final class ProbeWorker {
+
+    /** By this time, a leader that cannot reach this server has reassigned its checks. */
+    static final Duration SESSION_TIMEOUT = Duration.ofSeconds(4);
+
+    /** Spreads the first runs when many checks arrive together. */
+    private static final Duration START_SPACING = Duration.ofMillis(2);
+
+    private final Clock clock;
+    private final Timers timers;
+    private final ProbeLanes<ProbeJob> lanes;
+    private final Map<Long, ProbeJob> jobs = new HashMap<>();
+    private final SequencedMap<Long, ProbeReport> unsent = new LinkedHashMap<>();
+
+    private ProbeRunner runner;
+    private @Nullable ProbeSession session;
+    private Timers.Timeout expiry = () -> {};
+    private CheckCidrs allowed = new CheckCidrs(List.of());
+    private Duration updateInterval = Duration.ZERO;
+    private int outputMaxSize;
+    private long nextStartNanos;
+
+    ProbeWorker(Clock clock, Timers timers) {
+        this.clock = clock;
+        this.timers = timers;
+        this.runner = new NetworkRunner(timers);
+        this.lanes = new ProbeLanes<>(clock, this::probe);
+    }
+
+    /** Replaces the network, for simulations. */
+    synchronized void useRunner(ProbeRunner replacement) {
+        runner = replacement;
+    }
+
+    /** Starts a session that the leader has confirmed. */
+    synchronized void open(ProbeSession confirmed) {
+        endSession();
+        session = confirmed;
+        nextStartNanos = clock.nanoTime();
+    }
+
+    synchronized void endSession() {
+        session = null;
+        expiry.cancel();
+        List.copyOf(jobs.keySet()).forEach(this::stop);
+        unsent.clear();
+    }
+
+    /** @throws RpcException if the request is not part of the current session */
+    synchronized ProbeReports sync(ProbeSync request) {
+        if (!request.session().matches(session)) {
+            throw new RpcException("unknown probe session");
+        }
+        expiry.cancel();
+        expiry = timers.schedule(SESSION_TIMEOUT, this::endSession);
+        allowed = CheckCidrs.parse(Batches.orEmpty(request.checkCidrs()));
+        updateInterval = request.updateInterval();
+        outputMaxSize = request.outputMaxSize();
+        Batches.orEmpty(request.stop()).forEach(order -> stop(order.id()));
+        Batches.orEmpty(request.start()).forEach(this::start);
+        lanes.preemptSlowRuns();
+        List<ProbeReport> reports = Batches.take(unsent, ProbeReport::output);
+        return new ProbeReports(reports, !unsent.isEmpty());
+    }
+
+    private void start(ProbeOrder order) {
+        CheckType definition = StoredChecks.decode(order.definition());
+        if (definition == null) {
+            // The second opinion moves the check to a server that can.
+            unsent.put(
+                    order.id(),
+                    new ProbeReport(order.id(), CheckResult.CRITICAL, "The server cannot read the check's definition"));
+            return;
+        }
+        ProbeJob job = new ProbeJob(order, definition);
+        jobs.put(job.id, job);
+        if (job.once) {
+            lanes.submit(job);
+        } else {
+            schedule(job, order.delayed() ? job.interval() : firstDelay(job));
+        }
+    }
+
+    private Duration firstDelay(ProbeJob job) {
+        long now = clock.nanoTime();
+        // Capped, because checks that have since been stopped must not delay new ones.
+        long delay = Math.clamp(nextStartNanos - now, 0, jobs.size() * START_SPACING.toNanos());
+        nextStartNanos = now + delay + START_SPACING.toNanos();
+        return Duration.ofNanos(delay % job.interval().toNanos());
+    }
+
+    private void stop(long id) {
+        unsent.remove(id);
+        ProbeJob job = jobs.remove(id);
+        if (job != null) {
+            job.nextRun.cancel();
+            lanes.remove(job);
+        }
+    }
+
+    private void schedule(ProbeJob job, Duration delay) {
+        job.nextRun = timers.schedule(delay, () -> onDue(job));
+    }
+
+    private synchronized void onDue(ProbeJob job) {
+        if (job.equals(jobs.get(job.id))) {
+            lanes.submit(job);
+        }
+    }
+
+    private Runnable probe(ProbeJob job) {
+        int maximum = Output.maximum(job.check.probe(), outputMaxSize);
+        return runner.start(job.check, allowed, maximum, result -> onResult(job, result, maximum));
+    }
+
+    private synchronized void onResult(ProbeJob job, CheckResult result, int maximum) {
+        if (!lanes.finish(job)) {
+            return;
+        }
+        if (!job.once) {
+            schedule(job, job.interval());
+        }
+        ProbeReport report = job.report(result, clock.nanoTime(), updateInterval, maximum);
+        if (report != null) {
+            unsent.put(job.id, report);
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package dev.praetor.server.probe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.check.CheckResult;
+import dev.praetor.model.agentless.AgentlessSettings;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.feature.Feature;
+import dev.praetor.server.ServerRelease;
+import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.feature.UsedFeatures;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class ExternalNodesTest {
+
+    private final ProbeCluster probes = new ProbeCluster();
+
+    @AfterEach
+    void close() {
+        probes.close();
+    }
+
+    @Test
+    void probesOnlyNodesWithTheMetadata() {
+        probes.registerNode("DB", true);
+        probes.registerNode("plain", false);
+        HealthCheck untouched = probes.check("plain");
+        probes.advance(20);
+
+        assertThat(probes.observe()).containsOnlyKeys("DB");
+        assertThat(probes.calls).as("the interval is raised to one second").hasSize(2);
+        assertThat(probes.check("DB").status()).isEqualTo("passing");
+        assertThat(probes.check("DB").definition().tcp()).isEqualTo("DB");
+        assertThat(probes.check("plain")).isEqualTo(untouched);
+
+        probes.registerNode("DB", false);
+        probes.registerNode("plain", true);
+        probes.advance(20);
+        assertThat(probes.observe()).containsOnlyKeys("plain");
+        assertThat(probes.check("DB").status()).isEqualTo("critical");
+    }
+
+    @Test
+    void correctsAStatusThatARegistrationOverwrote() {
+        probes.registerNode("db", true);
+        probes.advance(2);
+        probes.registerNode("db", true);
+        probes.advance(2);
+
+        assertThat(probes.check("db").status()).isEqualTo("passing");
+    }
+
+    @Test
+    void deregistersTheServiceWhenItsLeaseEnds() {
+        probes.targets = (_, _) -> CheckResult.critical("refused");
+        probes.registerNode("db", true);
+        probes.advance(9);
+        assertThat(CatalogReads.services(probes.state(), "db")).hasSize(1);
+
+        probes.advance(3);
+        assertThat(CatalogReads.services(probes.state(), "db")).isEmpty();
+        assertThat(probes.observe()).isEmpty();
+    }
+
+    @Test
+    void switchingOffStopsProbesAndLeases() {
+        probes.targets = (_, _) -> CheckResult.critical("refused");
+        probes.registerNode("db", true);
+        probes.advance(2);
+
+        probes.leader().node.agentless().configure(AgentlessSettings.OFF);
+        probes.advance(20);
+
+        assertThat(probes.observe()).isEmpty();
+        assertThat(CatalogReads.services(probes.state(), "db")).hasSize(1);
+    }
+
+    @Test
+    void checksBeyondTheLimitWaitForRoom() {
+        probes.leader().node.agentless().configure(ProbeCluster.settings(true, "127.0.0.1/32", 1));
+        probes.register("owned");
+        probes.registerNode("db", true);
+        assertThat(probes.observe()).containsOnlyKeys("owned");
+
+        probes.deregister("agentless", "owned");
+        probes.advance(1);
+        assertThat(probes.observe()).containsOnlyKeys("db");
+    }
+
+    @Test
+    void continuesWithoutTheOldLeaderAndAllowsADowngrade() {
+        probes.registerNode("db", true);
+        probes.advance(2);
+        probes.kill(0);
+        probes.advance(8);
+
+        assertThat(probes.observe()).containsOnlyKeys("db");
+        assertThat(UsedFeatures.contains(probes.state(), Feature.AGENTLESS)).isFalse();
+    }
+
+    @Test
+    void waitsUntilAllServersAreUpgraded() {
+        probes.leader().node.agentless().configure(AgentlessSettings.OFF);
+        restartWith(new ServerRelease(Set.of(), List.of()));
+        probes.leader().node.agentless().configure(ProbeCluster.settings(true, "127.0.0.1/32", 10));
+        probes.registerNode("db", true);
+        probes.advance(20);
+        assertThat(probes.calls).isEmpty();
+
+        restartWith(ServerRelease.CURRENT);
+        probes.advance(7);
+        assertThat(probes.check("db").status()).isEqualTo("passing");
+    }
+
+    private void restartWith(ServerRelease release) {
+        probes.kill(2);
+        probes.cluster.release = release;
+        probes.start(2);
+    }
+}

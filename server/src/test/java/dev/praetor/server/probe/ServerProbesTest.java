@@ -1,0 +1,262 @@
+package dev.praetor.server.probe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.check.CheckCidrs;
+import dev.praetor.check.CheckResult;
+import dev.praetor.check.ProbeBuilder;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.explain.ExplainHealthRequest;
+import dev.praetor.model.probe.ProbeOrder;
+import dev.praetor.model.probe.ProbeSession;
+import dev.praetor.model.probe.ProbeSync;
+import dev.praetor.protocol.PraetorMethods;
+import dev.praetor.protocol.ProbeMethods;
+import dev.praetor.server.TestCluster;
+import dev.praetor.server.TestRestores;
+import dev.praetor.server.TestServer;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ServerProbesTest {
+
+    private static final CheckResult UP = CheckResult.passing("ok");
+    private static final CheckResult DOWN = CheckResult.critical("refused");
+
+    private final ProbeCluster probes = new ProbeCluster();
+
+    @AfterEach
+    void close() {
+        probes.close();
+    }
+
+    @Test
+    void runsEachCheckOnOneServer() {
+        probes.registerMany(300);
+
+        Map<String, Set<Integer>> owners = probes.observe();
+
+        assertThat(owners.values()).hasSize(300).allMatch(servers -> servers.size() == 1);
+        for (int server = 0; server < 3; server++) {
+            assertThat(Collections.frequency(owners.values(), Set.of(server))).isBetween(70, 130);
+        }
+        assertThat(probes.calls).hasSize(600);
+        assertThat(probes.checks()).extracting(HealthCheck::status).containsOnly("passing");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,true", "1,true", "2,false"})
+    void movesOnlyTheChecksOfAFailedServerWithinTenSeconds(int failed, boolean killed) {
+        probes.registerMany(30);
+        Map<String, Set<Integer>> before = probes.observe();
+        List<HealthCheck> rows = probes.checks();
+
+        if (killed) {
+            probes.kill(failed);
+        } else {
+            probes.cluster.freeze(failed);
+        }
+        probes.advance(8);
+
+        assertThat(probes.observe()).hasSize(30).allSatisfy((target, servers) -> {
+            assertThat(servers).hasSize(1).doesNotContain(failed);
+            assertThat(before.get(target)).isIn(servers, Set.of(failed));
+        });
+        assertThat(probes.checks()).isEqualTo(rows);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 10})
+    void aRestartedServerGetsItsChecksBack(int downtime) {
+        probes.registerMany(30);
+        Map<String, Set<Integer>> before = probes.observe();
+
+        probes.kill(1);
+        probes.advance(downtime);
+        probes.start(1);
+        probes.advance(3);
+
+        assertThat(probes.observe()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aServerCutOffFromTheTargetsTurnsNothingCritical(int cutOff) {
+        probes.registerMany(30);
+        List<HealthCheck> rows = probes.checks();
+
+        probes.targets = (server, _) -> server == cutOff ? DOWN : UP;
+        probes.advance(5);
+
+        assertThat(probes.observe().values())
+                .hasSize(30)
+                .allMatch(servers -> servers.size() == 1 && !servers.contains(cutOff));
+        assertThat(probes.checks()).isEqualTo(rows);
+    }
+
+    @Test
+    void aCutOffServerKeepsNeitherNewNorRecoveredChecksCritical() {
+        probes.targets = (server, _) -> server == 1 ? DOWN : UP;
+        probes.registerMany(30);
+        assertThat(probes.checks()).extracting(HealthCheck::status).containsOnly("passing");
+
+        probes.targets = (_, _) -> DOWN;
+        probes.advance(2);
+        assertThat(probes.checks()).extracting(HealthCheck::status).containsOnly("critical");
+
+        probes.targets = (server, _) -> server == 2 ? DOWN : UP;
+        probes.advance(62);
+        assertThat(probes.checks()).extracting(HealthCheck::status).containsOnly("passing");
+    }
+
+    @Test
+    void aSecondServerConfirmsAFailureWithOneProbe() {
+        probes.registerMany(1);
+        int owner = probes.calls.getLast().server();
+
+        probes.targets = (_, _) -> DOWN;
+        probes.advance(10);
+
+        assertThat(probes.calls).filteredOn(call -> call.server() != owner).hasSize(1);
+        ExplainHealthRequest request = new ExplainHealthRequest("", "web0", "", "", TestServer.DEFAULT);
+        assertThat(probes.server(1)
+                        .call(PraetorMethods.EXPLAIN_HEALTH, request)
+                        .explanation()
+                        .checks())
+                .singleElement()
+                .satisfies(check -> {
+                    assertThat(check.output()).isEqualTo("refused");
+                    assertThat(check.probedBy()).isEqualTo("server-" + owner);
+                    assertThat(check.cure()).contains("server-" + owner).doesNotContain("agent on");
+                });
+    }
+
+    @Test
+    void replacesASecondServerThatFails() {
+        probes.registerMany(30);
+
+        probes.cluster.freeze(2);
+        probes.targets = (_, _) -> DOWN;
+        probes.advance(10);
+
+        assertThat(probes.checks()).extracting(HealthCheck::status).containsOnly("critical");
+    }
+
+    @Test
+    void theLeaderDecidesAloneOnlyAfterWaitingForTheOthers() {
+        probes.registerMany(10);
+
+        probes.cluster.freeze(1);
+        probes.cluster.freeze(2);
+        probes.targets = (_, _) -> DOWN;
+        probes.advance(15);
+        assertThat(probes.checks()).extracting(HealthCheck::status).containsOnly("passing");
+
+        probes.advance(10);
+        assertThat(probes.checks()).extracting(HealthCheck::status).containsOnly("critical");
+    }
+
+    @Test
+    void anElectionDoesNotSkipThresholds() {
+        probes.register(
+                "web", new ProbeBuilder().tcp("web").failuresBeforeCritical(10).successBeforePassing(10));
+        probes.advance(1);
+
+        probes.targets = (_, _) -> DOWN;
+        probes.kill(0);
+        probes.advance(8);
+        assertThat(probes.check("web").status()).isEqualTo("passing");
+
+        probes.advance(8);
+        assertThat(probes.check("web").status()).isEqualTo("critical");
+    }
+
+    @Test
+    void writesOutputAloneOncePerUpdateInterval() {
+        probes.targets = (_, _) -> CheckResult.passing("run " + probes.calls.size());
+        probes.register("web");
+        Set<String> outputs = new HashSet<>();
+        for (int second = 0; second < 50; second++) {
+            probes.advance(1);
+            outputs.add(probes.check("web").output());
+        }
+        assertThat(outputs).hasSize(3);
+    }
+
+    @Test
+    void ignoresTheResultOfAReplacedDefinition() {
+        probes.latency = target -> target.equals("new") ? Duration.ofSeconds(9) : Duration.ofMillis(50);
+        probes.register("web");
+        probes.cluster.timers.advance(Duration.ofMillis(100));
+        assertThat(probes.calls).hasSize(1);
+        assertThat(probes.running).isZero();
+
+        probes.register("web", new ProbeBuilder().tcp("new"));
+
+        assertThat(probes.observe()).containsOnlyKeys("new");
+        assertThat(probes.check("web").status()).isEqualTo("critical");
+    }
+
+    @Test
+    void usesTheLeadersNetworksOnEveryServer() {
+        probes.registerMany(30);
+        probes.leader().node.agentless().configure(ProbeCluster.settings(false, "127.9.0.0/16", 100));
+        probes.advance(1);
+        probes.observe();
+
+        assertThat(probes.calls)
+                .extracting(ProbeCluster.Call::allowed)
+                .containsOnly(CheckCidrs.parse(List.of("127.9.0.0/16")));
+    }
+
+    @Test
+    void resumesAfterARestoreAndStopsAfterDeregistration() {
+        probes.registerMany(1);
+        TestRestores.restoreCurrentState(probes.leader());
+        probes.advance(10);
+        assertThat(probes.observe()).containsOnlyKeys("web0");
+
+        probes.deregister("agentless", "web0");
+        probes.advance(1);
+        assertThat(probes.observe()).isEmpty();
+
+        probes.register("again");
+        assertThat(probes.observe()).containsOnlyKeys("again");
+    }
+
+    @Test
+    void slowTargetsDoNotStarveTheOthers() {
+        int slots = 3 * (ProbeLanes.FAST_SLOTS + ProbeLanes.SLOW_SLOTS);
+        probes.register("quick");
+        probes.registerMany(slots + 500);
+
+        probes.latency = target -> target.equals("quick") ? Duration.ZERO : Duration.ofMinutes(1);
+        probes.advance(8);
+
+        assertThat(probes.observe()).containsKey("quick");
+        assertThat(probes.mostRunning).isLessThanOrEqualTo(slots);
+        assertThat(probes.checks()).extracting(HealthCheck::status).containsOnly("passing");
+    }
+
+    @Test
+    void acceptsOrdersOnlyFromTheLeader() {
+        probes.registerMany(30);
+        ProbeSession guessed = new ProbeSession(TestCluster.id(0), TestCluster.id(1), new UUID(1, 2).toString());
+        ProbeOrder order = new ProbeOrder(1, "{\"TCP\":\"other\",\"Interval\":\"1s\"}", "", true, false);
+        ProbeSync sync = new ProbeSync(guessed, List.of(), Duration.ZERO, 10, List.of(order), List.of());
+
+        assertThat(probes.server(1).rejection(ProbeMethods.OPEN, guessed)).contains("only the leader");
+        assertThat(probes.server(1).rejection(ProbeMethods.SYNC, sync)).contains("unknown probe session");
+        assertThat(probes.observe()).hasSize(30).doesNotContainKey("other");
+    }
+}
