@@ -4,6 +4,7 @@ import dev.praetor.bench.load.Https;
 import dev.praetor.bench.load.RequestRejectedException;
 import dev.praetor.bench.report.Measurement;
 import dev.praetor.bench.report.Table;
+import dev.praetor.bench.scenario.Agentless;
 import dev.praetor.bench.scenario.ClientMemory;
 import dev.praetor.bench.scenario.Commands;
 import dev.praetor.bench.scenario.EtcdWrites;
@@ -128,6 +129,11 @@ public final class Main {
             }
             if (options.isSelected("client-memory")) {
                 table.add(executable.name(), ClientMemory.measure(executable.location()));
+            }
+            if (options.isSelected(Agentless.NAME)) {
+                Agentless agentless =
+                        new Agentless(load(options), options.production().scale());
+                table.add(executable.name(), agentless.measure(executable.location()));
             }
             for (int members : GossipPool.SIZES) {
                 if (options.isSelected(GossipPool.name(members))) {

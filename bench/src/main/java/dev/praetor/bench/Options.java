@@ -59,6 +59,7 @@ record Options(
                            audit-kv-get, backup-put, kv-put-no-history, history-1m,
                            mesh-60, mesh-300, peering-50, gateway-routes-50,
                            mesh-3000, peering-1000, gateway-routes-1000 (these three run only if named),
+                           agentless (only if named, and only for Praetor),
                            gossip-600, gossip-2000 (only if named; the first needs Go, the second 8 GB),
                            https-new, https-new-early, https-new-certificates, https-new-certificates-early,
                            https-kept (the subject generates the certificates)
@@ -71,7 +72,7 @@ record Options(
           -warmup=N      warm-up time of each loop for both subjects, in seconds (default 3 times -seconds;
                          production: 60); a JIT-compiled subject reaches full speed after 10 to 20 seconds of load
           -endurance=N   duration of production-endurance, in seconds (default 600)
-          -scale=F       factor for the amount of data in the production scenarios (default 1)
+          -scale=F       factor for the amount of data in agentless and the production scenarios (default 1)
           -rate=N        requests per second in the production scenarios (default 600)
           -cgroup=DIR    a writable cgroup with the cpu controller, in which start-limited creates its own
           -watchers=N    number of blocking queries on one key (default 4000)
@@ -90,8 +91,9 @@ record Options(
 
     private static final Duration PRODUCTION_TIME = Duration.ofMinutes(1);
 
-    /** Consul needs minutes or gigabytes for each of these. */
+    /** Consul needs minutes or gigabytes for each of these, or lacks the feature. */
     private static final Set<String> ONLY_BY_NAME = Set.of(
+            "agentless",
             "gossip-600",
             "gossip-2000",
             "mesh-3000",
