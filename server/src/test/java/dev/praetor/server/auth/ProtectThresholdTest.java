@@ -190,6 +190,22 @@ class ProtectThresholdTest {
     }
 
     @Test
+    void aSidecarWhoseServiceMayBeInMaintenanceIsNotReturned() {
+        setThreshold("web", "1");
+        for (String type : List.of("alias", "tcp")) {
+            acl.asRoot(CatalogMethods.REGISTER, """
+                'Node': '%1$s', 'Address': '127.0.0.1',
+                'Service': {'Kind': 'connect-proxy', 'Service': 'p', 'Port': 1,
+                            'Proxy': {'DestinationServiceName': 'web'}},
+                'Check': {'CheckID': 'c', 'Type': '%1$s', 'Status': 'critical', 'ServiceID': 'p'}
+                """.formatted(type));
+        }
+        assertThat(names(acl.asRoot(HealthMethods.SERVICE_NODES, WEB + ", 'Connect': true")
+                        .nodes()))
+                .containsExactly("tcp");
+    }
+
+    @Test
     void onlyAChangeOfTheThresholdWakesBlockingQueries() {
         registerWeb(1, 3);
         assertWakes(() -> setThreshold("web", "0.5"), 3);

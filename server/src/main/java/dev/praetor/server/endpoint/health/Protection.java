@@ -1,7 +1,6 @@
 package dev.praetor.server.endpoint.health;
 
 import dev.praetor.model.catalog.CheckServiceNode;
-import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.InstanceSet;
 import dev.praetor.model.catalog.ServicePolicy;
 import dev.praetor.server.endpoint.Filters;
@@ -12,16 +11,13 @@ import java.util.List;
 
 /** The protect threshold: a health filter is skipped if it would keep too few instances. Pure. */
 public final class Protection {
-    /** A sidecar shows the maintenance of its service only in the output of its alias check. */
-    private static final String ALIASED_MAINTENANCE = "Aliased check \"Service Maintenance Mode\"";
-
     private Protection() {}
 
     /** Applies a health filter to the instances that are left after ACLs and all other filters. */
     static InstanceSet filter(InstanceSet selected, HealthFilter health) {
         List<CheckServiceNode> healthy =
                 Filters.keep(selected.instances(), instance -> health.matches(instance.checks()));
-        List<CheckServiceNode> counted = Filters.keep(selected.instances(), instance -> !inMaintenance(instance));
+        List<CheckServiceNode> counted = Filters.keep(selected.instances(), instance -> !mayBeInMaintenance(instance));
         // Dividing is exact at the boundary, where multiplying is not: 0.28 * 25 exceeds 7.
         return healthy.size() < counted.size() && (double) healthy.size() / counted.size() < selected.threshold()
                 ? new InstanceSet(counted, selected.threshold(), true)
@@ -45,12 +41,14 @@ public final class Protection {
                 .count();
     }
 
-    private static boolean inMaintenance(CheckServiceNode instance) {
-        return instance.checks() != null && instance.checks().stream().anyMatch(Protection::showsMaintenance);
-    }
-
-    private static boolean showsMaintenance(HealthCheck check) {
-        return check.status().equals("critical")
-                && (ServicePolicy.isMaintenance(check) || check.output().startsWith(ALIASED_MAINTENANCE));
+    /** A sidecar's alias check does not tell the maintenance of its service from a failure. */
+    private static boolean mayBeInMaintenance(CheckServiceNode instance) {
+        boolean sidecar =
+                instance.service() != null && instance.service().kind().equals("connect-proxy");
+        return instance.checks() != null
+                && instance.checks().stream()
+                        .filter(check -> check.status().equals("critical"))
+                        .anyMatch(check -> ServicePolicy.isMaintenance(check)
+                                || (sidecar && check.type().equals("alias")));
     }
 }
