@@ -123,7 +123,8 @@ final class MigratingDatacenter implements AutoCloseable {
                 .formatted(server.port("server"), join(List.of(server))));
     }
 
-    private Machine startClient(String config) {
+    /** Starts a Consul client agent with its own way to join and get a certificate. */
+Machine startClient(String config) {
         Machine client = machine(consul, "client" + (clients.size() + 1)).configure(config);
         clients.add(client);
         awaitRegistered(client.start());
@@ -180,7 +181,31 @@ final class MigratingDatacenter implements AutoCloseable {
         leaderOf(praetorServers).run("migrate", direction, "-max-pause=30s").assertSuccess();
     }
 
-    @Override
+    /** Checks a datacenter at one stage of its migration. */
+@FunctionalInterface
+interface StageCheck {
+/**
+     * Runs the check.
+     *
+     * @param stage a unique name, usable as a key or service name
+     * @param server a server of the cluster that is in charge
+     */
+void run(String stage, Machine server) throws Exception;
+}
+
+/** Takes over, goes back, takes over again and retires Consul's servers, with a check at each stage. */
+void checkEachStage(StageCheck check) throws Exception {
+check.run("standby", consulServers.getFirst());
+migrate("run");
+check.run("active", praetorServers.getFirst());
+migrate("back");
+check.run("back", consulServers.getFirst());
+migrate("run");
+consulServers.forEach(Machine::leave);
+check.run("retired", praetorServers.getFirst());
+}
+
+@Override
     public void close() {
         clients.forEach(Machine::close);
         servers().forEach(Machine::close);
