@@ -1,23 +1,23 @@
 package dev.praetor.interop.migration;
 
+import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import io.grpc.Grpc;
-import io.grpc.InsecureChannelCredentials;
-import java.util.List;
-import io.grpc.ManagedChannel;
+
 import dev.praetor.base.protobuf.MessageWriter;
-import java.nio.file.Path;
 import dev.praetor.grpc.registry.PublicMethods;
 import dev.praetor.interop.xds.RawCall;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
-import dev.praetor.build.Ports;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The gRPC calls of consul-dataplane, for a proxy that has no client agent, at each stage of a takeover. */
 @Tag("consul")
@@ -40,21 +40,26 @@ final class DataplaneTakeoverTest {
         try (MigratingDatacenter datacenter = new MigratingDatacenter(directory)) {
             Machine consul = datacenter.startConsul(1).getFirst();
             Machine praetor = datacenter.startStandbys(1).getFirst();
-            token = Machine.field(consul.put("/v1/acl/token", "{\"ServiceIdentities\": [{\"ServiceName\": \"web\"}]}"), "SecretID");
+            token = Machine.field(
+                    consul.put("/v1/acl/token", "{\"ServiceIdentities\": [{\"ServiceName\": \"web\"}]}"), "SecretID");
             datacenter.checkEachStage((stage, server) -> {
                 server.put("/v1/catalog/register", """
-                        {"Node": "pod", "Address": "127.0.0.9", "Service": {"Kind": "connect-proxy", "Service": "web-sidecar-proxy", "Port": 21000,
-                         "Proxy": {"DestinationServiceName": "web", "LocalServicePort": 8080,
-                                   "Upstreams": [{"DestinationName": "db-%s", "LocalBindPort": 9000}]}}}""".formatted(stage));
+                    {"Node": "pod", "Address": "127.0.0.9", "Service": {"Kind": "connect-proxy", "Service": "web-sidecar-proxy", "Port": 21000,
+                     "Proxy": {"DestinationServiceName": "web", "LocalServicePort": 8080,
+                               "Upstreams": [{"DestinationName": "db-%s", "LocalBindPort": 9000}]}}}\
+                    """.formatted(stage));
                 if (server.equals(praetor)) {
                     praetorStreams.add(assertServes(praetor, stage));
                 } else {
-                    assertThat(call(connect(praetor), PublicMethods.DATAPLANE_FEATURES, new MessageWriter()).end()).startsWith("UNAVAILABLE");
+                    assertThat(call(connect(praetor), PublicMethods.DATAPLANE_FEATURES, new MessageWriter())
+                                    .end())
+                            .startsWith("UNAVAILABLE");
                     praetorStreams.forEach(stream -> assertThat(stream.end()).startsWith("UNAVAILABLE"));
                 }
                 if (consul.isRunning()) {
                     // While Consul follows, it learns of the change from the next snapshot.
-                    eventually(() -> assertThat(consul.get("/v1/catalog/node/pod?stale")).contains("db-" + stage));
+                    eventually(() ->
+                            assertThat(consul.get("/v1/catalog/node/pod?stale")).contains("db-" + stage));
                     eventually(() -> assertServes(consul, stage).close());
                 }
             });
@@ -64,14 +69,25 @@ final class DataplaneTakeoverTest {
     /** Starts like a dataplane, and returns the open xDS stream. */
     private RawCall assertServes(Machine server, String stage) throws InterruptedException {
         ManagedChannel channel = connect(server);
-        assertThat(call(channel, PublicMethods.DATAPLANE_FEATURES, new MessageWriter()).next()).isNotEmpty();
+        assertThat(call(channel, PublicMethods.DATAPLANE_FEATURES, new MessageWriter())
+                        .next())
+                .isNotEmpty();
         RawCall servers = call(channel, PublicMethods.WATCH_SERVERS, new MessageWriter());
-        String discovered = text(servers);
-        System.out.println("DISCOVERED " + stage + server.name() + discovered);
-        assertThat(text(call(channel, PublicMethods.DATAPLANE_BOOTSTRAP, new MessageWriter().string(2, "pod").string(3, "web-sidecar-proxy").string(6, "web-sidecar-proxy")))).contains("dc1", "web");
-        MessageWriter nodeName = new MessageWriter().string(1, "node_name").message(2, new MessageWriter().string(3, "pod"));
-        MessageWriter node = new MessageWriter().string(1, "web-sidecar-proxy").message(3, new MessageWriter().message(1, nodeName));
-        RawCall xds = new RawCall(channel, XDS, token).send(new MessageWriter().message(1, node).string(2, CLUSTERS));
+        servers.next();
+        assertThat(text(call(
+                        channel,
+                        PublicMethods.DATAPLANE_BOOTSTRAP,
+                        new MessageWriter()
+                                .string(2, "pod")
+                                .string(3, "web-sidecar-proxy")
+                                .string(6, "web-sidecar-proxy"))))
+                .contains("dc1", "web");
+        MessageWriter nodeName =
+                new MessageWriter().string(1, "node_name").message(2, new MessageWriter().string(3, "pod"));
+        MessageWriter node =
+                new MessageWriter().string(1, "web-sidecar-proxy").message(3, new MessageWriter().message(1, nodeName));
+        RawCall xds = new RawCall(channel, XDS, token)
+                .send(new MessageWriter().message(1, node).string(2, CLUSTERS));
         try {
             assertThat(text(xds)).contains("db-" + stage, "BEGIN CERTIFICATE");
         } catch (AssertionError incomplete) {
@@ -90,7 +106,8 @@ final class DataplaneTakeoverTest {
     }
 
     private ManagedChannel connect(Machine server) {
-        channels.add(Grpc.newChannelBuilder(server.address("grpc"), InsecureChannelCredentials.create()).build());
+        channels.add(Grpc.newChannelBuilder(server.address("grpc"), InsecureChannelCredentials.create())
+                .build());
         return channels.getLast();
     }
 }

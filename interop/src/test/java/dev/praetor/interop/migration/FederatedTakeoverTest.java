@@ -1,23 +1,23 @@
 package dev.praetor.interop.migration;
 
+import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.List;
+
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
-import dev.praetor.build.Ports;
+import org.junit.jupiter.api.io.TempDir;
 
 /** One of two federated Consul datacenters is taken over. */
 @Tag("consul")
 @Timeout(600)
 final class FederatedTakeoverTest {
     private static final String FEDERATED = """
-            primary_datacenter = "dc1"
-            auto_encrypt { allow_tls = false }
-            """;
+        primary_datacenter = "dc1"
+        auto_encrypt { allow_tls = false }
+        """;
 
     @TempDir
     private Path directory;
@@ -35,10 +35,11 @@ final class FederatedTakeoverTest {
     private void takeOver(boolean primary) throws Exception {
         try (MigratingDatacenter dc1 = new MigratingDatacenter(directory, "dc1", FEDERATED)) {
             Machine first = dc1.startConsul(1).getFirst();
-            try (MigratingDatacenter dc2 = new MigratingDatacenter(directory, "dc2", FEDERATED + """
-                    acl { enable_token_replication = true }
-                    retry_join_wan = ["%s"]
-                    """.formatted(first.address("serf_wan")))) {
+            try (MigratingDatacenter dc2 =
+                    new MigratingDatacenter(directory, "dc2", FEDERATED + """
+                        acl { enable_token_replication = true }
+                        retry_join_wan = ["%s"]
+                        """.formatted(first.address("serf_wan")))) {
                 Machine second = dc2.startConsul(1).getFirst();
                 MigratingDatacenter moved = primary ? dc1 : dc2;
                 Machine praetor = moved.startStandbys(1).getFirst();
@@ -48,7 +49,8 @@ final class FederatedTakeoverTest {
                 moved.checkEachStage((stage, _) -> assertFederated(stage, inPrimary, inSecondary, root));
 
                 inPrimary.put("/v1/connect/ca/configuration", """
-                        {"Provider": "consul", "Config": {"PrivateKeyType": "ec", "PrivateKeyBits": 384}}""");
+                    {"Provider": "consul", "Config": {"PrivateKeyType": "ec", "PrivateKeyBits": 384}}\
+                    """);
                 assertThat(activeRoot(inPrimary)).isNotEqualTo(root);
                 assertFederated("rotated", inPrimary, inSecondary, activeRoot(inPrimary));
             }

@@ -124,7 +124,7 @@ final class MigratingDatacenter implements AutoCloseable {
     }
 
     /** Starts a Consul client agent with its own way to join and get a certificate. */
-Machine startClient(String config) {
+    Machine startClient(String config) {
         Machine client = machine(consul, "client" + (clients.size() + 1)).configure(config);
         clients.add(client);
         awaitRegistered(client.start());
@@ -182,30 +182,30 @@ Machine startClient(String config) {
     }
 
     /** Checks a datacenter at one stage of its migration. */
-@FunctionalInterface
-interface StageCheck {
-/**
-     * Runs the check.
-     *
-     * @param stage a unique name, usable as a key or service name
-     * @param server a server of the cluster that is in charge
-     */
-void run(String stage, Machine server) throws Exception;
-}
+    @FunctionalInterface
+    interface StageCheck {
+        /**
+         * Runs the check.
+         *
+         * @param stage a unique name, usable as a key or service name
+         * @param server a server of the cluster that is in charge
+         */
+        void run(String stage, Machine server) throws Exception;
+    }
 
-/** Takes over, goes back, takes over again and retires Consul's servers, with a check at each stage. */
-void checkEachStage(StageCheck check) throws Exception {
-check.run("standby", consulServers.getFirst());
-migrate("run");
-check.run("active", praetorServers.getFirst());
-migrate("back");
-check.run("back", consulServers.getFirst());
-migrate("run");
-consulServers.forEach(Machine::leave);
-check.run("retired", praetorServers.getFirst());
-}
+    /** Takes over, goes back, takes over again and retires Consul's servers, with a check at each stage. */
+    void checkEachStage(StageCheck check) throws Exception {
+        check.run("standby", consulServers.getFirst());
+        migrate("run");
+        check.run("active", praetorServers.getFirst());
+        migrate("back");
+        check.run("back", consulServers.getFirst());
+        migrate("run");
+        consulServers.forEach(Machine::leave);
+        check.run("retired", praetorServers.getFirst());
+    }
 
-@Override
+    @Override
     public void close() {
         clients.forEach(Machine::close);
         servers().forEach(Machine::close);

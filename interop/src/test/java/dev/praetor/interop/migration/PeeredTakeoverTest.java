@@ -1,14 +1,14 @@
 package dev.praetor.interop.migration;
 
+import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.List;
+
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
-import dev.praetor.build.Ports;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Either side of a peering between two Consul clusters is taken over. */
 @Tag("consul")
@@ -42,12 +42,15 @@ final class PeeredTakeoverTest {
 
     private static void establish(Machine acceptor, Machine dialer) {
         eventually(() -> {
-            String token = Machine.field(acceptor.call("POST", "/v1/peering/token", "{\"PeerName\": \"other\"}"), "PeeringToken");
-            dialer.call("POST", "/v1/peering/establish", "{\"PeerName\": \"other\", \"PeeringToken\": \"" + token + "\"}");
+            String token = Machine.field(
+                    acceptor.call("POST", "/v1/peering/token", "{\"PeerName\": \"other\"}"), "PeeringToken");
+            dialer.call(
+                    "POST", "/v1/peering/establish", "{\"PeerName\": \"other\", \"PeeringToken\": \"" + token + "\"}");
         });
         for (Machine side : List.of(acceptor, dialer)) {
             side.put("/v1/config", """
-                    {"Kind": "exported-services", "Name": "default", "Services": [{"Name": "db", "Consumers": [{"Peer": "other"}]}]}""");
+                {"Kind": "exported-services", "Name": "default", "Services": [{"Name": "db", "Consumers": [{"Peer": "other"}]}]}\
+                """);
         }
     }
 
@@ -55,14 +58,19 @@ final class PeeredTakeoverTest {
         String imported = "/v1/health/service/db?peer=other";
         for (Machine side : List.of(first, second)) {
             if (!stage.equals("before")) {
-                assertThat(side.get(imported)).as("earlier imports at stage " + stage).contains("node-before");
+                assertThat(side.get(imported))
+                        .as("earlier imports at stage " + stage)
+                        .contains("node-before");
             }
             side.put("/v1/catalog/register", """
-                    {"Node": "node-%s", "Address": "127.0.0.9", "Service": {"Service": "db"}}""".formatted(stage));
+                {"Node": "node-%s", "Address": "127.0.0.9", "Service": {"Service": "db"}}\
+                """.formatted(stage));
         }
         for (Machine side : List.of(first, second)) {
             eventually(() -> {
-                assertThat(side.get(imported).contains("node-" + stage)).as("%s imports at stage %s", side.name(), stage).isTrue();
+                assertThat(side.get(imported).contains("node-" + stage))
+                        .as("%s imports at stage %s", side.name(), stage)
+                        .isTrue();
                 assertThat(side.get("/v1/peering/other")).as(stage).contains("ACTIVE");
             });
         }

@@ -60,7 +60,12 @@ public final class ConsulServers {
         }
         try {
             SnapshotMessages.writeRequest(exchange, request, SnapshotRequest.SAVE);
-            exchange.output().close();
+            if (stale) {
+                // Only a server that forwards the request reads to its end. Unread bytes would reset the connection.
+                exchange.output().flush();
+            } else {
+                exchange.output().close();
+            }
             return new Download(SnapshotMessages.readResponse(exchange).index(), exchange);
         } catch (IOException | RuntimeException failure) {
             exchange.close();

@@ -1,69 +1,5 @@
 package dev.praetor.migration.standby;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.BeforeEach;
-import java.io.ByteArrayInputStream;
-import dev.praetor.base.Bytes;
-import dev.praetor.server.route.CallBodies;
-import dev.praetor.rpc.CallFailedException;
-import dev.praetor.rpc.CallHandler;
-import dev.praetor.rpc.CallOrigin;
-import dev.praetor.protocol.Caller;
-import dev.praetor.state.catalog.CatalogReads;
-import dev.praetor.rpc.ChannelTakeover;
-import dev.praetor.model.wire.Codecs;
-import dev.praetor.state.command.Command;
-import java.util.concurrent.CompletableFuture;
-import dev.praetor.consensus.Consensus;
-import dev.praetor.model.request.DCSpecificRequestCodec;
-import dev.praetor.model.kv.DirEntryBuilder;
-import java.time.Duration;
-import io.netty.channel.embedded.EmbeddedChannel;
-import dev.praetor.consensus.ForwardingConsensus;
-import java.util.concurrent.Future;
-import java.io.IOException;
-import dev.praetor.model.kv.IndexedDirEntries;
-import java.io.InputStream;
-import dev.praetor.model.kv.KVSRequest;
-import dev.praetor.model.kv.KVSRequestCodec;
-import dev.praetor.state.kv.KeyReads;
-import dev.praetor.model.request.KeyRequest;
-import dev.praetor.model.request.KeyRequestCodec;
-import dev.praetor.protocol.KvMethods;
-import java.util.List;
-import dev.praetor.base.time.ManualClock;
-import dev.praetor.state.modules.MessageType;
-import dev.praetor.protocol.Method;
-import dev.praetor.model.migration.MigrationRecord;
-import dev.praetor.state.migration.MigrationStateModule;
-import dev.praetor.protocol.Nothing;
-import java.util.Objects;
-import dev.praetor.base.reply.Outcome;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.praetor.base.reply.PendingReply;
-import dev.praetor.server.admission.PhaseGate;
-import dev.praetor.model.request.QueryOptionsBuilder;
-import java.util.Random;
-import dev.praetor.base.reply.Reply;
-import dev.praetor.server.snapshot.RestoreProposals;
-import dev.praetor.protocol.RpcResponse;
-import dev.praetor.build.Seed;
-import dev.praetor.model.session.Session;
-import dev.praetor.model.session.SessionBuilder;
-import dev.praetor.protocol.SessionMethods;
-import dev.praetor.model.session.SessionRequest;
-import dev.praetor.state.StateSnapshot;
-import dev.praetor.protocol.StatusMethods;
-import dev.praetor.model.migration.StoredMigration;
-import dev.praetor.consensus.Submission;
-import org.junit.jupiter.api.Test;
-import dev.praetor.protocol.auth.TokenResolver;
-import org.junit.jupiter.params.provider.ValueSource;
-import dev.praetor.model.request.WriteRequest;
 import static dev.praetor.migration.standby.TwoClusters.CONSUL;
 import static dev.praetor.migration.standby.TwoClusters.ORIGIN;
 import static dev.praetor.migration.standby.TwoClusters.ROOT;
@@ -71,12 +7,75 @@ import static dev.praetor.model.migration.MigrationRecord.ACTIVE;
 import static dev.praetor.model.migration.MigrationRecord.SEALING;
 import static dev.praetor.model.migration.MigrationRecord.STANDBY;
 import static dev.praetor.model.migration.MigrationRecord.UNSEALING;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.praetor.base.Bytes;
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.ManualClock;
+import dev.praetor.build.Seed;
+import dev.praetor.consensus.Consensus;
+import dev.praetor.consensus.ForwardingConsensus;
+import dev.praetor.consensus.Submission;
+import dev.praetor.model.kv.DirEntryBuilder;
+import dev.praetor.model.kv.IndexedDirEntries;
+import dev.praetor.model.kv.KVSRequest;
+import dev.praetor.model.kv.KVSRequestCodec;
+import dev.praetor.model.migration.MigrationRecord;
+import dev.praetor.model.migration.StoredMigration;
+import dev.praetor.model.request.DCSpecificRequestCodec;
+import dev.praetor.model.request.KeyRequest;
+import dev.praetor.model.request.KeyRequestCodec;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.model.request.WriteRequest;
+import dev.praetor.model.session.Session;
+import dev.praetor.model.session.SessionBuilder;
+import dev.praetor.model.session.SessionRequest;
+import dev.praetor.model.wire.Codecs;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.KvMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Nothing;
+import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.SessionMethods;
+import dev.praetor.protocol.StatusMethods;
+import dev.praetor.protocol.auth.TokenResolver;
+import dev.praetor.rpc.CallFailedException;
+import dev.praetor.rpc.CallHandler;
+import dev.praetor.rpc.CallOrigin;
+import dev.praetor.rpc.ChannelTakeover;
+import dev.praetor.server.admission.PhaseGate;
+import dev.praetor.server.route.CallBodies;
+import dev.praetor.server.snapshot.RestoreProposals;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.kv.KeyReads;
+import dev.praetor.state.migration.MigrationStateModule;
+import dev.praetor.state.modules.MessageType;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 final class RelayTest {
     private final TwoClusters clusters = new TwoClusters(true);
     private final LocalCluster praetor = clusters.standby(1).cluster();
     private final long term = clusters.node(1).consensus().leadership().term();
-
-    
 
     @AfterEach
     void stop() {
@@ -100,12 +99,15 @@ final class RelayTest {
 
     /** Calls a server's port, as a client agent does. */
     private <Q, R> CompletableFuture<R> call(int port, Method<Q, R> method, Q request) {
-        return future(clusters.node(port).calls().call(method.name(), CallBodies.encode(request, method.requestCodec()), ORIGIN)
+        return future(clusters.node(port)
+                .calls()
+                .call(method.name(), CallBodies.encode(request, method.requestCodec()), ORIGIN)
                 .map(body -> CallBodies.decode(body, method.replyCodec())));
     }
 
     private static KVSRequest set(String key) {
-        return new KVSRequest("", "set", new DirEntryBuilder().key(Bytes.of(key)).build(), new WriteRequest(ROOT));
+        return new KVSRequest(
+                "", "set", new DirEntryBuilder().key(Bytes.of(key)).build(), new WriteRequest(ROOT));
     }
 
     private CompletableFuture<Boolean> put(int port, String key) {
@@ -113,7 +115,14 @@ final class RelayTest {
     }
 
     private static KeyRequest query(String key, boolean stale, long index) {
-        return new KeyRequest("", Bytes.of(key), new QueryOptionsBuilder().token(ROOT).allowStale(stale).minQueryIndex(index).build());
+        return new KeyRequest(
+                "",
+                Bytes.of(key),
+                new QueryOptionsBuilder()
+                        .token(ROOT)
+                        .allowStale(stale)
+                        .minQueryIndex(index)
+                        .build());
     }
 
     private StateSnapshot state(int port) {
@@ -125,7 +134,10 @@ final class RelayTest {
     }
 
     private Submission propose(int port) {
-        return future(clusters.node(port).consensus().apply(new Command(MessageType.KVS, set("direct")), Consensus.ANY_TERM)).resultNow();
+        return future(clusters.node(port)
+                        .consensus()
+                        .apply(new Command(MessageType.KVS, set("direct")), Consensus.ANY_TERM))
+                .resultNow();
     }
 
     private void enter(String phase) throws IOException {
@@ -138,13 +150,17 @@ final class RelayTest {
     }
 
     private void replaceConsulMethod(String name, CallHandler handler) {
-        clusters.ports.put(CONSUL, (method, body, origin) -> (method.equals(name) ? handler : clusters.node(CONSUL).calls()).call(method, body, origin));
+        clusters.ports.put(
+                CONSUL,
+                (method, body, origin) ->
+                        (method.equals(name) ? handler : clusters.node(CONSUL).calls()).call(method, body, origin));
     }
 
     @Test
     void relaysRequestsAndStoresOnlyItsPhase() {
         assertThat(put(2, "a")).isCompleted();
-        assertThat(call(1, KvMethods.GET, query("a", true, 0)).resultNow().entries()).hasSize(1);
+        assertThat(call(1, KvMethods.GET, query("a", true, 0)).resultNow().entries())
+                .hasSize(1);
         advance(120);
         assertThat(stores(CONSUL, "a")).isTrue();
         assertThat(stores(1, "a")).isFalse();
@@ -160,20 +176,26 @@ final class RelayTest {
         for (int round = 0; round < 2_000; round++) {
             byte[] body = CallBodies.encode(query("a", true, 7), KeyRequestCodec.INSTANCE);
             body[random.nextInt(body.length)] = (byte) random.nextInt();
-            assertThat(future(clusters.node(2).calls().call("Future.Echo", body.clone(), ORIGIN)).resultNow()).isEqualTo(body);
+            assertThat(future(clusters.node(2).calls().call("Future.Echo", body.clone(), ORIGIN))
+                            .resultNow())
+                    .isEqualTo(body);
         }
     }
 
     @Test
     void doesNotLendItsCertificateToAnInsecureConnection() {
         byte[] body = CallBodies.encode(set("a"), KVSRequestCodec.INSTANCE);
-        assertThat(future(clusters.node(1).calls().call("KVS.Apply", body, new CallOrigin(ORIGIN.address(), true))).exceptionNow()).hasMessageContaining("can't find service");
+        assertThat(future(clusters.node(1).calls().call("KVS.Apply", body, new CallOrigin(ORIGIN.address(), true)))
+                        .exceptionNow())
+                .hasMessageContaining("can't find service");
     }
 
     @Test
     void reportsRaftStatusOnlyToItsOwnPeers() {
-        assertThat(call(2, StatusMethods.RAFT_STATS, Nothing.INSTANCE).exceptionNow()).hasMessageContaining("non-voter");
-        assertThat(call(2, StatusMethods.PEERS, DCSpecificRequestCodec.ZERO).resultNow()).containsExactly("127.0.0.1:9");
+        assertThat(call(2, StatusMethods.RAFT_STATS, Nothing.INSTANCE).exceptionNow())
+                .hasMessageContaining("non-voter");
+        assertThat(call(2, StatusMethods.PEERS, DCSpecificRequestCodec.ZERO).resultNow())
+                .containsExactly("127.0.0.1:9");
         advance(15);
         assertThat(clusters.node(1).serverHealth().servers()).hasSize(3);
         assertThat(clusters.node(1).serverHealth().healthy()).isTrue();
@@ -184,13 +206,17 @@ final class RelayTest {
         praetor.hold(term);
         TokenResolver tokens = clusters.node(2).tokenResolver();
         assertThat(future(Objects.requireNonNull(tokens.resolveAsync(ROOT)))).isCompleted();
-        assertThat(future(Objects.requireNonNull(tokens.resolveAsync("unknown"))).exceptionNow()).hasMessage("ACL not found");
+        assertThat(future(Objects.requireNonNull(tokens.resolveAsync("unknown")))
+                        .exceptionNow())
+                .hasMessage("ACL not found");
     }
 
     @Test
     void neverRepeatsAWriteThatConsulMayHaveReceived() {
         AtomicInteger received = new AtomicInteger();
-        replaceConsulMethod("KVS.Apply", (_, _, _) -> Reply.failed(new CallFailedException("EOF", received.incrementAndGet() > 1, null)));
+        replaceConsulMethod(
+                "KVS.Apply",
+                (_, _, _) -> Reply.failed(new CallFailedException("EOF", received.incrementAndGet() > 1, null)));
         CompletableFuture<Boolean> write = put(1, "a");
         advance(10);
         assertThat(write.exceptionNow()).hasMessageContaining("EOF");
@@ -212,7 +238,8 @@ final class RelayTest {
     @Test
     void holdsAllButStaleReadsOnEveryServerUntilTheRelease() throws IOException {
         praetor.hold(term);
-        List<CompletableFuture<?>> held = List.of(put(1, "a"), put(2, "b"), call(3, KvMethods.GET, query("a", false, 0)));
+        List<CompletableFuture<?>> held =
+                List.of(put(1, "a"), put(2, "b"), call(3, KvMethods.GET, query("a", false, 0)));
         enter(STANDBY);
         advance(20);
         assertThat(held).noneMatch(Future::isDone);
@@ -258,9 +285,16 @@ final class RelayTest {
         assertThat(put(1, "a")).isCompleted();
         copy();
         for (String phase : List.of(ACTIVE, STANDBY)) {
-            KeyRequest query = query("a", false, call(2, KvMethods.GET, query("a", false, 0)).resultNow().meta().index());
+            KeyRequest query = query(
+                    "a",
+                    false,
+                    call(2, KvMethods.GET, query("a", false, 0))
+                            .resultNow()
+                            .meta()
+                            .index());
             CompletableFuture<IndexedDirEntries> remote = call(2, KvMethods.GET, query);
-            CompletableFuture<RpcResponse<IndexedDirEntries>> own = future(clusters.node(1).router().call(KvMethods.GET, query, Caller.SELF));
+            CompletableFuture<RpcResponse<IndexedDirEntries>> own =
+                    future(clusters.node(1).router().call(KvMethods.GET, query, Caller.SELF));
             assertThat(remote).isNotDone();
             assertThat(own).isNotDone();
             enter(phase);
@@ -272,7 +306,8 @@ final class RelayTest {
     @Test
     void expiresSessionsOnlyWhileActiveAndNotHeld() throws IOException {
         Session session = new SessionBuilder().node("server-9").ttl("10s").build();
-        assertThat(call(1, SessionMethods.APPLY, new SessionRequest("", "create", session, new WriteRequest(ROOT)))).isCompleted();
+        assertThat(call(1, SessionMethods.APPLY, new SessionRequest("", "create", session, new WriteRequest(ROOT))))
+                .isCompleted();
         copy();
         advance(60);
         enter(ACTIVE);
@@ -292,12 +327,13 @@ final class RelayTest {
     @Test
     void drainsTheWritesInFlight() throws InterruptedException {
         PendingReply<Submission> slow = new PendingReply<>();
-        WriteBarrier barrier = new WriteBarrier(new ForwardingConsensus(clusters.node(1).consensus()) {
-            @Override
-            public Reply<Submission> apply(Command command, long expectedTerm) {
-                return slow;
-            }
-        });
+        WriteBarrier barrier =
+                new WriteBarrier(new ForwardingConsensus(clusters.node(1).consensus()) {
+                    @Override
+                    public Reply<Submission> apply(Command command, long expectedTerm) {
+                        return slow;
+                    }
+                });
         barrier.apply(new Command(MessageType.KVS, set("a")), term).cancel();
         Thread.currentThread().interrupt();
         assertThatThrownBy(() -> barrier.drain(term)).isInstanceOf(InterruptedException.class);
@@ -313,7 +349,10 @@ final class RelayTest {
         assertThat(propose(1)).isEqualTo(new Submission.NotAccepted(PhaseGate.INACTIVE));
         clusters.restartAll(false);
         for (int port = 1; port <= 3; port++) {
-            List<CompletableFuture<?>> requests = List.of(put(port, "a"), call(port, KvMethods.GET, query("a", true, 0)), call(port, StatusMethods.RAFT_STATS, Nothing.INSTANCE));
+            List<CompletableFuture<?>> requests = List.of(
+                    put(port, "a"),
+                    call(port, KvMethods.GET, query("a", true, 0)),
+                    call(port, StatusMethods.RAFT_STATS, Nothing.INSTANCE));
             advance(30);
             assertThat(requests).allMatch(CompletableFuture::isCompletedExceptionally);
             assertThat(propose(port)).isEqualTo(new Submission.NotAccepted(PhaseGate.INACTIVE));
@@ -335,11 +374,13 @@ final class RelayTest {
         copy();
         assertThat(praetor.record().term()).isEqualTo(1001);
         Export export = praetor.export();
-        try (TwoClusters other = new TwoClusters(false); InputStream in = export.open()) {
+        try (TwoClusters other = new TwoClusters(false);
+                InputStream in = export.open()) {
             byte[] exported = in.readAllBytes();
             assertThat((long) exported.length).isEqualTo(export.size());
             Consensus target = other.node(CONSUL).consensus();
-            new RestoreProposals(target, target.leadership().term()).restore("user", new ByteArrayInputStream(exported));
+            new RestoreProposals(target, target.leadership().term())
+                    .restore("user", new ByteArrayInputStream(exported));
             assertThat(KeyReads.get(target.snapshot(), Bytes.of("a"))).isNotNull();
             assertThat(MigrationStateModule.read(target.snapshot())).isNull();
         }
@@ -350,14 +391,17 @@ final class RelayTest {
         try (TwoClusters used = new TwoClusters(false)) {
             used.restartAll(true);
             assertThat(used.fatalErrors).containsOnly(StandbyInitializer.HAS_DATA);
-            assertThat(MigrationStateModule.read(used.node(1).consensus().snapshot())).isNull();
+            assertThat(MigrationStateModule.read(used.node(1).consensus().snapshot()))
+                    .isNull();
         }
     }
 
     @Test
     void closesGrpcConnectionsAtEachSwitch() throws IOException {
         List<String> served = new ArrayList<>();
-        ChannelTakeover port = clusters.standby(2).connections().externalPort((_, _) -> served.add(ACTIVE), (_, _) -> served.add(STANDBY));
+        ChannelTakeover port = clusters.standby(2)
+                .connections()
+                .externalPort((_, _) -> served.add(ACTIVE), (_, _) -> served.add(STANDBY));
         for (String phase : List.of(ACTIVE, STANDBY)) {
             EmbeddedChannel channel = new EmbeddedChannel(new EarlyInput());
             port.takeOver(channel, ORIGIN);
@@ -371,11 +415,19 @@ final class RelayTest {
 
     @Test
     void boundsTheMemoryOfHeldRequests() {
-        RequestSwitch requests = new RequestSwitch(new ManualClock(), clusters.timers, Runnable::run, clusters.standby(1).times(), 100);
+        RequestSwitch requests = new RequestSwitch(
+                new ManualClock(),
+                clusters.timers,
+                Runnable::run,
+                clusters.standby(1).times(),
+                100);
         requests.setRoute(new Route(true, true));
         Reply<Boolean> first = requests.call(CallKind.WRITE, 60, (_, _) -> Reply.of(true));
-        assertThat(future(requests.call(CallKind.WRITE, 60, (_, _) -> Reply.of(true))).exceptionNow()).hasMessageContaining("limit of 100 bytes");
+        assertThat(future(requests.call(CallKind.WRITE, 60, (_, _) -> Reply.of(true)))
+                        .exceptionNow())
+                .hasMessageContaining("limit of 100 bytes");
         first.cancel();
-        assertThat(future(requests.call(CallKind.WRITE, 60, (_, _) -> Reply.of(true)))).isNotDone();
+        assertThat(future(requests.call(CallKind.WRITE, 60, (_, _) -> Reply.of(true))))
+                .isNotDone();
     }
 }

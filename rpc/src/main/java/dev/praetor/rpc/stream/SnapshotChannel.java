@@ -9,6 +9,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
@@ -53,7 +54,8 @@ public final class SnapshotChannel extends ChannelInboundHandlerAdapter implemen
         this.tls = channel.pipeline().get(SslHandler.class);
         this.input = new SnapshotInput(channel, IDLE_TIMEOUT.toMillis(), this::resumeReading);
         this.halfClosed = channel.eventLoop().newPromise();
-        this.output = new SnapshotOutput(channel, IDLE_TIMEOUT.toMillis(), this::halfClose, input::markBroken);
+        this.output =
+                new SnapshotOutput(channel, IDLE_TIMEOUT.toMillis(), this::cork, this::halfClose, input::markBroken);
     }
 
     /** Starts an exchange on a connection. Call on its event loop. */
@@ -94,11 +96,31 @@ public final class SnapshotChannel extends ChannelInboundHandlerAdapter implemen
         return input.readValue(limit);
     }
 
+    /**
+     * Delays the last data so that it is sent together with close_notify. Consul stops reading after a save request.
+     * Bytes that arrive later make its close a reset, which discards the end of the snapshot.
+     */
+    private void cork() {
+        if (tls != null) {
+            onLoop(() -> channel.pipeline().addFirst(new Cork()));
+        }
+    }
+
+    private static final class Cork extends ChannelOutboundHandlerAdapter {
+        @Override
+        public void flush(ChannelHandlerContext context) {}
+    }
+
     /** Half-closes after all pending writes, which go through the same event loop. */
     private void halfClose() {
         onLoop(() -> {
             if (tls != null) {
                 tls.closeOutbound().addListener(done -> halfClosed.setSuccess(null));
+                ChannelHandlerContext cork = channel.pipeline().context(Cork.class);
+                if (cork != null) {
+                    channel.pipeline().remove(Cork.class);
+                    cork.flush();
+                }
             } else {
                 channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> shutDown());
             }

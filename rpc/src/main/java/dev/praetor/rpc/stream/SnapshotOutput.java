@@ -22,6 +22,7 @@ final class SnapshotOutput extends OutputStream {
 
     private final Channel channel;
     private final long timeoutMillis;
+    private final Runnable beforeClose;
     private final Runnable halfClose;
     private final Consumer<String> broken;
     private final byte[] buffer = new byte[BUFFER_SIZE];
@@ -33,12 +34,15 @@ final class SnapshotOutput extends OutputStream {
     /**
      * Creates the output stream.
      *
+     * @param beforeClose runs before the last write
      * @param halfClose closes this direction after the pending writes; called once
      * @param broken receives the reason when a write fails
      */
-    SnapshotOutput(Channel channel, long timeoutMillis, Runnable halfClose, Consumer<String> broken) {
+    SnapshotOutput(
+            Channel channel, long timeoutMillis, Runnable beforeClose, Runnable halfClose, Consumer<String> broken) {
         this.channel = channel;
         this.timeoutMillis = timeoutMillis;
+        this.beforeClose = beforeClose;
         this.halfClose = halfClose;
         this.broken = broken;
     }
@@ -135,6 +139,7 @@ final class SnapshotOutput extends OutputStream {
         if (closed) {
             return;
         }
+        beforeClose.run();
         flush();
         closed = true;
         halfClose.run();

@@ -64,6 +64,7 @@ record RemoteSnapshots(ServerLinks.SnapshotDialer dialer, Executor threads) {
             try (exchange;
                     archive) {
                 SnapshotMessages.writeRequest(exchange, request, SnapshotRequest.RESTORE);
+                exchange.output().flush();
                 send(archive, exchange);
                 SnapshotMessages.readResponse(exchange);
                 reply.succeed(SnapshotService.Restored.DONE);

@@ -20,7 +20,7 @@ public final class SnapshotMessages {
     private SnapshotMessages() {}
 
     /**
-     * Sends a request and leaves the output open.
+     * Writes a request, which the next flush or close sends.
      *
      * @param operation overrides the operation in the request
      */
@@ -37,7 +37,6 @@ public final class SnapshotMessages {
                         request.node()),
                 SnapshotRequestCodec.INSTANCE);
         exchange.output().write(out.toByteArray());
-        exchange.output().flush();
     }
 
     /**
