@@ -33,8 +33,8 @@ final class ClientJarTest {
     }
 
     @Test
-    void isNoLargerThan350Kilobytes() throws IOException {
-        assertThat(Files.size(jar)).isLessThanOrEqualTo(350_000);
+    void isNoLargerThan355Kilobytes() throws IOException {
+        assertThat(Files.size(jar)).isLessThanOrEqualTo(355_000);
     }
 
     @Test

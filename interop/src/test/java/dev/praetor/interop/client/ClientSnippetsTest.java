@@ -37,6 +37,7 @@ final class ClientSnippetsTest {
         import io.grpc.ManagedChannel;
         import io.grpc.ManagedChannelBuilder;
         import io.grpc.NameResolverRegistry;
+        import java.net.URI;
         import java.net.http.*;
         import java.nio.file.*;
         import java.time.*;

@@ -2,9 +2,12 @@ package dev.praetor.client;
 
 import dev.praetor.client.json.DurationText;
 import dev.praetor.client.json.JsonText;
+import java.net.URI;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -36,6 +39,7 @@ public final class Check {
         UDP,
         GRPC,
         H2PING,
+        POSTGRESQL,
         SCRIPT,
         ALIAS,
         HEARTBEAT
@@ -122,6 +126,19 @@ public final class Check {
      */
     public static Check h2ping() {
         return of(Type.H2PING, "HTTP/2 ping", "");
+    }
+
+    /**
+     * Returns a check that passes if the agent can log in to a PostgreSQL server. Consul agents reject it.
+     *
+     * @param url such as {@code postgres://user:password@host:5432/db?sslmode=require}
+     * @return the check
+     */
+    public static Check postgres(URI url) {
+        if (!url.toString().matches("(?i)postgres(ql)?://[^/]+@.+")) {
+            throw new IllegalArgumentException("A PostgreSQL check needs a URL like postgres://user:password@host/db.");
+        }
+        return of(Type.POSTGRESQL, "PostgreSQL", "").option("PostgreSQL", url.toString());
     }
 
     /**
@@ -255,6 +272,45 @@ public final class Check {
     }
 
     /**
+     * Makes an HTTP check pass with exactly these status codes. All others are critical. Consul agents reject it.
+     *
+     * @param codes at least one code from 100 to 599
+     * @return a modified copy
+     */
+    public Check expectStatus(int... codes) {
+        require(type == Type.HTTP, "expectStatus");
+        List<Integer> list = Arrays.stream(codes).boxed().toList();
+        if (list.isEmpty() || list.stream().anyMatch(code -> code < 100 || code > 599)) {
+            throw new IllegalArgumentException("Expected status codes from 100 to 599, got " + list + ".");
+        }
+        return option("ExpectStatus", list);
+    }
+
+    /**
+     * Makes an HTTP check critical unless an expression matches within the first 64 KiB of the response body. Consul
+     * agents reject it.
+     *
+     * @param expression an RE2 expression of at most 1,024 bytes, which the agent validates during registration
+     * @return a modified copy
+     */
+    public Check expectBody(String expression) {
+        require(type == Type.HTTP, "expectBody");
+        return option("ExpectBody", expression);
+    }
+
+    /**
+     * Makes a PostgreSQL check critical while the server has the other role. The instance stays registered meanwhile.
+     * Needs PostgreSQL 14 or later.
+     *
+     * @param role the required role
+     * @return a modified copy
+     */
+    public Check role(Role role) {
+        require(type == Type.POSTGRESQL, "role");
+        return option("Role", role.name().toLowerCase(Locale.ROOT));
+    }
+
+    /**
      * Sets any field of the agent's check definition, such as {@code Method}, {@code Header}, {@code TLSSkipVerify},
      * {@code FailuresBeforeCritical} or {@code DeregisterCriticalServiceAfter}.
      *
@@ -345,7 +401,7 @@ public final class Check {
     }
 
     private boolean isNetwork() {
-        return type != Type.SCRIPT && type != Type.ALIAS && type != Type.HEARTBEAT;
+        return type != Type.POSTGRESQL && type != Type.SCRIPT && type != Type.ALIAS && type != Type.HEARTBEAT;
     }
 
     private boolean isUrl() {

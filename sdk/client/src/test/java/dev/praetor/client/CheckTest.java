@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.client.http.ClientFixture;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,24 @@ final class CheckTest {
                         List.of("pg_isready")));
         assertThat(Check.osService("W32Time").definition(worker)).containsEntry("OSService", "W32Time");
         assertThat(Check.http("http://host/health").definition(worker)).containsEntry("HTTP", "http://host/health");
+    }
+
+    @Test
+    void expectationsApplyOnlyToTheirCheckType() {
+        assertThat(Check.http("http://host/")
+                        .expectStatus(200, 401)
+                        .expectBody("UP")
+                        .definition(Service.named("web")))
+                .containsEntry("ExpectStatus", List.of(200, 401))
+                .containsEntry("ExpectBody", "UP");
+        assertThatIllegalArgumentException().isThrownBy(() -> Check.http("/").expectStatus());
+        assertThatIllegalArgumentException().isThrownBy(() -> Check.http("/").expectStatus(200, 600));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Check.postgres(URI.create("mysql://u:s3cret@host")))
+                .withMessageNotContaining("s3cret");
+        assertThatThrownBy(() -> Check.tcp().expectStatus(200)).hasMessageContaining("expectStatus");
+        assertThatThrownBy(() -> Check.tcp().expectBody("UP")).hasMessageContaining("expectBody");
+        assertThatThrownBy(() -> Check.tcp().role(Role.PRIMARY)).hasMessageContaining("role");
     }
 
     @Test

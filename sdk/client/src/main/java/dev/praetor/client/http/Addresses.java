@@ -32,6 +32,13 @@ public final class Addresses {
         return all.get(Math.floorMod(index, all.size()));
     }
 
+    /** Returns an independent copy that tries one of these addresses first. */
+    public Addresses startingAt(Address first) {
+        Addresses copy = new Addresses(all);
+        copy.recordResponse(all.indexOf(first));
+        return copy;
+    }
+
     /** Records a response, so that later requests try this address first. */
     public void recordResponse(int index) {
         latest = Math.floorMod(index, all.size());

@@ -17,4 +17,13 @@ public record Agents(
     public Agents withOnly(Address address) {
         return new Agents(thread, exchanges, new Addresses(List.of(address)), new Reachability(thread), timeout);
     }
+
+    /** Returns a copy that tries one agent first and tracks reachability separately. */
+    public Agents startingAt(Address address) {
+        return new Agents(thread, exchanges, addresses.startingAt(address), new Reachability(thread), timeout);
+    }
+
+    public Agents withTimeout(Duration limit) {
+        return new Agents(thread, exchanges, addresses, reachability, limit);
+    }
 }

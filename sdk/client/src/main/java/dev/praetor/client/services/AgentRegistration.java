@@ -26,6 +26,8 @@ import java.util.concurrent.ExecutorService;
 /**
  * Keeps a service registered with one agent. A blocking query returns as soon as the agent loses the service, which
  * triggers a new registration. Confined to the client thread.
+ *
+ * <p>If the cluster owns the registration, all servers act as that agent, so each request may use any address.
  */
 final class AgentRegistration implements WatchLoopListener {
 
@@ -37,37 +39,45 @@ final class AgentRegistration implements WatchLoopListener {
     /**
      * The retry delay after a rejection or a failed deregistration. Permissions can change, and agents can come back.
      */
-    private static final Duration SLOW_RETRY_DELAY = Duration.ofSeconds(20);
+    static final Duration SLOW_RETRY_DELAY = Duration.ofSeconds(20);
 
     private final ClientThread thread;
     private final ExecutorService workers;
-    private final Agents agent;
+    private final Agents all;
     private final Definition definition;
-    private final WatchLoop loop;
     /** Completes when the first registration succeeds or is rejected. */
     private final CompletableFuture<Boolean> firstRegistration = new CompletableFuture<>();
 
     /** The agent syncs a service with the token that registered it, so a new token needs a new registration. */
     private final Runnable tokenChanged = this::registerWithNewToken;
 
+    private Agents agent;
+    private WatchLoop loop;
+    private boolean clusterOwned;
     private boolean previouslyRegistered;
     private boolean registering;
     private boolean watching;
-    private boolean deregistered;
+    private boolean stopped;
 
     /**
      * @param previouslyRegistered whether the service was previously registered with another agent
      */
     AgentRegistration(Cluster cluster, Address address, Definition definition, boolean previouslyRegistered) {
-        Agents all = cluster.agents();
+        this.all = cluster.agents();
         this.thread = all.thread();
         this.workers = cluster.workers();
         this.agent = all.withOnly(address);
         this.definition = definition;
         this.previouslyRegistered = previouslyRegistered;
+        this.loop = newLoop();
+    }
+
+    private WatchLoop newLoop() {
         WatchQuery request = new WatchQuery(path(""), WatchQuery.CursorType.HASH);
-        this.loop = new WatchLoop(agent, request, new Backoff(MAX_BACKOFF, new Random()), (requested, response) -> {});
-        loop.add(this);
+        WatchLoop created =
+                new WatchLoop(agent, request, new Backoff(MAX_BACKOFF, new Random()), (requested, response) -> {});
+        created.add(this);
+        return created;
     }
 
     private String path(String action) {
@@ -76,6 +86,15 @@ final class AgentRegistration implements WatchLoopListener {
 
     CompletableFuture<Boolean> firstRegistration() {
         return firstRegistration;
+    }
+
+    boolean isClusterOwned() {
+        return clusterOwned;
+    }
+
+    /** Returns whether a registration has succeeded, which reveals its owner. */
+    boolean isAccepted() {
+        return watching;
     }
 
     /** Returns how long the agent has been unreachable. */
@@ -89,7 +108,7 @@ final class AgentRegistration implements WatchLoopListener {
 
     /** Registers the service, retrying until it succeeds. */
     void register() {
-        if (registering || deregistered) {
+        if (registering || stopped) {
             return;
         }
         registering = true;
@@ -103,7 +122,7 @@ final class AgentRegistration implements WatchLoopListener {
     }
 
     private void send(List<Boolean> results) {
-        if (deregistered) {
+        if (stopped) {
             return;
         }
         // Only the checks of an earlier process need replacing. Doing it later would end maintenance mode.
@@ -117,6 +136,7 @@ final class AgentRegistration implements WatchLoopListener {
             } else if (failure != null) {
                 scheduleRetry(Failures.unwrap(failure), MAX_BACKOFF);
             } else if (response.status() == 200 && response.text().isEmpty()) {
+                setClusterOwned(response.header("x-praetor-owner").equals("cluster"));
                 registered();
             } else {
                 rejected(response.toRefusedException(put));
@@ -136,9 +156,24 @@ final class AgentRegistration implements WatchLoopListener {
         }
     }
 
+    /** Switches between all addresses and only the one that has just accepted the registration. */
+    private void setClusterOwned(boolean owned) {
+        if (owned == clusterOwned || stopped) {
+            return;
+        }
+        clusterOwned = owned;
+        Address accepted = agent.addresses().get(agent.addresses().latest());
+        agent = owned ? all.startingAt(accepted) : all.withOnly(accepted);
+        loop.stop();
+        loop = newLoop();
+        if (watching) {
+            loop.poll();
+        }
+    }
+
     private void registered() {
         loop.forgetLatest();
-        if (!watching && !deregistered) {
+        if (!watching && !stopped) {
             watching = true;
             agent.exchanges().token().addListener(tokenChanged);
             loop.poll();
@@ -158,7 +193,7 @@ final class AgentRegistration implements WatchLoopListener {
 
     /** Evaluates a heartbeat check and reports the result. */
     private void heartbeat(int index) {
-        if (deregistered) {
+        if (stopped) {
             return;
         }
         scheduleHeartbeat(index);
@@ -175,7 +210,15 @@ final class AgentRegistration implements WatchLoopListener {
     private void report(int index, boolean passing) {
         String path =
                 "/v1/agent/check/" + (passing ? "pass" : "fail") + "/" + Request.encode(definition.checkId(index));
-        Futures.whenDone(new Calls(agent).begin(Request.put(path, ""), RetryPolicy.ALWAYS), (response, failure) -> {
+        // A silent server gets at most one interval, so that the next one is reached within the TTL.
+        Duration round = definition
+                .checks()
+                .get(index)
+                .interval()
+                .multipliedBy(agent.addresses().size());
+        boolean hurry = agent.addresses().size() > 1 && round.compareTo(agent.timeout()) < 0;
+        Calls calls = new Calls(hurry ? agent.withTimeout(round) : agent);
+        Futures.whenDone(calls.begin(Request.put(path, ""), RetryPolicy.ALWAYS), (response, failure) -> {
             if (response != null && response.status() == 404) {
                 register();
             }
@@ -199,21 +242,16 @@ final class AgentRegistration implements WatchLoopListener {
         // The client was closed, or the agent does not support this query. Heartbeats still detect a lost registration.
     }
 
-    /** Deregisters the service, giving up after {@code limit}. */
-    CompletableFuture<AgentResponse> deregister(Duration limit) {
-        deregistered = true;
+    /** Stops maintaining the registration, but leaves it in place. */
+    void stop() {
+        stopped = true;
         agent.exchanges().token().removeListener(tokenChanged);
         loop.stop();
-        Agents withTimeout = new Agents(thread, agent.exchanges(), agent.addresses(), agent.reachability(), limit);
-        return new Calls(withTimeout).begin(Request.put(path("deregister/"), ""), RetryPolicy.ALWAYS);
     }
 
-    /** Deregisters the service from an unreachable agent once it is back. */
-    void deregisterLater() {
-        Futures.whenDone(deregister(agent.timeout()), (response, failure) -> {
-            if (failure != null && !(Failures.unwrap(failure) instanceof EndedException)) {
-                thread.after(SLOW_RETRY_DELAY, this::deregisterLater);
-            }
-        });
+    /** Deregisters the service, giving up after {@code limit}. */
+    CompletableFuture<AgentResponse> deregister(Duration limit) {
+        stop();
+        return new Calls(agent.withTimeout(limit)).begin(Request.put(path("deregister/"), ""), RetryPolicy.ALWAYS);
     }
 }

@@ -1,5 +1,6 @@
 package dev.praetor.client.services;
 
+import dev.praetor.client.EndedException;
 import dev.praetor.client.PraetorException;
 import dev.praetor.client.Registration;
 import dev.praetor.client.context.Cluster;
@@ -16,7 +17,8 @@ import java.util.function.Supplier;
 
 /**
  * A service registration with failover. If its agent is unreachable for 30 seconds, it moves to the next agent and
- * deregisters from the old one when that returns. Its state is confined to the client thread.
+ * deregisters from the old one when that returns. A registration that the cluster owns never needs to move. Its state
+ * is confined to the client thread.
  */
 final class ClientRegistration implements Registration {
 
@@ -91,13 +93,34 @@ final class ClientRegistration implements Registration {
     }
 
     private void failOverIfUnreachable() {
-        if (!closed && current.outageDuration().compareTo(FAILOVER_AFTER) >= 0) {
-            current.deregisterLater();
+        if (!closed && !current.isClusterOwned() && current.outageDuration().compareTo(FAILOVER_AFTER) >= 0) {
+            AgentRegistration old = current;
+            old.stop();
             addressIndex++;
             current = new AgentRegistration(cluster, addresses().get(addressIndex), definition, true);
             current.register();
+            deregisterLater(old);
         }
         scheduleFailoverCheck();
+    }
+
+    /**
+     * Deregisters from an unreachable agent once it is back. If the cluster owns the new registration, that would delete
+     * the live instance, so this first waits until the owner is known.
+     */
+    private void deregisterLater(AgentRegistration old) {
+        if (current.isClusterOwned()) {
+            return;
+        }
+        if (!closed && !current.isAccepted()) {
+            thread.after(FAILOVER_CHECK_INTERVAL, () -> deregisterLater(old));
+            return;
+        }
+        Futures.whenDone(old.deregister(cluster.agents().timeout()), (response, failure) -> {
+            if (failure != null && !(Failures.unwrap(failure) instanceof EndedException)) {
+                thread.after(AgentRegistration.SLOW_RETRY_DELAY, () -> deregisterLater(old));
+            }
+        });
     }
 
     @Override

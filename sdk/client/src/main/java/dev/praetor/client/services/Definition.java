@@ -64,8 +64,8 @@ record Definition(Service service, String id, List<Check> checks) {
      * Returns the body of the registration request.
      *
      * @param results the result of {@link #runCheck}
-     * @param reregistration whether this is a re-registration; if so, all checks start as passing because the service
-     *     is running
+     * @param reregistration whether this is a re-registration; if so, checks without a role start as passing because
+     *     the service is running
      */
     String json(List<Boolean> results, boolean reregistration) {
         Map<String, Object> fields = new LinkedHashMap<>();
@@ -92,9 +92,13 @@ record Definition(Service service, String id, List<Check> checks) {
         Map<String, Object> definition = check.definition(service);
         fields.put("CheckID", checkId(index));
         fields.put("Name", definition.getOrDefault("Name", ""));
-        fields.put("DeregisterCriticalServiceAfter", DEREGISTER_AFTER);
+        // A healthy database fails the check for its other role indefinitely, and must never be listed in that role.
+        boolean selectsRole = definition.containsKey("Role");
+        if (!selectsRole) {
+            fields.put("DeregisterCriticalServiceAfter", DEREGISTER_AFTER);
+        }
         fields.putAll(definition);
-        if (passing && (check.healthy().isPresent() || reregistration)) {
+        if (passing && !selectsRole && (check.healthy().isPresent() || reregistration)) {
             fields.putIfAbsent("Status", "passing");
         }
         return fields;
