@@ -82,8 +82,8 @@ final class PostgresLogin {
             }
             wire.sendSaslResponse(client.clientFinalMessage().toString());
             client.serverFinalMessage(expect(AUTH_SASL_FINAL));
-        } catch (ScramException | RuntimeException cause) {
-            // The library reports some malformed messages with unchecked exceptions.
+        } catch (ScramException | RuntimeException | AssertionError cause) {
+            // The library reports some malformed messages with unchecked exceptions or assertions.
             throw new IOException("SCRAM authentication failed: " + cause.getMessage(), cause);
         }
     }

@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.ExternalProgram;
-import dev.praetor.interop.agent.Prerequisites;
+import dev.praetor.interop.agent.Postgres;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.net.URI;
@@ -18,9 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -49,7 +47,7 @@ class PatroniTest {
     void primaryDnsNameFollowsSwitchoverAndFailover() throws Exception {
         ExternalProgram.require("patroni");
         ExternalProgram.require("dig");
-        Path binDirectory = postgresBinDirectory();
+        Path binDirectory = Postgres.binDirectory();
         List<Integer> ports = Ports.free(5);
         int dns = ports.getFirst();
         try (TestAgent agent = TestAgent.start(directory, List.of("-dev", "-dns-port", Integer.toString(dns)))) {
@@ -79,20 +77,6 @@ class PatroniTest {
         String text() {
             return Integer.toString(port);
         }
-    }
-
-    private static Path postgresBinDirectory() throws IOException {
-        Path installed = Path.of("/usr/lib/postgresql");
-        Optional<Path> found = Optional.empty();
-        if (Files.isDirectory(installed)) {
-            try (Stream<Path> releases = Files.list(installed)) {
-                found = releases.map(release -> release.resolve("bin"))
-                        .filter(directory -> Files.isExecutable(directory.resolve("initdb")))
-                        .max(Path::compareTo);
-            }
-        }
-        Prerequisites.requireInstalled(found.isPresent(), "the PostgreSQL server");
-        return found.get();
     }
 
     private void start(Node node, TestAgent agent, Path binDirectory) throws IOException {

@@ -67,8 +67,11 @@ final class ClusterOwnedRegistrationTest {
         thread.advance(INTERVAL);
         assertThat(nextWrite(second).target()).isEqualTo(HEARTBEAT);
 
-        var unused = CompletableFuture.runAsync(registration::close);
-        assertThat(nextWrite(second).target()).isEqualTo("/v1/agent/service/deregister/w1");
+        CompletableFuture<Void> closed = CompletableFuture.runAsync(registration::close);
+        ReceivedRequest deregistration = nextWrite(second);
+        assertThat(deregistration.target()).isEqualTo("/v1/agent/service/deregister/w1");
+        deregistration.respond(200, OWNED, "");
+        closed.join();
     }
 
     @Test
@@ -98,7 +101,7 @@ final class ClusterOwnedRegistrationTest {
     @Test
     void serverThatWasDownAtTheStartIsNeverToldToDeregister() throws InterruptedException {
         first.close();
-        var unused = begin(Check.tcp());
+        CompletableFuture<Registration> registered = begin(Check.tcp());
         await().pollInterval(Duration.ofMillis(5)).until(() -> {
             thread.advance(Duration.ofMillis(250));
             return second.hasRequest();
@@ -113,6 +116,7 @@ final class ClusterOwnedRegistrationTest {
             request.respond(200, OWNED, "");
             return request.method().equals("GET");
         });
+        registered.join();
         first.restart();
         assertNoDeregistrationForTwoMinutes();
     }
