@@ -150,6 +150,9 @@ class ExtendedChecksTest {
                 assertThat(agent.put("/v1/agent/reload", "").statusCode()).isEqualTo(200);
                 awaitCheck(agent, "file-db", "critical", "wrong role: the server is a primary");
                 awaitCheck(agent, "file-web", "critical", "not in ExpectStatus");
+                await().untilAsserted(() -> assertThat(agent.get("/v1/praetor/explain/health?service=file-web")
+                                .body())
+                        .contains("the status and body that the check expects"));
 
                 HttpResponse<String> rejected = agent.put("/v1/agent/service/register", """
                     {"Name": "cli-db", "Check": {"PostgreSQL": "postgres://u:s3cret@", "Interval": "1s"}}\

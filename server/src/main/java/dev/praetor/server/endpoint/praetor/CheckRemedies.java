@@ -51,7 +51,7 @@ final class CheckRemedies {
             case "ttl" ->
                 "The application must update this check before each TTL expires. Send PUT /v1/agent/check/pass/"
                         + check.checkId() + " to the agent on node " + node + ".";
-            case "http" -> "The endpoint must return a 2xx status" + intervalSuffix(check);
+            case "http" -> httpRequirement(check.output()) + intervalSuffix(check);
             case "tcp" -> "The target must accept TCP connections" + intervalSuffix(check);
             case "udp" -> "The target must accept UDP datagrams" + intervalSuffix(check);
             case "h2ping" -> "The target must respond to HTTP/2 pings" + intervalSuffix(check);
@@ -74,6 +74,13 @@ final class CheckRemedies {
                 ? of(check, true)
                 : "The target in the check's definition must respond.";
         return remedy + " Server " + server + " runs this check.";
+    }
+
+    /** The catalog does not hold the definition, but the output names an unmet expectation. */
+    private static String httpRequirement(String output) {
+        return output.contains("ExpectStatus) Output: ") || output.contains("ExpectBody) Output: ")
+                ? "The endpoint must return the status and body that the check expects"
+                : "The endpoint must return a 2xx status";
     }
 
     private static String intervalSuffix(HealthCheck check) {
