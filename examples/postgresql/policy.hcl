@@ -1,0 +1,2 @@
+service "pg-primary" { policy = "write" }
+service "pg-replica" { policy = "write" }
