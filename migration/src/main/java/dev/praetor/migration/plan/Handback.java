@@ -86,9 +86,25 @@ final class Handback {
                         scope,
                         () -> {
                             context.progress().enter("copy");
-                            copy(term, () -> commitUnsealing(term));
+                            copy(term, () -> startLogs(term));
                         },
                         reason -> abort(term, reason));
+    }
+
+    /**
+     * Repeats the seal after the snapshot. That shows that the logs accept entries while Praetor can still stay active.
+     * It also gives Consul's leader a common entry to replicate from: a server cannot match a snapshot's index once its
+     * log is longer, and receiving the snapshot again would damage its log.
+     */
+    private void startLogs(long term) {
+        AppendEntries seal = AppendEntries.configuration(term, lastLog, term, List.of(context.self()));
+        scope.callEach(
+                servers,
+                (effects, server) -> Responses.accepted(effects.append(server, seal)),
+                seals -> continueWith(
+                        term,
+                        new Transfer(lastLog + 1, seals.servers(), seals.failures()),
+                        () -> commitUnsealing(term)));
     }
 
     private void commitUnsealing(long term) {
@@ -101,15 +117,17 @@ final class Handback {
     }
 
     private void copy(long term, Runnable next) {
-        Transfer.send(context, scope, servers, term, lastLog, transfer -> {
-            servers = transfer.servers();
-            lastLog = transfer.index();
-            if (servers.size() < Context.majority(recorded)) {
-                abort(term, noMajority(transfer.failures()));
-            } else {
-                next.run();
-            }
-        });
+        Transfer.send(context, scope, servers, term, lastLog, transfer -> continueWith(term, transfer, next));
+    }
+
+    private void continueWith(long term, Transfer transfer, Runnable next) {
+        servers = transfer.servers();
+        lastLog = transfer.index();
+        if (servers.size() < Context.majority(recorded)) {
+            abort(term, noMajority(transfer.failures()));
+        } else {
+            next.run();
+        }
     }
 
     private String noMajority(String failures) {

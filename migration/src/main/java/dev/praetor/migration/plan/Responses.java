@@ -4,17 +4,19 @@ import dev.praetor.migration.raft.RaftResponse;
 import dev.praetor.model.migration.ConsulServerLog;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /** The responses of several Consul servers to one request. */
 final class Responses<R> {
 
-    private final Map<ConsulServerLog, R> values = new LinkedHashMap<>();
+    private final Map<ConsulServerLog, R> values =
+            new TreeMap<>(Comparator.comparing(ConsulServerLog::name).thenComparing(ConsulServerLog::id));
     private final List<String> failures = new ArrayList<>();
 
     /** Returns a response, or throws if it is a rejection. */
@@ -38,7 +40,7 @@ final class Responses<R> {
         return values.size() + failures.size();
     }
 
-    /** Returns the servers that responded. */
+    /** Returns the servers that responded, ordered by name. */
     List<ConsulServerLog> servers() {
         return List.copyOf(values.keySet());
     }

@@ -48,7 +48,7 @@ final class Takeover {
                     servers = voters;
                     context.progress().enter("rehearse");
                     // The first copy warms up the JVM.
-                    rehearse(() -> rehearse(this::readTerms));
+                    rehearse(() -> rehearse(this::compareLogs));
                 },
                 this::abort);
     }
@@ -58,6 +58,19 @@ final class Takeover {
         copy(0, _ -> {
             context.progress().rehearsed(context.now() - started);
             next.run();
+        });
+    }
+
+    /** Finds a server that would fail the cut, before that costs Consul an election. */
+    private void compareLogs() {
+        callAll("Status.RaftStats", Effects::stats, stats -> {
+            List<ConsulServerLog> behind =
+                    stats.servers(server -> stats.of(server).lastTerm() < stats.max(RaftStats::lastTerm));
+            if (behind.isEmpty()) {
+                readTerms();
+            } else {
+                abort(behind.getFirst().name() + " has not caught up with Consul's leader; try again");
+            }
         });
     }
 
