@@ -1,0 +1,83 @@
+package dev.praetor.interop.migration;
+
+import static dev.praetor.interop.migration.MigratingDatacenter.leaderOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Kills either cluster's leader at every step of a migration. The signal follows the step's log line, so it may arrive
+ * just after a short step; {@code MigrationSimulationTest} covers the exact moments.
+ */
+@Tag("consul")
+final class LeaderFailureTest {
+    private static final List<String> RUN = List.of("rehearse", "hold", "fence", "cut", "copy", "seal", "activate");
+    private static final List<String> BACK = List.of("rehearse", "hold", "copy", "unseal", "elect");
+    private static final String FAST_ELECTIONS = "performance { raft_multiplier = 3 }";
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void praetorLeaderDiesDuringRun() {
+        killAtEachStep("run", RUN, datacenter -> leaderOf(datacenter.praetor));
+    }
+
+    @Test
+    void praetorLeaderDiesDuringBack() {
+        killAtEachStep("back", BACK, datacenter -> leaderOf(datacenter.praetor));
+    }
+
+    @Test
+    void consulLeaderDiesDuringRun() {
+        killAtEachStep("run", RUN, datacenter -> leaderOf(datacenter.consul));
+    }
+
+    /** Consul has no leader yet, so this kills the server that is asked to become it. */
+    @Test
+    void consulCandidateDiesDuringBack() {
+        killAtEachStep("back", BACK, datacenter -> datacenter.consul.getFirst());
+    }
+
+    @Test
+    void deposedPraetorLeaderResumes() {
+        try (LoadedDatacenter datacenter = new LoadedDatacenter(directory, FAST_ELECTIONS)) {
+            for (String direction : List.of("run", "back")) {
+                for (String step : List.of("copy", direction.equals("run") ? "seal" : "unseal")) {
+                    datacenter.prepare(direction);
+                    Machine leader = leaderOf(datacenter.praetor);
+                    var _ = datacenter.startUntil(direction, step);
+                    leader.signal("STOP");
+                    Machine successor = leaderOf(datacenter.praetor.stream()
+                            .filter(server -> !server.equals(leader))
+                            .toList());
+                    MigratingDatacenter.eventually(() -> successor.put("/v1/kv/recovered", ""));
+                    leader.signal("CONT");
+                    datacenter.verify();
+                }
+            }
+        }
+    }
+
+    private void killAtEachStep(String direction, List<String> steps, Function<LoadedDatacenter, Machine> choose) {
+        try (LoadedDatacenter datacenter = new LoadedDatacenter(directory, FAST_ELECTIONS)) {
+            for (String step : steps) {
+                datacenter.prepare(direction);
+                Machine victim = choose.apply(datacenter);
+                var _ = datacenter.startUntil(direction, step);
+                victim.kill();
+                datacenter.verify();
+                victim.start();
+                datacenter.verify();
+                assertThat(victim.isRunning()).as(victim::log).isTrue();
+            }
+            datacenter.awaitReady();
+            datacenter.move(direction);
+        }
+    }
+}
