@@ -44,6 +44,7 @@ class CheckCidrsTest {
         "HTTP,https://127.0.0.2",
         "TCP,127.0.0.2",
         "TCP,[::ffff:127.0.0.2]",
+        "PostgreSQL,postgres://app@127.0.0.2",
         "GRPC,127.0.0.2",
         "H2PING,127.0.0.2"
     })

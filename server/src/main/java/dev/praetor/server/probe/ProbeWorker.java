@@ -33,6 +33,9 @@ final class ProbeWorker {
     /** Spreads the first runs when many checks arrive together. */
     private static final Duration START_SPACING = Duration.ofMillis(2);
 
+    /** Runs that are due at about the same time start together, because waking threads is much of a probe's cost. */
+    private static final long RESOLUTION_NANOS = Duration.ofMillis(50).toNanos();
+
     private final Clock clock;
     private final Timers timers;
     private final ProbeLanes<ProbeJob> lanes;
@@ -116,6 +119,11 @@ final class ProbeWorker {
         return Duration.ofNanos(delay % job.interval().toNanos());
     }
 
+    private Duration rounded(Duration delay) {
+        long half = RESOLUTION_NANOS / 2;
+        return delay.plusNanos(half - Math.floorMod(clock.nanoTime() + delay.toNanos() + half, RESOLUTION_NANOS));
+    }
+
     private void stop(long id) {
         unsent.remove(id);
         ProbeJob job = jobs.remove(id);
@@ -145,7 +153,7 @@ final class ProbeWorker {
             return;
         }
         if (!job.once) {
-            schedule(job, job.interval());
+            schedule(job, rounded(job.interval()));
         }
         ProbeReport report = job.report(result, clock.nanoTime(), updateInterval, maximum);
         if (report != null) {

@@ -41,16 +41,17 @@ final class CheckRemedies {
             return "Maintenance mode was enabled in the catalog. To disable it, use the web UI or remove this check"
                     + " through /v1/catalog/deregister.";
         }
+        String place = Agentless.isNode(node) ? "any server" : "node " + node;
         return switch (check.type()) {
             case "maintenance" ->
                 "Maintenance mode is enabled. To disable it, run `praetor maint -disable"
                         + (check.checkId().equals(NODE_MAINTENANCE)
                                 ? ""
                                 : " -service=" + ShellWord.of(check.serviceId()))
-                        + RemoveCommand.TOKEN_FLAG + "` on node " + node + ".";
+                        + RemoveCommand.TOKEN_FLAG + "` on " + place + ".";
             case "ttl" ->
                 "The application must update this check before each TTL expires. Send PUT /v1/agent/check/pass/"
-                        + check.checkId() + " to the agent on node " + node + ".";
+                        + check.checkId() + " to the agent on " + place + ".";
             case "http" -> httpRequirement(check.output()) + intervalSuffix(check);
             case "tcp" -> "The target must accept TCP connections" + intervalSuffix(check);
             case "udp" -> "The target must accept UDP datagrams" + intervalSuffix(check);

@@ -113,6 +113,14 @@ class ExplainHealthTest {
                 .endsWith(".");
     }
 
+    @ParameterizedTest
+    @CsvSource({"ttl", "maintenance"})
+    void refersToTheServersForAClusterOwnedCheck(String type) {
+        HealthCheck check =
+                check("web", "critical").node("agentless").type(type).build();
+        assertThat(CheckRemedies.of(check, true)).endsWith("on any server.");
+    }
+
     @Test
     void quotesShellArguments() {
         assertThat(ShellWord.of("web-1")).isEqualTo("web-1");
