@@ -277,7 +277,11 @@ public final class ServerNode implements AutoCloseable {
                 migrationEndpoints,
                 peering,
                 new PraetorModule(
-                        tools.clock(), tools.timers(), ConsensusFactories.directory(settings), probes::serverOf),
+                        tools.clock(),
+                        tools.timers(),
+                        ConsensusFactories.directory(settings),
+                        agentless,
+                        probes::serverOf),
                 new QueryModule(),
                 new RecoveryModule(ConsensusFactories.directory(settings), backups),
                 new SidecarModule(),

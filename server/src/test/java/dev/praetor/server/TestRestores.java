@@ -15,10 +15,15 @@ public final class TestRestores {
 
     /** Saves the leader's state and restores it. */
     public static void restoreCurrentState(TestServer leader) {
+        restore(leader, leader);
+    }
+
+    /** Saves the state of any server, and restores it on a leader. */
+    public static void restore(TestServer source, TestServer leader) {
         Consensus consensus = leader.node.consensus();
         ByteArrayOutputStream saved = new ByteArrayOutputStream();
         try {
-            StateStreamWriter.write(consensus.snapshot(), saved);
+            StateStreamWriter.write(source.node.consensus().snapshot(), saved);
             new RestoreProposals(consensus, consensus.leadership().term())
                     .restore("test", new ByteArrayInputStream(saved.toByteArray()));
         } catch (IOException cause) {

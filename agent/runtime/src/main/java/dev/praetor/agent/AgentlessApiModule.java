@@ -6,6 +6,7 @@ import dev.praetor.agent.config.key.AgentlessKeys;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.handler.agent.ClusterApi;
 import dev.praetor.consensus.Leadership;
+import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.agentless.AgentlessSettings;
 
 /**
@@ -13,8 +14,6 @@ import dev.praetor.model.agentless.AgentlessSettings;
  * without the setting can then follow the leader, and sends no request while both have it off.
  */
 final class AgentlessApiModule {
-
-    private static final String TAG = "praetor_agent_api";
 
     private AgentlessApiModule() {}
 
@@ -34,7 +33,7 @@ final class AgentlessApiModule {
         if (agent.core.ifCreated() instanceof ServerCore server) {
             AgentlessSettings settings = AgentlessConfig.of(config);
             server.node().agentless().configure(settings);
-            agent.gossip.created().advertise(TAG, settings.agentApi() ? "1" : "");
+            agent.gossip.created().advertise(Agentless.TAG, settings.agentApi() ? "1" : "");
         }
     }
 
@@ -48,6 +47,6 @@ final class AgentlessApiModule {
                 && agent.gossip.created().servers().present().stream()
                         .filter(server ->
                                 leadership.leaderId().isEmpty() || server.id().equals(leadership.leaderId()))
-                        .anyMatch(server -> !server.member().tag(TAG).isEmpty());
+                        .anyMatch(server -> !server.member().tag(Agentless.TAG).isEmpty());
     }
 }

@@ -56,6 +56,7 @@ final class SmallServer implements AutoCloseable {
         String settings = """
             ports { server = %d grpc = %d grpc_tls = %d }
             connect { enabled = true }
+            agentless { agent_api = true check_cidrs = ["127.0.0.1/32"] }
             acl { enabled = true default_policy = "deny" tokens { initial_management = "%4$s" default = "%4$s" } }
             """.formatted(ports.get(0), ports.get(1), ports.get(2), DefaultDenyAgents.ROOT);
         return TestAgent.withHeap(

@@ -13,6 +13,9 @@ public final class Agentless {
     /** The node is not a machine. No instance can have this address, so DNS never refers to the node. */
     public static final String ADDRESS = "0.0.0.0";
 
+    /** The LAN tag of servers that have {@code agentless.agent_api} on. */
+    public static final String TAG = "praetor_agent_api";
+
     public static final String RESERVED_NAME =
             "Node name \"" + NODE + "\" is reserved for services without an agent; choose another name";
 

@@ -4,6 +4,7 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.history.HistoryKind;
 import dev.praetor.model.history.HistoryRecord;
@@ -165,14 +166,18 @@ public final class PastStates {
                 .prefix(new KeyBuilder().name(service).build())
                 .toList()
                 .forEach(instance -> nodes.add(Names.lower(instance.node())));
-        return nodes.isEmpty()
-                ? Map.of()
-                : view.firstChanges(
-                        new Selection(Set.of(HistoryKind.NODE, HistoryKind.CHECK), NameFilter.ALL, nodes),
-                        index,
-                        _ -> true,
-                        record -> record,
-                        budget);
+        List<Selection> selections = new ArrayList<>();
+        if (nodes.remove(Agentless.NODE)) {
+            // Selecting by node would also read the checks of every other service. Node checks have no name.
+            selections.add(Selection.of(new NameFilter(Bytes.of(Agentless.NODE), false), HistoryKind.NODE));
+            selections.add(Selection.of(new NameFilter(Bytes.EMPTY, false), HistoryKind.CHECK));
+        }
+        if (!nodes.isEmpty()) {
+            selections.add(new Selection(Set.of(HistoryKind.NODE, HistoryKind.CHECK), NameFilter.ALL, nodes));
+        }
+        Map<Bytes, HistoryRecord> changes = new HashMap<>();
+        selections.forEach(each -> changes.putAll(view.firstChanges(each, index, _ -> true, record -> record, budget)));
+        return changes;
     }
 
     /**

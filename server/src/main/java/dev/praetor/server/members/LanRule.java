@@ -3,6 +3,7 @@ package dev.praetor.server.members;
 import dev.praetor.gossip.AdmissionRule;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
+import dev.praetor.model.agentless.Agentless;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,10 @@ public record LanRule(String datacenter, String nodeName, String nodeId) impleme
 
     @Override
     public @Nullable String reject(List<Member> members) {
+        // Each member of a merge is also checked alone, so one such agent does not keep the others out.
+        if (members.size() == 1 && Agentless.isNode(members.getFirst().name())) {
+            return Agentless.RESERVED_NAME;
+        }
         Map<String, String> names = new HashMap<>();
         for (Member member : members) {
             String reason = duplicateId(member, names);

@@ -13,6 +13,9 @@ import dev.praetor.model.config.EntryHash;
 import dev.praetor.model.config.batch.ConfigBatchRequest;
 import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.MigrationUpdate;
+import dev.praetor.model.operator.SystemMetadataEntry;
+import dev.praetor.model.operator.SystemMetadataRequest;
+import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.MsgpackException;
@@ -20,6 +23,7 @@ import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.server.TestServer;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.connect.CaStateModule;
@@ -79,6 +83,12 @@ final class CommandFuzzTest {
 
     private void run(ReplicatedServer server, String name) throws IOException, InterruptedException {
         Map<String, Long> failedTasks = Tasks.failures();
+        // Only a restore leaves a definition without its check, so no generator creates anything to prune.
+        SystemMetadataEntry orphan = new SystemMetadataEntry("praetor/check/orphan", "{}", new RaftIndex(0, 0));
+        propose(
+                server,
+                MessageType.SYSTEM_METADATA,
+                new SystemMetadataRequest("dc1", "upsert", orphan, TestServer.NO_TOKEN));
         for (int step = 1; step <= STEPS; step++) {
             List<CommandType> types = random.nextInt(3) == 0 ? RICH : List.of(MessageType.values());
             CommandType type = types.get(random.nextInt(types.size()));

@@ -203,7 +203,7 @@ final class Generators {
                         new ExpiringKeyRequest(
                                 "dc1", entry(), random.nextBoolean(), Duration.ofSeconds(random.nextInt(5)), TOKEN));
             case "AGENTLESS_REGISTER" -> commandAndCall(AgentlessMethods.REGISTER, clusterRegistration());
-            case "AGENTLESS_PRUNE" -> new Input(new PruneDefinitions(List.of("c", name())), null);
+            case "AGENTLESS_PRUNE" -> new Input(new PruneDefinitions(List.of("c", "orphan")), null);
             case "EXPIRE_KEYS" ->
                 new Input(new ExpireKeys(List.of(entry().key(), entry().key()), random.nextLong()), null);
             case "SESSION" -> input(session(id()), SessionMethods.APPLY, session(any("", id())));

@@ -40,6 +40,13 @@ class AdmissionTest {
     }
 
     @Test
+    void rejectsTheReservedNameButNotItsWholeCluster() {
+        assertThat(lan.reject(List.of(client("Agentless", "x")))).contains("is reserved");
+        assertThat(lan.reject(List.of(client("agentless", "x"), client("c1", "y"))))
+                .isNull();
+    }
+
+    @Test
     void rejectsDuplicateNodeIds() {
         assertThat(lan.reject(List.of(client("c1", "id-me"))))
                 .isEqualTo("Member 'c1' has conflicting node ID 'id-me' with this agent's ID");

@@ -76,7 +76,7 @@ public record DoctorEndpoint(
                 QuerySourceCodec.ZERO,
                 "",
                 new QueryOptionsBuilder().token(common.token(request)).build());
-        Reply<List<Finding>> dns = optional(features.dns());
+        Reply<List<Finding>> dns = optional(Reply.done().then(_ -> features.dns()));
         Reply<List<Finding>> peerings = optional(features.peerings(call.options(), common.caller(request)));
         Reply<List<Finding>> proxies = config.network().grpcTls().isEmpty()
                 ? Reply.of(List.of())

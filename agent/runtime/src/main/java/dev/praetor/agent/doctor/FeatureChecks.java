@@ -8,9 +8,11 @@ import dev.praetor.agent.join.CredentialFiles;
 import dev.praetor.agent.join.EnrolledAgent;
 import dev.praetor.agent.join.MembershipJobs;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.peering.Peering;
@@ -68,21 +70,41 @@ public record FeatureChecks(
     }
 
     Reply<List<Finding>> dns() {
-        if (CredentialFiles.of(config) == null || config.network().dns().isEmpty()) {
+        boolean agentless = pools.get().lan().members().stream()
+                .anyMatch(member -> member.status() == MemberStatus.ALIVE
+                        && !member.tag(Agentless.TAG).isEmpty());
+        boolean enrolled = CredentialFiles.of(config) != null;
+        if (!(enrolled || agentless) || config.network().dns().isEmpty()) {
             return Reply.of(List.of());
         }
         String node = config.node().name();
         List<Finding> blind = List.of(Finding.warn(
                 "dns",
                 "DNS on " + node + " finds no services, because it has no token that can read them",
-                "Run praetor setup dns, and remove any acl.tokens.dns; or close the port with ports { dns = -1 }"));
+                enrolled
+                        ? "Run praetor setup dns, and remove any acl.tokens.dns; or close the port with ports { dns ="
+                                + " -1 }"
+                        : "Set acl.tokens.dns to a token that can read your services and their nodes, including "
+                                + Agentless.NODE));
         return permissions
                 .of(agent.tokens().ofDns())
                 .map(granted -> granted.authorizer().allowsAny(Resource.SERVICE, Access.READ)
                                 && granted.authorizer().allowsAny(Resource.NODE, Access.READ)
-                        ? List.of(Finding.ok("dns", "DNS on " + node + " can read services"))
+                        ? List.of(dnsReads(
+                                node, agentless && !granted.allows(Resource.NODE, Access.READ, Agentless.NODE)))
                         : blind)
                 .otherwise(cause -> ErrorCode.of(cause).isAclNotFound() ? Reply.of(blind) : Reply.failed(cause));
+    }
+
+    private static Finding dnsReads(String node, boolean missesAgentless) {
+        return missesAgentless
+                ? Finding.warn(
+                        "dns",
+                        "DNS on " + node + " finds no cluster-owned services, because its token cannot read the node "
+                                + Agentless.NODE,
+                        "Add this rule to a policy of the DNS token: node \"" + Agentless.NODE
+                                + "\" { policy = \"read\" }")
+                : Finding.ok("dns", "DNS on " + node + " can read services");
     }
 
     /** Only the leader knows the state of the streams. */

@@ -9,8 +9,10 @@ import dev.praetor.consensus.RaftStats;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.Pool;
 import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.model.agentless.AgentlessSettings;
 import dev.praetor.model.peering.Peering;
 import dev.praetor.server.ServerNode;
+import dev.praetor.server.agentless.CheckTracker;
 import dev.praetor.server.autopilot.AutopilotOverview;
 import dev.praetor.server.ca.CaExpiry;
 import dev.praetor.server.endpoint.health.Protection;
@@ -37,6 +39,8 @@ public final class ServerTelemetry implements Runnable {
     private final Gauge activeSessionTtls;
     private final Metrics metrics;
     private final StateTelemetry state;
+    private boolean agentlessUsed;
+    private long reportedExpiries;
     private boolean policiesUsed;
     private boolean reportsCleanup;
 
@@ -87,6 +91,7 @@ public final class ServerTelemetry implements Runnable {
         collectCleanup();
         collectCaExpiry();
         collectPeerings();
+        collectAgentless();
         collectPolicies();
     }
 
@@ -97,6 +102,21 @@ public final class ServerTelemetry implements Runnable {
         if (policiesUsed) {
             metrics.gauge("praetor.health.flapping").set((double) server.flappingChecks());
             metrics.gauge("praetor.health.protected").set((double) Protection.countServices(snapshot));
+        }
+    }
+
+    /** Reports nothing until the feature is configured or has checks. */
+    private void collectAgentless() {
+        AgentlessSettings settings = server.agentless().settings();
+        CheckTracker tracker = server.agentless().tracker();
+        long expired = tracker.expired();
+        agentlessUsed |= settings.agentApi() || settings.externalNodes() || tracker.size() > 0;
+        if (agentlessUsed) {
+            metrics.gauge("praetor.agentless.checks").set(tracker.size());
+        }
+        if (expired > reportedExpiries) {
+            metrics.counter("praetor.agentless.expired").increment(expired - reportedExpiries);
+            reportedExpiries = expired;
         }
     }
 

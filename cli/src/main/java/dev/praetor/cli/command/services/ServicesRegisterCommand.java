@@ -112,7 +112,8 @@ public final class ServicesRegisterCommand implements Command {
             Usage: praetor services register [options] [FILE...]
 
               Registers services with the agent. They stay registered until you deregister
-              them.
+              them. On a server with agentless.agent_api, the cluster owns them and removes
+              those that stay critical.
 
               Register the services in HCL or JSON files, written as in an agent's
               configuration:

@@ -89,6 +89,7 @@ public final class CatalogRegister implements ServiceMethod<RegisterRequest, Not
         requireLocal(check.peerName());
         HealthCheckBuilder prepared = HealthCheckBuilder.from(check);
         String id = check.checkId().isEmpty() ? check.name() : check.checkId();
+        NodeRules.requireCheckAllowed(node, id);
         prepared.checkId(id);
         if (check.node().isEmpty()) {
             prepared.node(node);

@@ -1,7 +1,11 @@
 package dev.praetor.server.endpoint.catalog;
 
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.model.agentless.Agentless;
+import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.endpoint.Uuids;
+import dev.praetor.state.table.Names;
 
 /** Stateless node validation, with the messages of Consul's UUID parser (verified against 1.21.4). */
 public final class NodeRules {
@@ -18,6 +22,18 @@ public final class NodeRules {
             if (error != null) {
                 throw new RpcException("Bad node ID: " + error);
             }
+            // An agent registers its node, with an ID, before it removes the services that it does not know.
+            if (Agentless.isNode(node)) {
+                throw new RpcException(Agentless.RESERVED_NAME);
+            }
+        }
+    }
+
+    /** The leader removes a node that has {@code serfHealth} but no agent, and with it every service on that node. */
+    public static void requireCheckAllowed(String node, String checkId) {
+        if (Agentless.isNode(node) && Names.same(checkId, HealthCheck.SERF_HEALTH)) {
+            throw new RpcException("Check ID " + GoQuote.quote(checkId) + " is not allowed on the node "
+                    + Agentless.NODE + ", which has no agent");
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.praetor.gossip.Member;
 import dev.praetor.gossip.Pool;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.explain.ExplainListingRequest;
@@ -17,6 +18,7 @@ import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.StoredPermissions;
+import dev.praetor.server.endpoint.agentless.AgentlessModule;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
@@ -33,8 +35,10 @@ public final class ExplainListing implements ServiceMethod<ExplainListingRequest
     private final Watches watches;
     private final Pool lan;
     private final Clock clock;
+    private final OwnedListing owned;
 
-    public ExplainListing(Watches watches, Pool lan, Clock clock) {
+    public ExplainListing(Watches watches, Pool lan, Clock clock, AgentlessModule agentless) {
+        this.owned = new OwnedListing(agentless, clock);
         this.watches = watches;
         this.lan = lan;
         this.clock = clock;
@@ -73,6 +77,9 @@ public final class ExplainListing implements ServiceMethod<ExplainListingRequest
         if (instance != null) {
             permissions.require(
                     Resource.SERVICE, Access.READ, instance.service().service());
+        }
+        if (Agentless.isNode(node.node())) {
+            return owned.explain(request.datacenter(), instance == null ? null : instance.service(), state);
         }
         boolean hadAgent = CatalogReads.check(state, node.node(), HealthCheck.SERF_HEALTH) != null;
         ListingExplainer explainer = new ListingExplainer(

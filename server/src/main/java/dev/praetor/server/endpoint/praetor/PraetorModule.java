@@ -6,6 +6,7 @@ import dev.praetor.consensus.CommitListener;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.protocol.PraetorMethods;
 import dev.praetor.protocol.auth.AclSettings;
+import dev.praetor.server.endpoint.agentless.AgentlessModule;
 import dev.praetor.server.history.CheckHistory;
 import dev.praetor.server.module.CommitListeners;
 import dev.praetor.server.module.ModuleRegistry;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class PraetorModule implements ServerModule {
 
     private final CheckHistory history;
+    private final AgentlessModule agentless;
     private final Function<HealthCheck, String> probingServer;
 
     /**
@@ -30,8 +32,13 @@ public final class PraetorModule implements ServerModule {
      * @param probingServer returns the name of the server that runs a check, or an empty string
      */
     public PraetorModule(
-            Clock clock, Timers timers, @Nullable Path directory, Function<HealthCheck, String> probingServer) {
+            Clock clock,
+            Timers timers,
+            @Nullable Path directory,
+            AgentlessModule agentless,
+            Function<HealthCheck, String> probingServer) {
         this.probingServer = probingServer;
+        this.agentless = agentless;
         history = new CheckHistory(
                 clock, timers, task -> Thread.ofVirtual().name("check-history").start(task), directory);
     }
@@ -64,7 +71,7 @@ public final class PraetorModule implements ServerModule {
         registry.method(PraetorMethods.EXPLAIN_HEALTH, new ExplainHealth(watches, history, probingServer));
         registry.method(
                 PraetorMethods.EXPLAIN_LISTING,
-                new ExplainListing(watches, context.pools().lan(), context.clock()));
+                new ExplainListing(watches, context.pools().lan(), context.clock(), agentless));
         registry.method(
                 PraetorMethods.EXPLAIN_ACCESS, new ExplainAccess(watches, acl, context.clock(), context.datacenter()));
         registry.onStart(() -> context.consensus().onLeadership(history::leadership));

@@ -162,6 +162,9 @@ final class TransactionRules {
         HealthCheck check = submitted.checkId().isEmpty()
                 ? HealthCheckBuilder.from(submitted).checkId(submitted.name()).build()
                 : submitted;
+        if (SETTING_VERBS.contains(operation.verb())) {
+            NodeRules.requireCheckAllowed(check.node(), check.checkId());
+        }
         if (check.serviceId().isEmpty()) {
             stored.requireOnNode(Resource.NODE, Access.WRITE, check.node());
         } else {

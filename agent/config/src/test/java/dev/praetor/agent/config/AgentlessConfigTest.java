@@ -1,0 +1,33 @@
+package dev.praetor.agent.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.praetor.model.agentless.AgentlessSettings;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AgentlessConfigTest {
+
+    @Test
+    void devModeAddsLoopbackToTheConfiguredNetworks() throws ConfigException {
+        AgentlessSettings settings =
+                AgentlessConfig.of(ConfigFixture.dev("agentless { check_cidrs = [\"10.1.0.0/16\"] }"));
+        assertThat(settings.agentApi()).isFalse();
+        assertThat(settings.checkCidrs()).containsExactly("10.1.0.0/16", "127.0.0.0/8", "::1/128");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"default_lease, \"4s\", 4s", "max_checks, 0, 0", "check_cidrs, [\"10.0.0.1\"], 10.0.0.1"})
+    void errorNamesTheSettingAndItsValue(String key, String value, String shown) {
+        assertThatThrownBy(() -> ConfigFixture.dev("agentless { " + key + " = " + value + " }"))
+                .hasMessageContainingAll("agentless." + key, shown);
+    }
+
+    @Test
+    void noAgentMayTakeTheReservedName() {
+        assertThatThrownBy(() -> ConfigFixture.dev("node_name = \"Agentless\""))
+                .hasMessageContainingAll("node_name", "reserved");
+    }
+}
