@@ -13,11 +13,13 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Kills either cluster's leader at every step of a migration. The signal follows the step's log line, so it may arrive
  * just after a short step; {@code MigrationSimulationTest} covers the exact moments.
+ * {@code -Dpraetor.migration.steps=REGEX} selects steps.
  */
 @Tag("consul")
 final class LeaderFailureTest {
     private static final List<String> RUN = List.of("rehearse", "hold", "fence", "cut", "copy", "seal", "activate");
     private static final List<String> BACK = List.of("rehearse", "hold", "copy", "unseal", "elect");
+    private static final String SELECTED = System.getProperty("praetor.migration.steps", ".*");
     private static final String FAST_ELECTIONS = "performance { raft_multiplier = 3 }";
 
     @TempDir
@@ -66,7 +68,8 @@ final class LeaderFailureTest {
 
     private void killAtEachStep(String direction, List<String> steps, Function<LoadedDatacenter, Machine> choose) {
         try (LoadedDatacenter datacenter = new LoadedDatacenter(directory, FAST_ELECTIONS)) {
-            for (String step : steps) {
+            for (String step :
+                    steps.stream().filter(each -> each.matches(SELECTED)).toList()) {
                 datacenter.prepare(direction);
                 Machine victim = choose.apply(datacenter);
                 var _ = datacenter.startUntil(direction, step);
