@@ -10,6 +10,7 @@ import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.OperatorMethods;
+import dev.praetor.protocol.settings.Enrollment;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.members.ServerMember;
 import dev.praetor.server.module.ServerContext;
@@ -58,8 +59,14 @@ final class ConsulMembership {
         if (servers.isEmpty()) {
             throw new IOException("no Consul server is alive in the LAN pool; join Consul's datacenter first");
         }
+        boolean enrollsInSecondary = !context.isPrimaryDatacenter()
+                && !context.settings().connect().enrollment().equals(Enrollment.NONE);
         Optional<String> refusal = RpcPreflight.refusal(
-                context.pools().lan().members(), context.datacenter(), token, new RpcPreflight.Calls() {
+                context.pools().lan().members(),
+                context.datacenter(),
+                enrollsInSecondary,
+                token,
+                new RpcPreflight.Calls() {
                     @Override
                     public <Q, R> R call(Method<Q, R> method, Q request) throws IOException {
                         return query(servers.getFirst().rpcAddress(), method, request);

@@ -73,7 +73,13 @@ final class DataplaneTakeoverTest {
                         .next())
                 .isNotEmpty();
         RawCall servers = call(channel, PublicMethods.WATCH_SERVERS, new MessageWriter());
-        servers.next();
+        String discovered = text(servers);
+        if (server.isLeader()) {
+            String id = Machine.field(server.get("/v1/agent/self"), "NodeID");
+            while (!discovered.contains(id)) {
+                discovered = text(servers);
+            }
+        }
         assertThat(text(call(
                         channel,
                         PublicMethods.DATAPLANE_BOOTSTRAP,

@@ -14,32 +14,50 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("consul")
 @Timeout(600)
 final class FederatedTakeoverTest {
-    private static final String FEDERATED = """
-        primary_datacenter = "dc1"
-        auto_encrypt { allow_tls = false }
-        """;
+    private static final String FEDERATED = "primary_datacenter = \"dc1\"\n";
+    private static final String NO_ENROLLMENT = "auto_encrypt { allow_tls = false }\n";
 
     @TempDir
     private Path directory;
 
     @Test
     void takesOverThePrimary() throws Exception {
-        takeOver(true);
+        takeOver(true, true);
     }
 
     @Test
     void takesOverASecondary() throws Exception {
-        takeOver(false);
+        takeOver(false, true);
     }
 
-    private void takeOver(boolean primary) throws Exception {
+    @Test
+    void takesOverASecondaryWithoutTokenReplication() throws Exception {
+        takeOver(false, false);
+    }
+
+    @Test
+    void refusesASecondaryWithAutoEncrypt() {
+        try (MigratingDatacenter dc1 = new MigratingDatacenter(directory, "dc1", FEDERATED);
+                MigratingDatacenter dc2 =
+                        secondaryOf(dc1.startConsul(1).getFirst(), "auto_encrypt { allow_tls = true }")) {
+            dc2.startConsul(1);
+            dc2.startStandbys(1);
+            dc2.assertRefused("auto_encrypt and auto_config certificates");
+        }
+    }
+
+    private MigratingDatacenter secondaryOf(Machine primary, String config) {
+        return new MigratingDatacenter(
+                directory,
+                "dc2",
+                FEDERATED + "retry_join_wan = [\"%s\"]\n%s".formatted(primary.address("serf_wan"), config));
+    }
+
+    private void takeOver(boolean primary, boolean replicateTokens) throws Exception {
         try (MigratingDatacenter dc1 = new MigratingDatacenter(directory, "dc1", FEDERATED)) {
             Machine first = dc1.startConsul(1).getFirst();
             try (MigratingDatacenter dc2 =
-                    new MigratingDatacenter(directory, "dc2", FEDERATED + """
-                        acl { enable_token_replication = true }
-                        retry_join_wan = ["%s"]
-                        """.formatted(first.address("serf_wan")))) {
+                    secondaryOf(first, NO_ENROLLMENT + "acl { enable_token_replication = " + replicateTokens + " }")) {
                 Machine second = dc2.startConsul(1).getFirst();
                 MigratingDatacenter moved = primary ? dc1 : dc2;
                 Machine praetor = moved.startStandbys(1).getFirst();

@@ -181,6 +181,17 @@ final class MigratingDatacenter implements AutoCloseable {
         leaderOf(praetorServers).run("migrate", direction, "-max-pause=30s").assertSuccess();
     }
 
+    /** Asserts that both the preflight and a forced takeover fail for a reason, and that Consul still leads. */
+    void assertRefused(String reason) {
+        Machine standby = leaderOf(praetorServers);
+        ExternalProgram.Result check = standby.run(
+                "migrate", "check", "-http-addr=" + consulServers.getFirst().address("http"));
+        assertThat(check.output()).contains(reason);
+        assertThat(check.status()).isEqualTo(2);
+        assertThat(standby.run("migrate", "run", "-force").output()).contains("Cannot migrate", reason);
+        assertThat(consulServers).anyMatch(Machine::isLeader);
+    }
+
     /** Checks a datacenter at one stage of its migration. */
     @FunctionalInterface
     interface StageCheck {

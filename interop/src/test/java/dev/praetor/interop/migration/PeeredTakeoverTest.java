@@ -27,6 +27,18 @@ final class PeeredTakeoverTest {
         takeOver(false);
     }
 
+    @Test
+    void refusesPeeringThroughMeshGateways() {
+        try (MigratingDatacenter datacenter = new MigratingDatacenter(directory)) {
+            datacenter
+                    .startConsul(1)
+                    .getFirst()
+                    .put("/v1/config", "{\"Kind\": \"mesh\", \"Peering\": {\"PeerThroughMeshGateways\": true}}");
+            datacenter.startStandbys(1);
+            datacenter.assertRefused("PeerThroughMeshGateways");
+        }
+    }
+
     private void takeOver(boolean acceptor) throws Exception {
         try (MigratingDatacenter moved = new MigratingDatacenter(directory);
                 MigratingDatacenter other = new MigratingDatacenter(directory, "dc2", "")) {

@@ -133,6 +133,25 @@ public final class Preflight {
                 : Finding.ok("federation", "No datacenter federates through mesh gateways");
     }
 
+    /**
+     * Checks for mesh topologies that a takeover would break or has not been tested with.
+     *
+     * @param enrollsWithSecondaryCa whether client agents get their certificates from a secondary's built-in CA. Those
+     *     have an empty issuer, which Java's TLS rejects
+     */
+    public static Finding topology(boolean peersThroughGateways, boolean enrollsWithSecondaryCa) {
+        if (enrollsWithSecondaryCa) {
+            return Finding.fail(
+                    "topology",
+                    "Praetor rejects the auto_encrypt and auto_config certificates of a secondary's built-in CA",
+                    "Give the client agents their own certificates and disable both settings, or " + USE_SNAPSHOT);
+        }
+        return peersThroughGateways
+                ? Finding.fail(
+                        "topology", "A takeover is untested with PeerThroughMeshGateways", "Instead, " + USE_SNAPSHOT)
+                : Finding.ok("topology", "Peers and client agents can connect to Praetor's servers");
+    }
+
     /** Returns the failed checks and their fixes as one message, if there are any. */
     public static Optional<String> refusal(List<Finding> findings) {
         return findings.stream()

@@ -3,12 +3,15 @@ package dev.praetor.migration.preflight;
 import dev.praetor.gossip.Member;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.NodeService;
+import dev.praetor.model.config.ConfigEntryQuery;
+import dev.praetor.model.config.entry.MeshConfigEntry;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.federation.FederationState;
 import dev.praetor.model.federation.IndexedFederationStates;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySourceCodec;
+import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.ConnectCaMethods;
 import dev.praetor.protocol.FederationMethods;
 import dev.praetor.protocol.Method;
@@ -35,9 +38,11 @@ public final class RpcPreflight {
      * Returns why the datacenter cannot be taken over, if it cannot.
      *
      * @param members the whole LAN pool
+     * @param enrollsInSecondary whether this is a secondary datacenter with auto-encrypt or auto-config
      * @throws IOException if a check cannot run
      */
-    public static Optional<String> refusal(Collection<Member> members, String datacenter, String token, Calls consul)
+    public static Optional<String> refusal(
+            Collection<Member> members, String datacenter, boolean enrollsInSecondary, String token, Calls consul)
             throws IOException {
         List<LanAgent> agents = members.stream()
                 .map(member -> new LanAgent(member.name(), member.tags(), member.status()))
@@ -53,13 +58,23 @@ public final class RpcPreflight {
                 QuerySourceCodec.ZERO,
                 "",
                 new QueryOptionsBuilder().token(token).build());
+        String provider = caProvider(consul, request);
         return Preflight.refusal(List.of(
                 Preflight.servers(
                         agents,
                         orEmpty(consul.call(OperatorMethods.RAFT_GET_CONFIGURATION, request)
                                 .servers())),
-                Preflight.ca(caProvider(consul, request)),
+                Preflight.ca(provider),
+                Preflight.topology(
+                        peersThroughGateways(consul, request), enrollsInSecondary && provider.equals("consul")),
                 Preflight.federation(gatewayMeta(consul.call(FederationMethods.LIST, request)))));
+    }
+
+    private static boolean peersThroughGateways(Calls consul, DCSpecificRequest request) throws IOException {
+        ConfigEntryQuery query = new ConfigEntryQuery("mesh", "mesh", request.datacenter(), request.options());
+        return consul.call(ConfigMethods.GET, query).entry() instanceof MeshConfigEntry mesh
+                && mesh.peering() != null
+                && mesh.peering().peerThroughMeshGateways();
     }
 
     private static String caProvider(Calls consul, DCSpecificRequest request) throws IOException {

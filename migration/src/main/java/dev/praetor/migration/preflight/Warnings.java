@@ -45,8 +45,7 @@ public final class Warnings {
             found.add(Finding.warn(
                     "mesh",
                     "Praetor rejects the certificates that Consul's built-in CA issues in a secondary" + " datacenter",
-                    "Keep the primary reachable, and afterward restart built-in proxies and agents that use"
-                            + " auto_encrypt or auto_config"));
+                    "Keep the primary reachable, and afterward restart built-in proxies"));
         }
         return combine(found, Finding.ok("mesh", "The service mesh needs no changes"));
     }

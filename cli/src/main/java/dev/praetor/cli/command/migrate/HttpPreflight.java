@@ -40,8 +40,8 @@ record HttpPreflight(ConsulClient agent, Terminal terminal) {
      * @throws ClientException if the agent is unreachable or rejects the token
      */
     List<Finding> run() throws ClientException {
-        Map<String, @Nullable Object> self =
-                Fields.object(object("/v1/agent/self").get("Config"));
+        Map<String, @Nullable Object> description = object("/v1/agent/self");
+        Map<String, @Nullable Object> self = Fields.object(description.get("Config"));
         List<LanAgent> agents =
                 list("/v1/agent/members").stream().map(HttpPreflight::lanAgent).toList();
         Finding version = Preflight.version(agents);
@@ -58,6 +58,14 @@ record HttpPreflight(ConsulClient agent, Terminal terminal) {
                 snapshot(),
                 attempt("ca", "fail", () -> Preflight.ca(caProvider())),
                 attempt("federation", "fail", () -> Preflight.federation(gatewayMeta())),
+                attempt(
+                        "topology",
+                        "fail",
+                        () -> Preflight.topology(
+                                peersThroughGateways(),
+                                enrolls(Fields.object(description.get("DebugConfig")))
+                                        && caProvider().equals("consul")
+                                        && isSecondary(self))),
                 attempt("sessions", "warn", () -> Warnings.sessions(agents, sessionNodes())),
                 attempt(
                         "mesh",
@@ -128,6 +136,22 @@ record HttpPreflight(ConsulClient agent, Terminal terminal) {
                 .map(gateway ->
                         Fields.object(Fields.object(gateway.get("Service")).get("Meta")))
                 .toList();
+    }
+
+    private boolean peersThroughGateways() throws ClientException {
+        return list("/v1/config/mesh").stream()
+                .anyMatch(mesh ->
+                        Boolean.TRUE.equals(Fields.object(mesh.get("Peering")).get("PeerThroughMeshGateways")));
+    }
+
+    /** Returns whether the agent, as a client or a server, uses auto-encrypt or auto-config. */
+    private static boolean enrolls(Map<String, @Nullable Object> config) {
+        Map<String, @Nullable Object> autoConfig = Fields.object(config.get("AutoConfig"));
+        return Boolean.TRUE.equals(config.get("AutoEncryptTLS"))
+                || Boolean.TRUE.equals(config.get("AutoEncryptAllowTLS"))
+                || Boolean.TRUE.equals(autoConfig.get("Enabled"))
+                || Boolean.TRUE.equals(
+                        Fields.object(autoConfig.get("Authorizer")).get("Enabled"));
     }
 
     private Set<String> sessionNodes() throws ClientException {

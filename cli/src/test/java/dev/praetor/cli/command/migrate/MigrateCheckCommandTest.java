@@ -39,6 +39,7 @@ final class MigrateCheckCommandTest {
                 .respond("GET /v1/connect/ca/configuration", "{\"Provider\": \"consul\"}");
         for (String path : List.of(
                 "internal/federation-states",
+                "config/mesh",
                 "session/list",
                 "config/service-intentions",
                 "peerings",
@@ -89,6 +90,8 @@ final class MigrateCheckCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         connect/ca/configuration | {"Provider": "aws-pca"} | 2 | fail +ca .*aws-pca
+        config/mesh | [{"Peering": {"PeerThroughMeshGateways": true}}] | 2 | fail +topology .*PeerThroughMeshGateways
+        agent/self | {"Config": {"Datacenter": "dc2", "PrimaryDatacenter": "dc1"}, "DebugConfig": {"AutoEncryptTLS": true}} | 2 | fail +topology .*auto_encrypt
         internal/federation-states | [{"MeshGateways": [{"Service": {"Meta": {"consul-wan-federation": "1"}}}]}] | 2 | fail +federation
         snapshot | not gzip data | 2 | fail +snapshot
         session/list | [{"Node": "c1"}] | 1 | warn +sessions .* c1
