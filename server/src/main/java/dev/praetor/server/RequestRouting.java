@@ -129,7 +129,13 @@ final class RequestRouting implements AutoCloseable {
         ServerClient leaderClient = links == null || leader == null ? null : new ServerClient(links.calls(), leader);
         Router router = new ServerRouter(
                 services, placement, leaderClient, reads, datacenters.calls(), times, guard, applied, phase);
-        return replication.router(new GatedRouter(router, gate, settings.datacenter()), datacenters.calls()::names);
+        return replication.router(
+                new GatedRouter(
+                        router,
+                        gate,
+                        settings.datacenter(),
+                        () -> placement.hold().canServe(true)),
+                datacenters.calls()::names);
     }
 
     /** Creates the service that saves and restores snapshots on this server or another. */

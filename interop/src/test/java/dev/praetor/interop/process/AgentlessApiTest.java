@@ -3,6 +3,7 @@ package dev.praetor.interop.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.build.Ports;
+import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.TestAgent;
 import dev.praetor.model.agentless.Agentless;
 import java.io.IOException;
@@ -235,6 +236,28 @@ final class AgentlessApiTest {
         Awaitility.await()
                 .untilAsserted(() ->
                         assertThat(leader.get("/v1/praetor/doctor").body()).contains("cannot read the node agentless"));
+    }
+
+    @Test
+    void serverWithoutStateLeavesTheTokenToTheLeader() {
+        List<String> flags = List.of(
+                "-server",
+                "-node",
+                "alone",
+                "-data-dir",
+                directory.resolve("alone").toString(),
+                "-hcl",
+                ACL,
+                "-hcl",
+                "agentless { agent_api = true } performance { rpc_hold_timeout = \"100ms\" }");
+        try (TestAgent alone = TestAgent.launch(Executable.path(), directory, flags)) {
+            Awaitility.await()
+                    .ignoreExceptions()
+                    .until(() -> alone.get("/v1/status/leader").statusCode() == 200);
+            assertThat(body(500, alone.put("/v1/agent/check/pass/any", ""))).isEqualTo("No cluster leader");
+            assertThat(body(500, put(alone, REGISTER, "{'Name':'any'}"))).isEqualTo("No cluster leader");
+            assertThat(body(500, alone.get("/v1/agent/service/any"))).isEqualTo("No cluster leader");
+        }
     }
 
     @Test

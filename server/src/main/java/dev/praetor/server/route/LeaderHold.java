@@ -127,7 +127,7 @@ public final class LeaderHold {
     }
 
     /** Returns whether this server may handle an RPC itself. */
-    boolean canServe(boolean stale) {
+    public boolean canServe(boolean stale) {
         return (leading || (stale && leaderSeen && (hasLed || caughtUp.getAsBoolean()))) && !closed;
     }
 

@@ -51,6 +51,11 @@ public final class AclGuard {
         return new Guarded(handler);
     }
 
+    /** For a handler that has the leader authorize some requests, and calls {@link #withPermissions} for all others. */
+    public static Handler delegating(Handler handler) {
+        return new Guarded(handler);
+    }
+
     /** Responds with 401 if ACLs are disabled. */
     public Handler requireAclsEnabled(Handler handler) {
         return aclsDisabled()

@@ -414,6 +414,20 @@ class OwnedRegistrationsTest {
                 .containsExactly("web:0");
     }
 
+    @Test
+    void restartingServerForwardsHeartbeatsBeforeItKnowsTheFeatureIsInUse() {
+        cluster.delay(2);
+        register("web", TTL);
+        third.close();
+        third = start(2);
+        follower.close();
+        TestServer.Call<Boolean> beat = third.start(
+                AgentlessMethods.UPDATE, new CheckHeartbeat("", "web:0", "passing", "", TestServer.NO_TOKEN));
+        cluster.resume(2);
+        seconds(2);
+        assertThat(beat.value()).isTrue();
+    }
+
     private void restartThird(ServerRelease release) {
         third.close();
         cluster.release = release;

@@ -8,18 +8,14 @@ import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.LocalHandler;
-import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
-import dev.praetor.agent.local.Requesters.Requester;
 import dev.praetor.base.log.LogSystem;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.check.CheckDefinition;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.protocol.Router;
-import dev.praetor.protocol.auth.Permissions;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,62 +26,61 @@ public final class AgentRoutes {
 
     /** Registers the service and check endpoints. */
     public static void registerLocal(Routes routes, LocalApi api) {
-        AclGuard guard = api.guard();
         routes.get("/v1/agent/services", "List local services")
                 .query(FILTER)
                 .returnsMapOf(AgentService.class)
                 .onWorker()
-                .handler(guard.withPermissions(new ServiceList(api)));
+                .handler(AclGuard.delegating(new ServiceList(api)));
         routes.get("/v1/agent/service/{id}", "Read a local service")
                 .query("hash=HASH wait=DURATION")
                 .returns(AgentService.class)
-                .handler(guard.withPermissions(new ServiceRead(api)));
+                .handler(AclGuard.delegating(new ServiceRead(api)));
         routes.put("/v1/agent/service/register", "Register a local service")
                 .query("replace-existing-checks")
                 .body(ServiceDefinition.class)
-                .handler(write(api, new ServiceRegister(api)));
+                .handler(AclGuard.delegating(new ServiceRegister(api)));
         routes.put("/v1/agent/service/deregister/{id}", "Deregister a local service")
-                .handler(write(api, new ServiceDeregister(api)));
+                .handler(AclGuard.delegating(new ServiceDeregister(api)));
         routes.put("/v1/agent/service/maintenance/{id}", "Set a service's maintenance mode")
                 .requiredQuery("enable=BOOL")
                 .query("reason=TEXT")
-                .handler(write(api, new ServiceMaintenance(api)));
+                .handler(AclGuard.delegating(new ServiceMaintenance(api)));
         routes.get("/v1/agent/checks", "List local checks")
                 .query(FILTER)
                 .returnsMapOf(HealthCheck.class)
                 .onWorker()
-                .handler(guard.withPermissions(new CheckList(api)));
+                .handler(AclGuard.delegating(new CheckList(api)));
         routes.put("/v1/agent/check/register", "Register a local check")
                 .body(CheckDefinition.class)
-                .handler(write(api, new CheckRegister(api)));
+                .handler(AclGuard.delegating(new CheckRegister(api)));
         routes.put("/v1/agent/check/deregister/{id}", "Deregister a local check")
-                .handler(write(api, new CheckDeregister(api)));
+                .handler(AclGuard.delegating(new CheckDeregister(api)));
         routes.put("/v1/agent/check/pass/{id}", "Mark a TTL check as passing")
                 .query("note=TEXT")
-                .handler(write(api, new CheckStatus(api, "passing")));
+                .handler(AclGuard.delegating(new CheckStatus(api, "passing")));
         routes.put("/v1/agent/check/warn/{id}", "Mark a TTL check as warning")
                 .query("note=TEXT")
-                .handler(write(api, new CheckStatus(api, "warning")));
+                .handler(AclGuard.delegating(new CheckStatus(api, "warning")));
         routes.put("/v1/agent/check/fail/{id}", "Mark a TTL check as critical")
                 .query("note=TEXT")
-                .handler(write(api, new CheckStatus(api, "critical")));
+                .handler(AclGuard.delegating(new CheckStatus(api, "critical")));
         routes.put("/v1/agent/check/update/{id}", "Set a TTL check's status and output")
                 .body(CheckUpdateBody.class)
-                .handler(write(api, new CheckUpdate(api)));
+                .handler(AclGuard.delegating(new CheckUpdate(api)));
         routes.get("/v1/agent/health/service/id/{id}", "Read the health of a local instance")
                 .query("format=json|text")
                 .returns(ServiceHealth.class)
                 .produces("text/plain")
                 .alsoWithStatus(404, 429, 503)
                 .onWorker()
-                .handler(guard.withPermissions(new HealthById(api)));
+                .handler(AclGuard.delegating(new HealthById(api)));
         routes.get("/v1/agent/health/service/name/{service}", "Read the health of a service's local instances")
                 .query("format=json|text")
                 .returns(ServiceHealth[].class)
                 .produces("text/plain")
                 .alsoWithStatus(404, 429, 503)
                 .onWorker()
-                .handler(guard.withPermissions(new HealthByName(api)));
+                .handler(AclGuard.delegating(new HealthByName(api)));
         routes.put("/v1/agent/maintenance", "Set the node's maintenance mode")
                 .requiredQuery("enable=BOOL")
                 .query("reason=TEXT")
@@ -94,12 +89,7 @@ public final class AgentRoutes {
 
     /** Returns a handler whose changes history attributes to the caller. */
     private static Handler write(LocalApi api, LocalHandler handler) {
-        return api.guard().withPermissions(request -> {
-            Function<Permissions, Reply<Response>> action = handler.handle(request);
-            Requester requester = new Requester(
-                    api.token(request), api.parameters().caller(request).source());
-            return permissions -> api.state().requesters().callAs(requester, () -> action.apply(permissions));
-        });
+        return AclGuard.delegating(request -> api.writeLocally(request, handler.handle(request)));
     }
 
     /**

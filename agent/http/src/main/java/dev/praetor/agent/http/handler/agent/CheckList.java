@@ -1,7 +1,7 @@
 package dev.praetor.agent.http.handler.agent;
 
+import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
-import dev.praetor.agent.http.LocalHandler;
 import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
@@ -23,10 +23,9 @@ import dev.praetor.protocol.auth.Permissions;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /** {@code GET /v1/agent/checks}: all checks of this agent by ID. */
-public final class CheckList implements LocalHandler {
+public final class CheckList implements Handler {
 
     private final LocalApi api;
 
@@ -35,12 +34,12 @@ public final class CheckList implements LocalHandler {
     }
 
     @Override
-    public Function<Permissions, Reply<Response>> handle(Request request) {
+    public Reply<Response> handle(Request request) {
         api.parameters().rejectEnterprise(request);
-        return permissions -> {
+        return api.list(request, "", true, (owned, permissions) -> {
             Filter<HealthCheck> filter = filter(request);
-            return api.cluster().list(request, "", true, owned -> response(owned, filter, permissions));
-        };
+            return response(owned, filter, permissions);
+        });
     }
 
     private Response response(OwnedInstances owned, Filter<HealthCheck> filter, Permissions permissions) {

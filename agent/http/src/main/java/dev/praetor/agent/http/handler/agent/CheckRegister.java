@@ -1,7 +1,7 @@
 package dev.praetor.agent.http.handler.agent;
 
+import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
-import dev.praetor.agent.http.LocalHandler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.local.DefinitionRejectedException;
@@ -17,10 +17,9 @@ import dev.praetor.check.CheckRules;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.auth.Permissions;
-import java.util.function.Function;
 
 /** {@code PUT /v1/agent/check/register}: responds after the check is synced to the catalog. */
-public final class CheckRegister implements LocalHandler {
+public final class CheckRegister implements Handler {
 
     private final LocalApi api;
 
@@ -29,7 +28,7 @@ public final class CheckRegister implements LocalHandler {
     }
 
     @Override
-    public Function<Permissions, Reply<Response>> handle(Request request) {
+    public Reply<Response> handle(Request request) {
         api.parameters().rejectEnterprise(request);
         CheckDefinition definition = Bodies.read(request, CheckDefinitionCodec.INSTANCE, JsonMode.STRICT);
         if (definition.name().isEmpty()) {
@@ -38,27 +37,30 @@ public final class CheckRegister implements LocalHandler {
         if (!CheckRules.isStatus(definition.status())) {
             throw new HttpError(400, "Bad check status");
         }
-        return permissions -> register(request, definition, permissions);
+
+        boolean isLocal = definition.serviceId().isEmpty()
+                ? api.hasCheck(definition.effectiveId())
+                : api.hasService(definition.serviceId());
+        return api.write(
+                request,
+                isLocal,
+                AgentlessMethods.REGISTER,
+                token -> {
+                    requireValid(definition);
+                    return ClusterRegistrations.ofCheck(definition, token);
+                },
+                permissions -> registerLocally(request, definition, permissions));
     }
 
-    private Reply<Response> register(Request request, CheckDefinition definition, Permissions permissions) {
+    private static void requireValid(CheckDefinition definition) {
         String violation = CheckRules.violation(definition.type());
         if (violation != null) {
             throw new HttpError(400, "Invalid check: " + violation);
         }
-        boolean isLocal = definition.serviceId().isEmpty()
-                ? api.hasCheck(definition.effectiveId())
-                : api.hasService(definition.serviceId());
-        return api.cluster()
-                .write(
-                        request,
-                        isLocal,
-                        AgentlessMethods.REGISTER,
-                        token -> ClusterRegistrations.ofCheck(definition, token),
-                        () -> registerLocally(request, definition, permissions));
     }
 
     private Reply<Response> registerLocally(Request request, CheckDefinition definition, Permissions permissions) {
+        requireValid(definition);
         try {
             require(permissions, definition);
             return LocalApi.emptyAfter(api.registrar().registerCheck(definition, api.token(request), Origin.API));

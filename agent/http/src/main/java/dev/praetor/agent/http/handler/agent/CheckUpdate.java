@@ -1,17 +1,15 @@
 package dev.praetor.agent.http.handler.agent;
 
+import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
-import dev.praetor.agent.http.LocalHandler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.check.CheckRules;
 import dev.praetor.model.wire.JsonMode;
-import dev.praetor.protocol.auth.Permissions;
-import java.util.function.Function;
 
 /** {@code PUT /v1/agent/check/update/<id>}. */
-public final class CheckUpdate implements LocalHandler {
+public final class CheckUpdate implements Handler {
 
     private final LocalApi api;
 
@@ -20,7 +18,7 @@ public final class CheckUpdate implements LocalHandler {
     }
 
     @Override
-    public Function<Permissions, Reply<Response>> handle(Request request) {
+    public Reply<Response> handle(Request request) {
         CheckUpdateBody update = Bodies.read(request, CheckUpdateBodyCodec.INSTANCE, JsonMode.STRICT);
         if (!CheckRules.isExplicitStatus(update.status())) {
             throw new HttpError(400, "Invalid check status: '" + update.status() + "'");

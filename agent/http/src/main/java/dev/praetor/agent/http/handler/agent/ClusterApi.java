@@ -46,20 +46,13 @@ public record ClusterApi(Api api, BooleanSupplier enabled, Executor executor) {
         return response.with(OWNER);
     }
 
-    /**
-     * Sends a write to the leader.
-     *
-     * @param isLocal whether this agent holds the service or check itself
-     */
+    /** Sends a write to the leader. */
     <Q> Reply<Response> write(
             Request request,
-            boolean isLocal,
             Method<Q, Boolean> method,
             Function<WriteRequest, Q> call,
             Supplier<Reply<Response>> local) {
-        if (isLocal || !isEnabled()) {
-            return local.get();
-        }
+
         Q write = call.apply(new WriteRequest(api.parameters().token(request)));
         return call(request, method, write)
                 .otherwise(cause -> isGated(cause) && !(write instanceof ClusterRegistration)
@@ -82,24 +75,15 @@ public record ClusterApi(Api api, BooleanSupplier enabled, Executor executor) {
     }
 
     /**
-     * Builds a response from the instances that the token may read.
+     * Lists the instances that the token may read.
      *
      * @param service empty for all services
      */
-    Reply<Response> list(
-            Request request, String service, boolean withChecks, Function<OwnedInstances, Response> response) {
-        if (!isEnabled()) {
-            return Reply.of(response.apply(OwnedInstancesCodec.ZERO));
-        }
+    Reply<OwnedInstances> list(Request request, String service, boolean withChecks) {
         return read(
-                        request,
-                        AgentlessMethods.LIST,
-                        options -> new OwnedListRequest("", service, withChecks, options.build()))
-                .then(found -> Reply.by(
-                        executor,
-                        () -> found.instancesOrEmpty().isEmpty()
-                                ? response.apply(found)
-                                : owned(response.apply(found))));
+                request,
+                AgentlessMethods.LIST,
+                options -> new OwnedListRequest("", service, withChecks, options.build()));
     }
 
     /** An agent's reads work without a leader, so these fall back to this server's state. */

@@ -1,7 +1,7 @@
 package dev.praetor.agent.http.handler.agent;
 
+import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
-import dev.praetor.agent.http.LocalHandler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.local.LocalService;
@@ -16,10 +16,10 @@ import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.auth.Permissions;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** {@code GET /v1/agent/health/service/id/<id>}. */
-public final class HealthById implements LocalHandler {
+public final class HealthById implements Handler {
 
     private final LocalApi api;
 
@@ -28,24 +28,24 @@ public final class HealthById implements LocalHandler {
     }
 
     @Override
-    public Function<Permissions, Reply<Response>> handle(Request request) {
+    public Reply<Response> handle(Request request) {
         String id = request.argumentText();
         if (id.isEmpty()) {
             throw new HttpError(500, "Missing serviceID");
         }
         api.parameters().rejectEnterprise(request);
-        return permissions -> {
-            if (api.hasService(id) || !api.cluster().isEnabled()) {
-                return Reply.of(response(request, id, permissions));
+        Supplier<Reply<Response>> local =
+                () -> api.locally(request, permissions -> Reply.of(response(request, id, permissions)));
+        if (api.hasService(id) || !api.cluster().isEnabled()) {
+            return local.get();
+        }
+        return api.cluster().get(request, id, 0, Duration.ZERO).then(found -> {
+            if (found.instancesOrEmpty().isEmpty()) {
+                return local.get();
             }
-            return api.cluster().get(request, id, 0, Duration.ZERO).map(found -> {
-                if (found.instancesOrEmpty().isEmpty()) {
-                    return response(request, id, permissions);
-                }
-                OwnedInstance owned = found.instancesOrEmpty().getFirst();
-                return ClusterApi.owned(response(request, owned.service(), owned.checksOrEmpty()));
-            });
-        };
+            OwnedInstance owned = found.instancesOrEmpty().getFirst();
+            return Reply.of(ClusterApi.owned(response(request, owned.service(), owned.checksOrEmpty())));
+        });
     }
 
     private Response response(Request request, String id, Permissions permissions) {

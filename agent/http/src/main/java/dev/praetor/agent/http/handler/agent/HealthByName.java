@@ -1,7 +1,7 @@
 package dev.praetor.agent.http.handler.agent;
 
+import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
-import dev.praetor.agent.http.LocalHandler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.local.LocalService;
@@ -12,13 +12,11 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.agentless.OwnedInstance;
 import dev.praetor.model.agentless.OwnedInstances;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.protocol.auth.Permissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 
 /** {@code GET /v1/agent/health/service/name/<name>}: all local instances. The worst instance determines the status. */
-public final class HealthByName implements LocalHandler {
+public final class HealthByName implements Handler {
 
     private final LocalApi api;
 
@@ -27,16 +25,16 @@ public final class HealthByName implements LocalHandler {
     }
 
     @Override
-    public Function<Permissions, Reply<Response>> handle(Request request) {
+    public Reply<Response> handle(Request request) {
         String name = request.argumentText();
         if (name.isEmpty()) {
             throw new HttpError(500, "Missing service Name");
         }
         api.parameters().rejectEnterprise(request);
-        return permissions -> {
+        return api.list(request, name, true, (owned, permissions) -> {
             permissions.require(Resource.SERVICE, Access.READ, name);
-            return api.cluster().list(request, name, true, owned -> response(request, name, owned));
-        };
+            return response(request, name, owned);
+        });
     }
 
     private Response response(Request request, String name, OwnedInstances owned) {

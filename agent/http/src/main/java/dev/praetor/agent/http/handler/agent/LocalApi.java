@@ -11,8 +11,16 @@ import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.agent.local.Registrar;
+import dev.praetor.agent.local.Requesters.Requester;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
+import dev.praetor.model.agentless.OwnedInstances;
+import dev.praetor.model.agentless.OwnedInstancesCodec;
+import dev.praetor.model.request.WriteRequest;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.auth.Permissions;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /** The dependencies of the local service and check endpoints. */
@@ -32,6 +40,55 @@ public record LocalApi(
 
     String token(Request request) {
         return parameters.token(request);
+    }
+
+    /** Runs an action with the permissions of the request's token. */
+    Reply<Response> locally(Request request, Function<Permissions, Reply<Response>> action) {
+        return guard.withPermissions(_ -> action).handle(request);
+    }
+
+    /** Like {@link #locally}, for changes that history attributes to the caller. */
+    Reply<Response> writeLocally(Request request, Function<Permissions, Reply<Response>> action) {
+        Requester requester =
+                new Requester(token(request), parameters.caller(request).source());
+        return locally(request, permissions -> state.requesters().callAs(requester, () -> action.apply(permissions)));
+    }
+
+    /**
+     * Sends a write to the leader or runs it locally. Only the leader resolves the token of a write that it handles,
+     * because a restarting server does not know every token yet.
+     *
+     * @param isLocal whether this agent holds the service or check itself
+     */
+    <Q> Reply<Response> write(
+            Request request,
+            boolean isLocal,
+            Method<Q, Boolean> method,
+            Function<WriteRequest, Q> call,
+            Function<Permissions, Reply<Response>> local) {
+        return isLocal || !cluster.isEnabled()
+                ? writeLocally(request, local)
+                : cluster.write(request, method, call, () -> writeLocally(request, local));
+    }
+
+    /**
+     * Builds a response that may include cluster-owned instances.
+     *
+     * @param service empty for all services
+     */
+    Reply<Response> list(
+            Request request,
+            String service,
+            boolean withChecks,
+            BiFunction<OwnedInstances, Permissions, Response> response) {
+        if (!cluster.isEnabled()) {
+            return locally(request, permissions -> Reply.of(response.apply(OwnedInstancesCodec.ZERO, permissions)));
+        }
+        return cluster.list(request, service, withChecks)
+                .then(owned -> locally(
+                                request,
+                                permissions -> Reply.by(cluster.executor(), () -> response.apply(owned, permissions)))
+                        .map(built -> owned.instancesOrEmpty().isEmpty() ? built : ClusterApi.owned(built)));
     }
 
     boolean hasService(String id) {

@@ -1,6 +1,6 @@
 package dev.praetor.agent.http.handler.agent;
 
-import dev.praetor.agent.http.LocalHandler;
+import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.local.Done;
@@ -8,10 +8,9 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.agentless.ClusterDeregistration;
 import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.auth.Permissions;
-import java.util.function.Function;
 
 /** {@code PUT /v1/agent/service/deregister/<id>}. */
-public final class ServiceDeregister implements LocalHandler {
+public final class ServiceDeregister implements Handler {
 
     private final LocalApi api;
 
@@ -20,16 +19,15 @@ public final class ServiceDeregister implements LocalHandler {
     }
 
     @Override
-    public Function<Permissions, Reply<Response>> handle(Request request) {
+    public Reply<Response> handle(Request request) {
         api.parameters().rejectEnterprise(request);
         String id = request.argumentText();
-        return permissions -> api.cluster()
-                .write(
-                        request,
-                        api.hasService(id),
-                        AgentlessMethods.DEREGISTER,
-                        token -> new ClusterDeregistration("", id, "", token),
-                        () -> deregisterLocally(id, permissions));
+        return api.write(
+                request,
+                api.hasService(id),
+                AgentlessMethods.DEREGISTER,
+                token -> new ClusterDeregistration("", id, "", token),
+                permissions -> deregisterLocally(id, permissions));
     }
 
     private Reply<Response> deregisterLocally(String id, Permissions permissions) {

@@ -1,7 +1,7 @@
 package dev.praetor.agent.http.handler.agent;
 
 import dev.praetor.agent.http.CommonParameters;
-import dev.praetor.agent.http.LocalHandler;
+import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
@@ -17,10 +17,9 @@ import dev.praetor.model.wire.Maps;
 import dev.praetor.protocol.auth.Permissions;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /** {@code GET /v1/agent/services}: all services of this agent by ID. */
-public final class ServiceList implements LocalHandler {
+public final class ServiceList implements Handler {
 
     private final LocalApi api;
 
@@ -29,12 +28,12 @@ public final class ServiceList implements LocalHandler {
     }
 
     @Override
-    public Function<Permissions, Reply<Response>> handle(Request request) {
+    public Reply<Response> handle(Request request) {
         api.parameters().rejectEnterprise(request);
-        return permissions -> {
+        return api.list(request, "", false, (owned, permissions) -> {
             Filter<NodeService> filter = CommonParameters.filter(request, NodeServiceSelectors.ALL);
-            return api.cluster().list(request, "", false, owned -> response(owned, filter, permissions));
-        };
+            return response(owned, filter, permissions);
+        });
     }
 
     private Response response(OwnedInstances owned, Filter<NodeService> filter, Permissions permissions) {

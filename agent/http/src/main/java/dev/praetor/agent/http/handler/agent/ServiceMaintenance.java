@@ -1,6 +1,6 @@
 package dev.praetor.agent.http.handler.agent;
 
-import dev.praetor.agent.http.LocalHandler;
+import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.local.Done;
@@ -10,10 +10,9 @@ import dev.praetor.model.agentless.ClusterDeregistration;
 import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.auth.Permissions;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** {@code PUT /v1/agent/service/maintenance/<id>}. */
-public final class ServiceMaintenance implements LocalHandler {
+public final class ServiceMaintenance implements Handler {
 
     private final LocalApi api;
 
@@ -22,27 +21,26 @@ public final class ServiceMaintenance implements LocalHandler {
     }
 
     @Override
-    public Function<Permissions, Reply<Response>> handle(Request request) {
+    public Reply<Response> handle(Request request) {
         String id = request.requiredArgument("Missing service ID");
         MaintenanceParameters maintenance = MaintenanceParameters.of(request);
         api.parameters().rejectEnterprise(request);
-        return permissions -> {
-            Supplier<Reply<Response>> local = () -> setLocally(request, id, maintenance, permissions);
-            ClusterApi cluster = api.cluster();
-            return maintenance.enable()
-                    ? cluster.write(
-                            request,
-                            api.hasService(id),
-                            AgentlessMethods.REGISTER,
-                            token -> ClusterRegistrations.ofMaintenance(id, maintenance.reason(), token),
-                            local)
-                    : cluster.write(
-                            request,
-                            api.hasService(id),
-                            AgentlessMethods.DEREGISTER,
-                            token -> new ClusterDeregistration("", id, Maintenance.serviceCheckId(id), token),
-                            local);
-        };
+
+        Function<Permissions, Reply<Response>> local = permissions -> setLocally(request, id, maintenance, permissions);
+
+        return maintenance.enable()
+                ? api.write(
+                        request,
+                        api.hasService(id),
+                        AgentlessMethods.REGISTER,
+                        token -> ClusterRegistrations.ofMaintenance(id, maintenance.reason(), token),
+                        local)
+                : api.write(
+                        request,
+                        api.hasService(id),
+                        AgentlessMethods.DEREGISTER,
+                        token -> new ClusterDeregistration("", id, Maintenance.serviceCheckId(id), token),
+                        local);
     }
 
     private Reply<Response> setLocally(

@@ -1,7 +1,7 @@
 package dev.praetor.agent.http.handler.agent;
 
+import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
-import dev.praetor.agent.http.LocalHandler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.local.LocalService;
@@ -12,12 +12,11 @@ import dev.praetor.model.agentless.OwnedInstances;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.auth.Permissions;
 import java.time.Duration;
-import java.util.function.Function;
 
 /**
  * {@code GET /v1/agent/service/<id>}: blocks while the service matches the {@code hash} parameter (semantics.md 1.11).
  */
-public final class ServiceRead implements LocalHandler {
+public final class ServiceRead implements Handler {
 
     private final LocalApi api;
 
@@ -26,14 +25,15 @@ public final class ServiceRead implements LocalHandler {
     }
 
     @Override
-    public Function<Permissions, Reply<Response>> handle(Request request) {
+    public Reply<Response> handle(Request request) {
         Duration wait = wait(request);
         api.parameters().rejectEnterprise(request);
         String id = request.argumentText();
-        return permissions -> {
-            if (!api.hasService(id) && api.cluster().isEnabled()) {
-                return readOwned(request, id);
-            }
+
+        if (!api.hasService(id) && api.cluster().isEnabled()) {
+            return readOwned(request, id);
+        }
+        return api.locally(request, permissions -> {
             LocalService service = find(id, permissions);
             AgentService current =
                     AgentServices.hashed(service.service(), api.node().datacenter());
@@ -45,7 +45,7 @@ public final class ServiceRead implements LocalHandler {
                     .then(nothing -> api.guard().permissions(request))
                     .map(latestPermissions -> response(AgentServices.hashed(
                             find(id, latestPermissions).service(), api.node().datacenter())));
-        };
+        });
     }
 
     private Reply<Response> readOwned(Request request, String id) {

@@ -2,8 +2,8 @@ package dev.praetor.agent.http.handler.agent;
 
 import dev.praetor.agent.definition.ServiceDefinition;
 import dev.praetor.agent.definition.ServiceDefinitionCodec;
+import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
-import dev.praetor.agent.http.LocalHandler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.local.DefinitionRejectedException;
@@ -18,11 +18,10 @@ import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.auth.Permissions;
 import java.net.InetAddress;
 import java.util.Objects;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** {@code PUT /v1/agent/service/register}: responds after the service is synced to the catalog. */
-public final class ServiceRegister implements LocalHandler {
+public final class ServiceRegister implements Handler {
 
     private final LocalApi api;
 
@@ -31,21 +30,21 @@ public final class ServiceRegister implements LocalHandler {
     }
 
     @Override
-    public Function<Permissions, Reply<Response>> handle(Request request) {
+    public Reply<Response> handle(Request request) {
         api.parameters().rejectEnterprise(request);
         ServiceDefinition definition = Bodies.read(request, ServiceDefinitionCodec.INSTANCE, JsonMode.STRICT);
         rejectIfViolated(ServiceRules.firstViolation(definition));
-        return permissions -> {
-            rejectIfViolated(ServiceRules.violation(definition));
-            return api.cluster()
-                    .write(
-                            request,
-                            api.hasService(definition.effectiveId()),
-                            AgentlessMethods.REGISTER,
-                            token -> ClusterRegistrations.ofService(
-                                    definition, callerAddress(request), replacesChecks(request), token),
-                            () -> registerLocally(request, definition, permissions));
-        };
+
+        return api.write(
+                request,
+                api.hasService(definition.effectiveId()),
+                AgentlessMethods.REGISTER,
+                token -> {
+                    rejectIfViolated(ServiceRules.violation(definition));
+                    return ClusterRegistrations.ofService(
+                            definition, callerAddress(request), replacesChecks(request), token);
+                },
+                permissions -> registerLocally(request, definition, permissions));
     }
 
     /** A client of a Unix socket runs on this machine. */
@@ -55,6 +54,7 @@ public final class ServiceRegister implements LocalHandler {
     }
 
     private Reply<Response> registerLocally(Request request, ServiceDefinition definition, Permissions permissions) {
+        rejectIfViolated(ServiceRules.violation(definition));
         LocalWrites.requireRegistrationWrite(permissions, api.state().snapshot(), definition);
         if (definition.sidecar() == null) {
             return register(request, definition);

@@ -8,7 +8,6 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.agentless.CheckHeartbeat;
 import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.auth.Permissions;
-import java.util.function.Function;
 
 /** Updates the status of TTL checks. */
 final class TtlUpdates {
@@ -16,16 +15,15 @@ final class TtlUpdates {
     private TtlUpdates() {}
 
     /** Fails with 404 if the check does not exist, or 500 if it is not a TTL check. */
-    static Function<Permissions, Reply<Response>> update(LocalApi api, Request request, String status, String output) {
+    static Reply<Response> update(LocalApi api, Request request, String status, String output) {
         api.parameters().rejectEnterprise(request);
         String id = request.argumentText();
-        return permissions -> api.cluster()
-                .write(
-                        request,
-                        api.hasCheck(id),
-                        AgentlessMethods.UPDATE,
-                        token -> new CheckHeartbeat("", id, status, output, token),
-                        () -> updateLocally(api, id, status, output, permissions));
+        return api.write(
+                request,
+                api.hasCheck(id),
+                AgentlessMethods.UPDATE,
+                token -> new CheckHeartbeat("", id, status, output, token),
+                permissions -> updateLocally(api, id, status, output, permissions));
     }
 
     private static Reply<Response> updateLocally(
