@@ -116,9 +116,11 @@ public final class MigrateCommand implements Command {
         if (!after.phase().equals(direction.phase)) {
             return "The rehearsal copied the state in " + StatusText.pause(after) + ". Writes were not paused.";
         }
+        // A leader that finished another's migration does not know when the pause began.
+        String pause = after.pauseMs() == 0 ? "" : " Writes were paused for " + StatusText.pause(after) + ".";
         String result = before.phase().equals(direction.phase)
                 ? direction.product + " is already in charge."
-                : direction.product + " is now in charge. Writes were paused for " + StatusText.pause(after) + ".";
+                : direction.product + " is now in charge." + pause;
         if (direction == Direction.BACK) {
             return result + "\nPraetor's servers are on standby. To remove them, run \"praetor leave\" on each.";
         }
