@@ -1,5 +1,6 @@
 package dev.praetor.interop.client;
 
+import dev.praetor.interop.agent.PatroniNode;
 import static org.awaitility.Awaitility.await;
 
 import dev.praetor.build.Ports;
@@ -29,8 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class PatroniTest {
 
-    private static final String OWNER = "postgres";
-
     @TempDir
     Path directory;
 
@@ -47,94 +46,55 @@ class PatroniTest {
     void primaryDnsNameFollowsSwitchoverAndFailover() throws Exception {
         ExternalProgram.require("patroni");
         ExternalProgram.require("dig");
-        Path binDirectory = Postgres.binDirectory();
         List<Integer> ports = Ports.free(5);
         int dns = ports.getFirst();
         try (TestAgent agent = TestAgent.start(directory, List.of("-dev", "-dns-port", Integer.toString(dns)))) {
-            Node first = new Node("first", ports.get(1), ports.get(2));
-            Node second = new Node("second", ports.get(3), ports.get(4));
-            start(first, agent, binDirectory);
+            PatroniNode first = new PatroniNode("first", ports.get(1), ports.get(2));
+            PatroniNode second = new PatroniNode("second", ports.get(3), ports.get(4));
+            start(first, agent);
             withRetries().until(() -> status(first, "primary") == 200);
-            start(second, agent, binDirectory);
+            start(second, agent);
             withRetries()
-                    .until(() -> portsOf("master", dns).equals(first.text())
-                            && portsOf("replica", dns).equals(second.text()));
+                    .until(() -> portsOf("master", dns).equals(Integer.toString(first.port()))
+                            && portsOf("replica", dns).equals(Integer.toString(second.port())));
             withRetries().until(() -> switchover(first, second) == 200);
             withRetries()
-                    .until(() -> portsOf("master", dns).equals(second.text())
-                            && portsOf("replica", dns).equals(first.text()));
+                    .until(() -> portsOf("master", dns).equals(Integer.toString(second.port()))
+                            && portsOf("replica", dns).equals(Integer.toString(first.port())));
             crash(second, nodes.getLast());
-            withRetries().until(() -> portsOf("master", dns).equals(first.text()));
+            withRetries().until(() -> portsOf("master", dns).equals(Integer.toString(first.port())));
         } finally {
             stop();
         }
     }
 
-    /** A PostgreSQL server and its Patroni process. */
-    private record Node(String name, int port, int control) {
-
-        /** Returns the port as {@code dig} prints it. */
-        String text() {
-            return Integer.toString(port);
-        }
-    }
-
-    private void start(Node node, TestAgent agent, Path binDirectory) throws IOException {
-        Path home = Files.createDirectory(directory.resolve(node.name()));
-        Path configuration = Files.writeString(directory.resolve(node.name() + ".yml"), """
+    private void start(PatroniNode node, TestAgent agent) throws IOException {
+        String settings = """
             scope: batman
-            name: %1$s
-            restapi: {listen: "127.0.0.1:%3$d", connect_address: "127.0.0.1:%3$d"}
-            consul: {host: "127.0.0.1:%4$d", register_service: true}
-            bootstrap:
-              dcs: {ttl: 20, loop_wait: 1, retry_timeout: 3}
-              initdb: [{encoding: UTF8}, {locale: C}, no-sync]
-            postgresql:
-              listen: "127.0.0.1:%2$d"
-              connect_address: "127.0.0.1:%2$d"
-              data_dir: %5$s/data
-              bin_dir: %6$s
-              pgpass: %5$s/pass
-              parameters: {unix_socket_directories: "", fsync: "off", shared_buffers: 16MB}
-              pg_hba: ["host all all 127.0.0.0/8 trust", "host replication all 127.0.0.0/8 trust"]
-              authentication: {superuser: {username: postgres}, replication: {username: copier}}
-            """.formatted(
-                        node.name(), node.port(), node.control(), agent.httpPort(), home, binDirectory));
-        List<String> command = new ArrayList<>();
-        if (System.getProperty("user.name").equals("root")) {
-            // PostgreSQL refuses to run as root.
-            command.addAll(List.of("setpriv", "--reuid=" + OWNER, "--regid=" + OWNER, "--clear-groups"));
-            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
-            Files.setOwner(
-                    home, home.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(OWNER));
-        }
-        command.addAll(List.of("patroni", configuration.toString()));
-        nodes.add(new ProcessBuilder(command)
-                .directory(home.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve(node.name() + ".log").toFile())
-                .start());
+            consul: {host: "127.0.0.1:%d", register_service: true}
+            """.formatted(agent.httpPort());
+        nodes.add(node.start(directory, settings, "{ttl: 20, loop_wait: 1, retry_timeout: 3}"));
     }
 
     /** Simulates a machine failure by killing Patroni and then the postmaster, whose child processes exit with it. */
-    private void crash(Node node, Process patroni) throws IOException, InterruptedException {
+    private void crash(PatroniNode node, Process patroni) throws IOException, InterruptedException {
         patroni.destroyForcibly().waitFor();
         String id = Files.readAllLines(directory.resolve(node.name() + "/data/postmaster.pid"))
                 .getFirst();
         ProcessHandle.of(Long.parseLong(id)).orElseThrow().destroyForcibly();
     }
 
-    private int status(Node node, String path) throws IOException, InterruptedException {
+    private int status(PatroniNode node, String path) throws IOException, InterruptedException {
         return send(HttpRequest.newBuilder(control(node, path)));
     }
 
-    private int switchover(Node from, Node to) throws IOException, InterruptedException {
+    private int switchover(PatroniNode from, PatroniNode to) throws IOException, InterruptedException {
         return send(HttpRequest.newBuilder(control(from, "switchover"))
                 .POST(HttpRequest.BodyPublishers.ofString(
                         "{\"leader\":\"%s\",\"candidate\":\"%s\"}".formatted(from.name(), to.name()))));
     }
 
-    private static URI control(Node node, String path) {
+    private static URI control(PatroniNode node, String path) {
         return URI.create("http://127.0.0.1:" + node.control() + "/" + path);
     }
 

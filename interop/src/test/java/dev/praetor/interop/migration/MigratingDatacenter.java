@@ -1,5 +1,6 @@
 package dev.praetor.interop.migration;
 
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.interop.agent.Executable;
@@ -98,6 +99,17 @@ final class MigratingDatacenter implements AutoCloseable {
             });
         }
         return praetorServers();
+    }
+
+    /** Starts ordinary Praetor servers with the names of Consul's servers, which must have left, and no data. */
+    List<Machine> replaceConsulServers() throws IOException {
+        for (Machine old : consulServers) {
+            Files.move(directory.resolve(old.name()), directory.resolve(old.name() + ".old"));
+        }
+        int count = consulServers.size();
+        consulServers.clear();
+        startServers(Executable.path(), "consul", count, "", consulServers);
+        return consulServers();
     }
 
     private void startServers(String executable, String kind, int count, String config, List<Machine> servers) {
