@@ -1,11 +1,12 @@
 package dev.praetor.interop.agent;
 
-import java.nio.file.attribute.PosixFilePermissions;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.nio.file.Files;
-import java.util.List;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * A PostgreSQL server under Patroni.
  *
@@ -56,5 +57,4 @@ public record PatroniNode(String name, int port, int control) {
                 .redirectOutput(directory.resolve(name + ".log").toFile())
                 .start();
     }
-
 }

@@ -1,11 +1,10 @@
 package dev.praetor.interop.client;
 
-import dev.praetor.interop.agent.PatroniNode;
 import static org.awaitility.Awaitility.await;
 
 import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.ExternalProgram;
-import dev.praetor.interop.agent.Postgres;
+import dev.praetor.interop.agent.PatroniNode;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.net.URI;
@@ -14,7 +13,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,33 +1,36 @@
 package dev.praetor.interop.migration;
 
-import java.io.IOException;
-import dev.praetor.interop.xds.EnvoyBinary;
-import java.time.Duration;
-import java.util.concurrent.TimeUnit;
-import java.util.ArrayList;
-import java.util.List;
-import java.net.URI;
-import java.net.InetAddress;
-import java.nio.file.Path;
-import dev.praetor.interop.agent.PatroniNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.praetor.interop.agent.Prerequisites;
-import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.util.Deque;
-import java.net.http.HttpClient;
-import java.util.ArrayDeque;
+import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import dev.praetor.build.Ports;
+import dev.praetor.interop.agent.PatroniNode;
+import dev.praetor.interop.agent.Prerequisites;
+import dev.praetor.interop.xds.EnvoyBinary;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
 /** Vault, Patroni and Envoy processes that use a datacenter. Owned by the test thread; requests are thread-safe. */
 final class Applications implements AutoCloseable {
     private final Path directory;
     private final Deque<Runnable> cleanup = new ArrayDeque<>();
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     Applications(Path directory) {
         this.directory = directory;
@@ -46,11 +49,13 @@ final class Applications implements AutoCloseable {
                 cluster_addr = "https://127.0.0.1:%2$d"
                 listener "tcp" { address = "127.0.0.1:%1$d", cluster_address = "127.0.0.1:%2$d", tls_disable = true }
                 storage "consul" { address = "%3$s", token = "%4$s" }
-                """.formatted(port, ports.getLast(), agent.address("http"), Machine.TOKEN));
+                """.formatted(
+                            port, ports.getLast(), agent.address("http"), Machine.TOKEN));
             start("vault-" + port, List.of(vault(), "server", "-config=" + config));
             eventually(() -> expect(200, port, "/v1/sys/seal-status"));
             if (started.isEmpty()) {
-                String keys = send("PUT", port, "/v1/sys/init", "{\"secret_shares\": 1, \"secret_threshold\": 1}").body();
+                String keys = send("PUT", port, "/v1/sys/init", "{\"secret_shares\": 1, \"secret_threshold\": 1}")
+                        .body();
                 unsealKey = new ObjectMapper().readTree(keys).at("/keys/0").asText();
             }
             send("PUT", port, "/v1/sys/unseal", "{\"key\": \"" + unsealKey + "\"}");
@@ -63,7 +68,15 @@ final class Applications implements AutoCloseable {
     /** Starts an in-memory Vault whose root token is {@link Machine#TOKEN}, and returns its port. */
     int startDevVault() throws IOException {
         int port = Ports.free(1).getFirst();
-        start("vault", List.of(vault(), "server", "-dev", "-dev-no-store-token", "-dev-root-token-id=" + Machine.TOKEN, "-dev-listen-address=127.0.0.1:" + port));
+        start(
+                "vault",
+                List.of(
+                        vault(),
+                        "server",
+                        "-dev",
+                        "-dev-no-store-token",
+                        "-dev-root-token-id=" + Machine.TOKEN,
+                        "-dev-listen-address=127.0.0.1:" + port));
         eventually(() -> expect(200, port, "/v1/sys/health"));
         return port;
     }
@@ -81,7 +94,8 @@ final class Applications implements AutoCloseable {
             scope: db
             consul: {host: "%s", token: "%s", register_service: true}
             """.formatted(agent.address("http"), Machine.TOKEN);
-        stopOnClose(new PatroniNode(role, ports.getFirst(), ports.getLast()).start(directory, settings, "{loop_wait: 1}"));
+        stopOnClose(
+                new PatroniNode(role, ports.getFirst(), ports.getLast()).start(directory, settings, "{loop_wait: 1}"));
         eventually(() -> expect(200, ports.getLast(), "/" + role));
         return ports.getLast();
     }
@@ -104,7 +118,8 @@ final class Applications implements AutoCloseable {
     /** Starts a sidecar that may call {@code api}, and returns its upstream port once a call succeeds. */
     int startCaller(Machine agent, String service) throws IOException {
         int port = Ports.free(1).getFirst();
-        eventually(() -> agent.put("/v1/connect/intentions/exact?destination=api&source=" + service, "{\"Action\": \"allow\"}"));
+        eventually(() ->
+                agent.put("/v1/connect/intentions/exact?destination=api&source=" + service, "{\"Action\": \"allow\"}"));
         startSidecar(agent, service, port, "{\"DestinationName\": \"api\", \"LocalBindPort\": " + port + "}");
         eventually(() -> expect(200, port, "/"));
         return port;
@@ -116,9 +131,19 @@ final class Applications implements AutoCloseable {
             {"Name": "%s", "Port": %d, "Connect": {"SidecarService": {"Port": %d, "Proxy": {"Upstreams": [%s]},
              "Check": {"TTL": "1h", "Status": "passing"}}}}
             """.formatted(service, port, ports.getFirst(), upstream));
-        Path bootstrap = Files.writeString(directory.resolve(service + ".json"),
-                agent.run("connect", "envoy", "-bootstrap", "-sidecar-for=" + service, "-grpc-addr=" + agent.address("grpc"), "-admin-bind=127.0.0.1:" + ports.getLast()).assertSuccess());
-        start("envoy-" + service, List.of(EnvoyBinary.path(), "-c", bootstrap.toString(), "--disable-hot-restart", "--concurrency", "1"));
+        Path bootstrap = Files.writeString(
+                directory.resolve(service + ".json"),
+                agent.run(
+                                "connect",
+                                "envoy",
+                                "-bootstrap",
+                                "-sidecar-for=" + service,
+                                "-grpc-addr=" + agent.address("grpc"),
+                                "-admin-bind=127.0.0.1:" + ports.getLast())
+                        .assertSuccess());
+        start(
+                "envoy-" + service,
+                List.of(EnvoyBinary.path(), "-c", bootstrap.toString(), "--disable-hot-restart", "--concurrency", "1"));
     }
 
     void expect(int status, int port, String path) {
@@ -128,18 +153,26 @@ final class Applications implements AutoCloseable {
 
     private HttpResponse<String> send(String method, int port, String path, String body) {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .timeout(Duration.ofSeconds(30)).method(method, HttpRequest.BodyPublishers.ofString(body)).build();
+                .timeout(Duration.ofSeconds(30))
+                .method(method, HttpRequest.BodyPublishers.ofString(body))
+                .build();
         return http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
     }
 
     private void start(String name, List<String> command) throws IOException {
-        stopOnClose(new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(directory.resolve(name + ".log").toFile()).start());
+        stopOnClose(new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve(name + ".log").toFile())
+                .start());
     }
 
     private void stopOnClose(Process process) {
         cleanup.push(() -> {
             process.destroy();
-            process.onExit().completeOnTimeout(process, 30, TimeUnit.SECONDS).join().destroyForcibly();
+            process.onExit()
+                    .completeOnTimeout(process, 30, TimeUnit.SECONDS)
+                    .join()
+                    .destroyForcibly();
         });
     }
 

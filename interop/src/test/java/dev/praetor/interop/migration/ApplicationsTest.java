@@ -1,29 +1,30 @@
 package dev.praetor.interop.migration;
 
-import java.io.IOException;
+import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.function.Consumer;
-import java.util.ArrayList;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.io.TempDir;
-import org.awaitility.core.ThrowingRunnable;
-import org.junit.jupiter.api.Timeout;
-import java.util.List;
+import java.io.IOException;
 import java.nio.file.Path;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
-import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Follows the migration guide in both directions while applications use Consul's client agents. */
 @Tag("consul")
 final class ApplicationsTest {
 
     @Test
-    void leadersStayAndNoDnsQueryOrMeshRequestFails(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
+    void leadersStayAndNoDnsQueryOrMeshRequestFails(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+            throws IOException {
         try (MigratingDatacenter datacenter = new MigratingDatacenter(directory);
                 Applications applications = new Applications(directory);
                 Probes probes = new Probes()) {
@@ -54,8 +55,10 @@ final class ApplicationsTest {
             probes.add("mesh with a new certificate", () -> applications.expect(200, later, "/"));
             verify.accept("retired");
 
-            consul.forEach(old -> old.configure(MigratingDatacenter.join(praetor)).start());
-            eventually(() -> assertThat(server.get("/v1/praetor/migration").split("\"Following\":true", -1)).hasSize(4));
+            consul.forEach(
+                    old -> old.configure(MigratingDatacenter.join(praetor)).start());
+            eventually(() -> assertThat(server.get("/v1/praetor/migration").split("\"Following\":true", -1))
+                    .hasSize(4));
             verify.accept("returned");
 
             datacenter.migrate("back");
@@ -67,7 +70,8 @@ final class ApplicationsTest {
         }
     }
 
-    private static void startAndProbe(Applications applications, List<Machine> clients, Probes probes) throws IOException {
+    private static void startAndProbe(Applications applications, List<Machine> clients, Probes probes)
+            throws IOException {
         int primary = applications.startPatroni(clients.getFirst(), "primary");
         int replica = applications.startPatroni(clients.getLast(), "replica");
         List<Integer> vaults = applications.startVaults(clients);
@@ -85,7 +89,8 @@ final class ApplicationsTest {
         probes.add("mesh", () -> applications.expect(200, upstream, "/"));
         for (Machine client : clients) {
             for (String service : List.of("api", "active.vault", "master.db")) {
-                ThrowingRunnable lookUp = () -> assertThat(client.resolve(service + ".service.consul")).containsExactly("127.0.0.1");
+                ThrowingRunnable lookUp = () ->
+                        assertThat(client.resolve(service + ".service.consul")).containsExactly("127.0.0.1");
                 eventually(lookUp);
                 probes.add("DNS for " + service + " on " + client.name(), lookUp);
             }
@@ -96,8 +101,11 @@ final class ApplicationsTest {
     private static List<String> lockHolders(Machine agent) throws IOException {
         List<String> holders = new ArrayList<>();
         for (String key : List.of("vault/core/lock", "service/db/leader")) {
-            JsonNode entry = new ObjectMapper().readTree(agent.get("/v1/kv/" + key + "?consistent")).required(0);
-            holders.add(entry.required("Session") + " " + entry.required("LockIndex") + " " + entry.required("CreateIndex"));
+            JsonNode entry = new ObjectMapper()
+                    .readTree(agent.get("/v1/kv/" + key + "?consistent"))
+                    .required(0);
+            holders.add(entry.required("Session") + " " + entry.required("LockIndex") + " "
+                    + entry.required("CreateIndex"));
         }
         return holders;
     }

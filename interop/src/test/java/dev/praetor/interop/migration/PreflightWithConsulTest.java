@@ -1,19 +1,21 @@
 package dev.praetor.interop.migration;
 
-import java.time.Duration;
-import java.io.IOException;
+import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
-import org.junit.jupiter.api.io.TempDir;
 import dev.praetor.interop.agent.RealConsul;
-import java.util.List;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.CleanupMode;
+import java.io.IOException;
 import java.net.http.HttpResponse;
-import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Checks the preflight against a real Consul, and migrates the less common setups that it allows. */
 @Tag("consul")
 final class PreflightWithConsulTest {
@@ -35,7 +37,8 @@ final class PreflightWithConsulTest {
                  "Sources": [{"Name": "web", "Action": "allow"}]}
                 """);
             registerGateway(consul, "{}");
-            assertThat(check(consul, 1)).contains("Sessions on dc1-consul1", "Intentions for api", "servers: other", "Dataplanes on pod");
+            assertThat(check(consul, 1))
+                    .contains("Sessions on dc1-consul1", "Intentions for api", "servers: other", "Dataplanes on pod");
 
             registerGateway(consul, "{\"consul-wan-federation\": \"1\"}");
             eventually(() -> assertThat(check(consul, 2)).contains("fail  federation"));
@@ -48,7 +51,10 @@ final class PreflightWithConsulTest {
 
     @Test
     void migratesFiveServersWithoutAMesh() {
-        try (MigratingDatacenter datacenter = new MigratingDatacenter(directory, "dc1", "connect { enabled = false } peering { enabled = false } auto_encrypt { allow_tls = false }")) {
+        try (MigratingDatacenter datacenter = new MigratingDatacenter(
+                directory,
+                "dc1",
+                "connect { enabled = false } peering { enabled = false } auto_encrypt { allow_tls = false }")) {
             List<Machine> consul = datacenter.startConsul(5);
             assertThat(check(consul.getFirst(), 0)).contains("no CA");
             Machine standby = datacenter.startStandbys(5).getFirst();
@@ -66,15 +72,16 @@ final class PreflightWithConsulTest {
     void migratesTheVaultCa() throws IOException {
         RealConsul.require();
         try (Applications applications = new Applications(directory);
-                MigratingDatacenter datacenter = new MigratingDatacenter(directory, "dc1", """
-                    connect {
-                      ca_provider = "vault"
-                      ca_config {
-                        address = "http://127.0.0.1:%d", token = "%s"
-                        root_pki_path = "root", intermediate_pki_path = "intermediate"
-                      }
-                    }
-                    """.formatted(applications.startDevVault(), Machine.TOKEN))) {
+                MigratingDatacenter datacenter = new MigratingDatacenter(
+                        directory, "dc1", """
+                            connect {
+                              ca_provider = "vault"
+                              ca_config {
+                                address = "http://127.0.0.1:%d", token = "%s"
+                                root_pki_path = "root", intermediate_pki_path = "intermediate"
+                              }
+                            }
+                            """.formatted(applications.startDevVault(), Machine.TOKEN))) {
             datacenter.startConsul(1);
             Machine client = datacenter.startClient();
             assertThat(check(client, 0)).contains("CA provider vault");
@@ -96,7 +103,8 @@ final class PreflightWithConsulTest {
     }
 
     private static void awaitFollowers(Machine server, int count) {
-        eventually(() -> assertThat(server.get("/v1/praetor/migration").split("\"Following\":true", -1)).hasSize(count + 1));
+        eventually(() -> assertThat(server.get("/v1/praetor/migration").split("\"Following\":true", -1))
+                .hasSize(count + 1));
     }
 
     private static void registerGateway(Machine server, String meta) {
@@ -107,7 +115,8 @@ final class PreflightWithConsulTest {
     }
 
     private String check(Machine agent, int exitCode) {
-        ExternalProgram.Result result = ExternalProgram.runToExit(Duration.ofMinutes(1), directory, agent.environment(), List.of(Executable.path(), "migrate", "check"));
+        ExternalProgram.Result result = ExternalProgram.runToExit(
+                Duration.ofMinutes(1), directory, agent.environment(), List.of(Executable.path(), "migrate", "check"));
         assertThat(result.status()).as(result.output()).isEqualTo(exitCode);
         return result.output();
     }

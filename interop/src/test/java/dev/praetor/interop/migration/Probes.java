@@ -1,21 +1,24 @@
 package dev.praetor.interop.migration;
 
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-import java.util.concurrent.ScheduledExecutorService;
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ThrowingRunnable;
+
 /** Repeats assertions in the background, and records every failure. Thread-safe. */
 final class Probes implements AutoCloseable {
     private static final int ROUNDS_PER_STAGE = 10;
 
-    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(16, Thread.ofVirtual().factory());
+    private final ScheduledExecutorService threads =
+            Executors.newScheduledThreadPool(16, Thread.ofVirtual().factory());
     private final Map<String, Integer> rounds = new ConcurrentHashMap<>();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
 
@@ -35,7 +38,9 @@ final class Probes implements AutoCloseable {
 
     /** Waits for more rounds of every probe, and checks that none has ever failed. */
     void verify(String stage) {
-        Map.copyOf(rounds).forEach((name, before) -> await().until(() -> !failures.isEmpty() || rounds.getOrDefault(name, 0) > before + ROUNDS_PER_STAGE));
+        Map.copyOf(rounds)
+                .forEach((name, before) -> await().until(
+                                () -> !failures.isEmpty() || rounds.getOrDefault(name, 0) > before + ROUNDS_PER_STAGE));
         assertThat(failures).as("failures up to the stage \"%s\"", stage).isEmpty();
     }
 

@@ -1,20 +1,23 @@
 package dev.praetor.interop.migration;
 
-import java.util.List;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import java.io.IOException;
-import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.CleanupMode;
 import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
 /** The server changes of the Helm migration: the old servers return as Praetor, and the standbys leave. */
 @Tag("consul")
 final class TemporaryStandbysTest {
 
     @Test
-    void ordinaryServersReplaceTheStandbys(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
+    void ordinaryServersReplaceTheStandbys(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+            throws IOException {
         try (MigratingDatacenter datacenter = new MigratingDatacenter(directory)) {
             List<Machine> consul = datacenter.startConsul(3);
             Machine client = datacenter.startClient();
@@ -40,6 +43,7 @@ final class TemporaryStandbysTest {
     }
 
     private static void awaitVoters(Machine agent, int count) {
-        eventually(() -> assertThat(agent.get("/v1/operator/raft/configuration").split("\"Voter\":true", -1)).hasSize(count + 1));
+        eventually(() -> assertThat(agent.get("/v1/operator/raft/configuration").split("\"Voter\":true", -1))
+                .hasSize(count + 1));
     }
 }
