@@ -173,6 +173,7 @@ test('a dead sidecar gives its service one state on every page', async ({ page, 
         /Instances/,
         /Tags/,
         'History',
+        'Policies',
     ]);
 
     await open(page, agent, 'services/api/topology');

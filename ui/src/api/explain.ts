@@ -11,6 +11,8 @@ export interface Cause {
     readonly Before: string;
     /** A sentence that describes how to fix the check. */
     readonly Cure: string;
+    /** The server that runs the check, if no agent does. */
+    readonly ProbedBy?: string;
 }
 
 /** Looks up the cause for a check. */

@@ -5,6 +5,9 @@ import { errorOf } from './output';
 /** The check that reports a node's gossip status. */
 export const SERF_HEALTH = 'serfHealth';
 
+/** Whether the service's flap window holds a check critical. */
+export const isFlapping = (check: Check) => check.Status === 'critical' && check.Output.startsWith('Flapping:');
+
 /** Sorts checks by urgency, then by name. Pure. */
 export function worstFirst<C extends Check>(checks: readonly C[] | null | undefined): readonly C[] {
     return [...(checks ?? [])].sort(

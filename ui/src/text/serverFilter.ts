@@ -55,6 +55,7 @@ function isExpression(expression: string | undefined): expression is string {
     }
 }
 
-function escaped(text: string): string {
+/** Escapes a string for use in a regular expression. */
+export function escaped(text: string): string {
     return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 }

@@ -7,9 +7,10 @@ import { Sentence } from '../../part/Sentence';
 import { Since } from '../../part/Since';
 import { Status } from '../../part/Status';
 import { Visible } from '../../part/Visible';
-import { worstFirst } from '../../text/checks';
+import { isFlapping, worstFirst } from '../../text/checks';
 import { healthOf } from '../../text/health';
 import { formatOutput } from '../../text/output';
+import { Flapping } from './Badges';
 import './Checks.css';
 
 interface ChecksProps {
@@ -53,6 +54,7 @@ function OneCheck({ check, causes, isOfNode }: OneCheckProps): JSX.Element {
         check.Type,
         check.Interval && `every ${check.Interval}`,
         check.Timeout && `timeout ${check.Timeout}`,
+        cause?.ProbedBy && `probed by ${cause.ProbedBy}`,
     ].filter(Boolean);
     return (
         <>
@@ -66,6 +68,7 @@ function OneCheck({ check, causes, isOfNode }: OneCheckProps): JSX.Element {
                 <h2>
                     <Visible text={check.Name || check.CheckID} />
                 </h2>
+                {isFlapping(check) && <Flapping />}
                 <span class="soft">{facts.join(', ')}</span>
             </div>
             {cause?.Cure && (

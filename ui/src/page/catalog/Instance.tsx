@@ -12,13 +12,16 @@ import { Tags } from '../../part/Tags';
 import { Visible } from '../../part/Visible';
 import { pathOf } from '../../route/address';
 import { Link, useAddress, useDatacenter } from '../../route/router';
+import { isAgentless } from '../../text/agentless';
 import { placeOf } from '../../text/place';
 import { quote } from '../../text/serverFilter';
 import { ExposedPaths, Upstreams } from '../mesh/ProxyConfig';
 import { NotFound } from '../NotFound';
+import { ClusterOwned } from './Badges';
 import { Checks } from './Checks';
 import { InstanceAddress } from './InstanceAddress';
 import { combinedHealth, instanceRow } from './instanceRows';
+import { Lease } from './Lease';
 import { Listing } from './Listing';
 import { Maintenance } from './Maintenance';
 import { NamedProblem } from './NamedProblem';
@@ -37,7 +40,9 @@ export function Instance(): JSX.Element {
     const dc = useDatacenter();
     const [, service = '', , node = '', id = '', tab = ''] = useAddress().segments;
     const current = tab || 'health-checks';
-    const { value, isInMesh, error } = useInstances(service, { filter: `Node.Node == ${quote(node)}` });
+    // Sidecars have other IDs. The agentless node has no sidecars, but may have thousands of instances.
+    const filter = `Node.Node == ${quote(node)}${isAgentless(node) ? ` and Service.ID == ${quote(id)}` : ''}`;
+    const { value, isInMesh, error } = useInstances(service, { filter });
     const found = value?.find(({ Service }) => Service.ID === id);
     const row = found && instanceRow(found);
     const failing = (found?.Checks ?? []).filter((check) => check.Status !== 'passing');
@@ -49,7 +54,14 @@ export function Instance(): JSX.Element {
         <Page
             title={id}
             parent={{ to: pathOf('services', service, 'instances'), name: service }}
-            beside={row && <Status health={error ? 'unknown' : combinedHealth(row)} />}
+            beside={
+                row && (
+                    <>
+                        <Status health={error ? 'unknown' : combinedHealth(row)} />
+                        {isAgentless(node) && <ClusterOwned />}
+                    </>
+                )
+            }
             actions={
                 row && (
                     <>
@@ -69,13 +81,14 @@ export function Instance(): JSX.Element {
                             [
                                 'Node',
                                 <>
-                                    <Status health={row.nodeHealth} bare />
+                                    {!isAgentless(node) && <Status health={row.nodeHealth} bare />}
                                     <Link to={pathOf('nodes', node)}>
                                         <Visible text={node} />
                                     </Link>
                                 </>,
                             ],
                             ['Address', <InstanceAddress key="address" row={row} />],
+                            ['Lease', isAgentless(node) && <Lease key="lease" row={row} />],
                             ['Kind', nameOf(found.Service.Kind ?? '')],
                             ['Tags', row.tags.length > 0 && <Tags tags={row.tags} room={60} />],
                         ]}

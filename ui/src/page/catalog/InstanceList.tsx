@@ -11,7 +11,9 @@ import { Tags } from '../../part/Tags';
 import { useNarrow } from '../../part/useNarrow';
 import { pathOf } from '../../route/address';
 import { Link, useParameter } from '../../route/router';
+import { isAgentless } from '../../text/agentless';
 import { causeOf } from '../../text/checks';
+import { ClusterOwned, Flapping } from './Badges';
 import { InstanceAddress } from './InstanceAddress';
 import { combinedHealth, INSTANCE_ORDERS, type InstanceRow, propertiesOfInstance } from './instanceRows';
 import './catalog.css';
@@ -121,20 +123,23 @@ const NODE: Column<InstanceRow> = {
     name: 'Node',
     width: 'minmax(0, 3fr)',
     sort: 'Node',
-    cell: (row) => (
-        <span class="instance-node">
-            <Status health={row.nodeHealth} bare />
-            {row.isImported ? (
-                <span class="cut">
-                    <Visible text={row.node} />
-                </span>
-            ) : (
-                <Link to={pathOf('nodes', row.node)} class="above cut" title={row.node}>
-                    <Visible text={row.node} />
-                </Link>
-            )}
-        </span>
-    ),
+    cell: (row) =>
+        isAgentless(row.node) ? (
+            <ClusterOwned />
+        ) : (
+            <span class="instance-node">
+                <Status health={row.nodeHealth} bare />
+                {row.isImported ? (
+                    <span class="cut">
+                        <Visible text={row.node} />
+                    </span>
+                ) : (
+                    <Link to={pathOf('nodes', row.node)} class="above cut" title={row.node}>
+                        <Visible text={row.node} />
+                    </Link>
+                )}
+            </span>
+        ),
 };
 
 /**
@@ -149,6 +154,11 @@ function State({ row, health, causes }: { row: InstanceRow; health: Health; caus
             {cause && (
                 <span class="duration soft">
                     <Since since={cause.Since} before={cause.Before} />
+                </span>
+            )}
+            {row.isFlapping && (
+                <span class="origin off-phone">
+                    <Flapping />
                 </span>
             )}
             {row.worst && (

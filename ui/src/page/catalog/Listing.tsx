@@ -4,11 +4,12 @@ import { useFetched } from '../../api/useFetched';
 import { Command } from '../../part/Command';
 import { useNow } from '../../part/useNow';
 import { useDatacenter } from '../../route/router';
+import { isAgentless } from '../../text/agentless';
 import { clockTime, lengthOf, millisecondsOf } from '../../text/time';
 import './Listing.css';
 
 /** The reason that an object is in the catalog: /v1/praetor/explain/listing. */
-interface Explanation {
+export interface Explanation {
     readonly Reason: string;
     /** When the servers will remove it, in RFC 3339. Empty if they will not. */
     readonly Until: string;
@@ -38,7 +39,8 @@ export function Listing({ node, id, trigger }: ListingProps): JSX.Element | null
         <section class="listing card">
             <h2>Why it is still listed</h2>
             <p class="text">{Reason}</p>
-            {Until && (
+            {/* The page shows a cluster-owned instance's deadline as its lease. */}
+            {Until && !isAgentless(node) && (
                 <p>
                     The servers will remove it automatically in{' '}
                     <time dateTime={Until} title={clockTime(Until)}>

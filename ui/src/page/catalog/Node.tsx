@@ -13,11 +13,13 @@ import { Status } from '../../part/Status';
 import { Tabs } from '../../part/Tabs';
 import { pathOf } from '../../route/address';
 import { Link, useAddress, useDatacenter } from '../../route/router';
+import { isAgentless } from '../../text/agentless';
 import { groupBy } from '../../text/groups';
 import { worstOf } from '../../text/health';
 import { quote } from '../../text/serverFilter';
 import { NodeHistory } from '../history/ObjectHistory';
 import { NotFound } from '../NotFound';
+import { ClusterOwned } from './Badges';
 import { Checks } from './Checks';
 import { dnsFact } from './dnsFact';
 import { InstanceList } from './InstanceList';
@@ -34,6 +36,9 @@ import { Sessions } from './Sessions';
 import { useLeader, useVersions } from './useNodes';
 
 const PARENT = { to: 'nodes', name: 'Nodes' };
+
+/** Every change resends all instances, so wait a second between requests for each 1,000 of them. */
+const pace = (node: NodeDetail | undefined) => node?.Services?.length ?? 0;
 
 interface Parts {
     readonly node: NodeDetail;
@@ -74,9 +79,11 @@ const PARTS: Readonly<Record<string, (parts: Parts) => JSX.Element>> = {
 export function Node(): JSX.Element {
     const dc = useDatacenter();
     const [, name = '', tab = ''] = useAddress().segments;
-    const current = tab || 'health-checks';
+    const isMachine = !isAgentless(name);
+    const current = tab || (isMachine ? 'health-checks' : 'service-instances');
     const { value, isFiltered, error } = useLive<NodeDetail>(
         withQuery(`/v1/internal/ui/node/${encodeURIComponent(name)}`, { dc }),
+        pace,
     );
     const versions = useVersions(dc, `Name == ${quote(name)}`);
     const isLeader = useLeader(dc) === name;
@@ -95,13 +102,14 @@ export function Node(): JSX.Element {
             beside={
                 value && (
                     <>
-                        <Status health={error ? 'unknown' : worstOf(own)} />
+                        {isMachine ? <Status health={error ? 'unknown' : worstOf(own)} /> : <ClusterOwned />}
                         {isLeader && <Leader />}
                     </>
                 )
             }
             actions={
-                value && (
+                value &&
+                isMachine && (
                     <>
                         <Maintenance node={value.Node} checks={value.Checks} />
                         <RemoveNode node={value} />
@@ -116,28 +124,35 @@ export function Node(): JSX.Element {
             {value && (
                 <>
                     {isFiltered && <PartialResults what="services on this node" />}
-                    <FactRow
-                        facts={[
-                            [
-                                'Address',
-                                <>
-                                    <span class="mono">{value.Address}</span>
-                                    <Copy text={value.Address} what="address" />
-                                </>,
-                            ],
-                            dnsFact('node', value.Node, dc),
-                            ['Version', versionOf(value, versions)],
-                            [
-                                'ID',
-                                value.ID && (
+                    {isMachine ? (
+                        <FactRow
+                            facts={[
+                                [
+                                    'Address',
                                     <>
-                                        <span class="mono">{value.ID}</span>
-                                        <Copy text={value.ID} what="ID" />
-                                    </>
-                                ),
-                            ],
-                        ]}
-                    />
+                                        <span class="mono">{value.Address}</span>
+                                        <Copy text={value.Address} what="address" />
+                                    </>,
+                                ],
+                                dnsFact('node', value.Node, dc),
+                                ['Version', versionOf(value, versions)],
+                                [
+                                    'ID',
+                                    value.ID && (
+                                        <>
+                                            <span class="mono">{value.ID}</span>
+                                            <Copy text={value.ID} what="ID" />
+                                        </>
+                                    ),
+                                ],
+                            ]}
+                        />
+                    ) : (
+                        <p class="soft">
+                            This node holds the instances that registered directly with the servers. It is not a
+                            machine, so it has no agent or address.
+                        </p>
+                    )}
                     <Tabs
                         base={pathOf('nodes', name)}
                         current={current}
@@ -148,7 +163,7 @@ export function Node(): JSX.Element {
                             { path: 'lock-sessions', name: 'Sessions' },
                             { path: 'metadata', name: 'Metadata' },
                             { path: 'history', name: 'History' },
-                        ]}
+                        ].filter(({ path }) => isMachine || [current, 'service-instances', 'history'].includes(path))}
                     />
                     <Part node={value} rows={rows} causes={causes} />
                 </>

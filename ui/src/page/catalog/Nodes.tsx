@@ -10,9 +10,11 @@ import { Status } from '../../part/Status';
 import { Visible } from '../../part/Visible';
 import { pathOf } from '../../route/address';
 import { useParameter } from '../../route/router';
+import { isAgentless } from '../../text/agentless';
 import { summaryOf } from '../../text/checks';
 import { count } from '../../text/numbers';
 import { compareVersions, isVersion } from '../../text/version';
+import { ClusterOwned } from './Badges';
 import { Leader } from './Leader';
 import { NODE_ORDERS, type NodeRow, propertiesOfNode } from './nodeRows';
 import { PartialResults } from './PartialResults';
@@ -32,6 +34,11 @@ const COLUMNS: readonly Column<NodeRow>[] = [
                     <Visible text={node.name} />
                 </span>
                 {node.isLeader && <Leader />}
+                {isAgentless(node.name) && (
+                    <span class="origin">
+                        <ClusterOwned />
+                    </span>
+                )}
                 <span class="line on-phone soft mono">{node.address}</span>
             </>
         ),
@@ -50,7 +57,7 @@ const COLUMNS: readonly Column<NodeRow>[] = [
         cell: (node) => (
             <span class="address">
                 <span class="text mono cut">{node.address}</span>
-                <Copy text={node.address} what="address" />
+                {node.address && <Copy text={node.address} what="address" />}
             </span>
         ),
     },

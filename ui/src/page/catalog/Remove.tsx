@@ -8,6 +8,7 @@ import { Icon } from '../../part/Icon';
 import { attempt, notify } from '../../part/notices';
 import { pathOf } from '../../route/address';
 import { useDatacenter, useNavigate } from '../../route/router';
+import { isAgentless } from '../../text/agentless';
 import { visible } from '../../text/visible';
 import type { InstanceRow } from './instanceRows';
 
@@ -79,7 +80,7 @@ export function RemoveInstance({ row }: { row: InstanceRow }): JSX.Element {
         <Remove
             target={{ datacenter, node: row.node, id: row.id }}
             name={visible(row.id)}
-            text={`Clients will no longer discover ${row.address} as ${visible(row.service)}. The process itself keeps running on ${visible(row.node)}.`}
+            text={`Clients will no longer discover ${row.address} as ${visible(row.service)}. The process itself keeps running${isAgentless(row.node) ? '' : ` on ${visible(row.node)}`}.`}
             action="Remove instance"
             reading={`/v1/health/service/${encodeURIComponent(row.service)}`}
             then={pathOf('services', row.service, 'instances')}

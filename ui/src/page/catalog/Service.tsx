@@ -16,7 +16,9 @@ import { count } from '../../text/numbers';
 import { ServiceHistory } from '../history/ObjectHistory';
 import { GATEWAY_TABS, MESH_TABS, type ServiceTab } from '../mesh/serviceTabs';
 import { NotFound } from '../NotFound';
+import { Flapping, Protected } from './Badges';
 import { dnsFact } from './dnsFact';
+import { HealthPolicies } from './HealthPolicies';
 import { InstanceList } from './InstanceList';
 import { combinedHealth, instanceRow } from './instanceRows';
 import { Metrics } from './metrics/Metrics';
@@ -26,7 +28,10 @@ import { ServiceTags, tagCounts } from './ServiceTags';
 import { stateOf } from './serviceState';
 import { useInstances } from './useInstances';
 
-const HISTORY_TAB: ServiceTab = { path: 'history', name: 'History', component: ServiceHistory };
+const COMMON_TABS: readonly ServiceTab[] = [
+    { path: 'history', name: 'History', component: ServiceHistory },
+    { path: 'policies', name: 'Policies', component: HealthPolicies },
+];
 
 const PARENT = { to: 'services', name: 'Services' };
 
@@ -46,7 +51,7 @@ export function Service(): JSX.Element {
     const gatewayTabs = GATEWAY_TABS.filter(({ kind, path }) => path === current || kind === value?.[0]?.Service.Kind);
     // Outside the mesh, these tabs appear only after a link to one of them.
     const meshTabs = isInMesh || MESH_TABS.some(({ path }) => path === current) ? MESH_TABS : [];
-    const OtherTab = [...gatewayTabs, HISTORY_TAB, ...meshTabs].find(({ path }) => path === current)?.component;
+    const OtherTab = [...gatewayTabs, ...COMMON_TABS, ...meshTabs].find(({ path }) => path === current)?.component;
     if (OtherTab === undefined && current !== 'instances' && current !== 'tags') {
         return <NotFound />;
     }
@@ -55,7 +60,13 @@ export function Service(): JSX.Element {
             title={name}
             parent={PARENT}
             beside={
-                rows.length > 0 && <Status health={error || (isFiltered && state === 'passing') ? 'unknown' : state} />
+                rows.length > 0 && (
+                    <>
+                        <Status health={error || (isFiltered && state === 'passing') ? 'unknown' : state} />
+                        {rows.some((row) => row.isFlapping) && <Flapping />}
+                        {failing.length > 0 && <Protected service={name} />}
+                    </>
+                )
             }
             actions={<Dashboard datacenter={dc} name={name} />}
         >
@@ -82,7 +93,7 @@ export function Service(): JSX.Element {
                             { path: 'instances', name: 'Instances', count: rows.length },
                             ...gatewayTabs,
                             { path: 'tags', name: 'Tags', count: tags.length },
-                            HISTORY_TAB,
+                            ...COMMON_TABS,
                             ...meshTabs,
                         ]}
                     />

@@ -1,5 +1,5 @@
 import type { Check, Health, Instance } from '../../api/records';
-import { causeAmong } from '../../text/checks';
+import { causeAmong, isFlapping } from '../../text/checks';
 import { byUrgency, compareHealth, worstOf } from '../../text/health';
 import { placeOf } from '../../text/place';
 import { asSidecarCheck, indexSidecars } from './serviceState';
@@ -10,6 +10,7 @@ export interface InstanceRow {
     readonly node: string;
     readonly kind: string;
     readonly isImported: boolean;
+    readonly isFlapping: boolean;
     /** The health of the instance's own checks and its sidecar's, excluding node checks. */
     readonly health: Health;
     readonly nodeHealth: Health;
@@ -57,6 +58,7 @@ export function instanceRow({ Node, Service, Checks }: Instance): InstanceRow {
         node: Node.Node,
         kind: Service.Kind ?? '',
         isImported: Boolean(Service.PeerName),
+        isFlapping: own.some(isFlapping),
         health: worstOf(own),
         nodeHealth: worstOf(ofNode),
         worst: causeAmong(Checks ?? []),

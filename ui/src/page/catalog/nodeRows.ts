@@ -1,4 +1,5 @@
 import type { Check, Health, Node, ServiceSummary } from '../../api/records';
+import { isAgentless } from '../../text/agentless';
 import { worstFirst } from '../../text/checks';
 import { groupBy } from '../../text/groups';
 import { byUrgency, worstOf } from '../../text/health';
@@ -41,7 +42,7 @@ export function nodeRows({ nodes, failing, services, leader, versions }: NodeSou
         const own = found.filter((check) => check.ServiceID === '');
         return {
             name: node.Node,
-            address: node.Address,
+            address: isAgentless(node.Node) ? '' : node.Address,
             version: versionOf(node, versions),
             health: worstOf(own),
             worst: worstFirst(own)[0],

@@ -6,11 +6,12 @@ interface TextFieldProps {
     readonly onChange: (value: string) => void;
     readonly required?: boolean;
     readonly placeholder?: string;
+    readonly hint?: string;
     /** The ID of a list of suggestions. */
     readonly list?: string;
 }
 
-export function TextField({ label, onChange, ...input }: TextFieldProps): JSX.Element {
+export function TextField({ label, hint, onChange, ...input }: TextFieldProps): JSX.Element {
     return (
         <label class="field">
             <span class="name">{label}</span>
@@ -22,6 +23,7 @@ export function TextField({ label, onChange, ...input }: TextFieldProps): JSX.El
                 onInput={(event) => onChange(event.currentTarget.value)}
                 {...input}
             />
+            {hint && <span class="hint">{hint}</span>}
         </label>
     );
 }

@@ -69,6 +69,11 @@ it('suspects a node on which several services fail', () => {
     expect(grouped(placement, checks.slice(1))).toHaveLength(2);
 });
 
+it('never suspects the agentless node, which is not a machine', () => {
+    const checks = ['a', 'b', 'c'].map((name) => check('agentless', name, `${name} refused`));
+    expect(grouped({ a: ['agentless'], b: ['agentless'], c: ['agentless'] }, checks)).toHaveLength(3);
+});
+
 it('derives the same state from summaries as from the instances', () => {
     const healths: readonly Health[] = ['passing', 'warning', 'critical', 'maintenance'];
     const checksOf = (node: string, service: string, health: Health) => {

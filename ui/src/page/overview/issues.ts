@@ -1,4 +1,5 @@
 import type { Check, Health } from '../../api/records';
+import { isAgentless } from '../../text/agentless';
 import { causeAmong, mostUrgentCheck } from '../../text/checks';
 import { groupBy } from '../../text/groups';
 import { byUrgency, healthOf } from '../../text/health';
@@ -104,7 +105,7 @@ function serviceIssues(failures: readonly ServiceFailure[], failing: readonly Se
     const errorKey = ({ check }: ServiceFailure) =>
         check.Output === '' ? `service ${check.ServiceName}` : `error ${check.Status} ${errorOf(check.Output)}`;
     const nodeKey = ({ check, isOnOneNode }: ServiceFailure) =>
-        isOnOneNode && healthOf(check) === 'critical' ? `on ${check.Node}` : '';
+        isOnOneNode && !isAgentless(check.Node) && healthOf(check) === 'critical' ? `on ${check.Node}` : '';
     const byError = groupBy(failures, errorKey);
     const unique = new Set([...byError.values()].filter((group) => group.length === 1).flat());
     const byNode = groupBy(unique, nodeKey);
