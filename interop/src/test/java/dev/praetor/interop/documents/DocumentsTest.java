@@ -21,6 +21,7 @@ final class DocumentsTest {
     private static final List<String> PAGES = List.of(
             "README.md",
             "docs/guide.md",
+            "docs/agentless.md",
             "docs/history.md",
             OPERATE,
             "docs/monitoring.md",
