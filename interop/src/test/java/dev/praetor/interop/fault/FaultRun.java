@@ -40,10 +40,11 @@ record FaultRun(String title, Layout layout, Duration time, long seed, Predicate
         SplittableRandom random = new SplittableRandom(seed);
         Tally faults = new Tally();
         List<Duration> recoveries = new ArrayList<>();
-        try (Cluster cluster = Cluster.start(layout.inProduction(), directory);
+        try (Cluster cluster = Cluster.start(layout.inProduction().with("agentless { agent_api = true }"), directory);
                 Workload workload = Workload.start(cluster, random.split());
                 TimelineWorkload timeline =
                         layout.servers() > 1 ? TimelineWorkload.start(cluster, random.split()) : null) {
+            workload.startAgentless(random.split());
             List<Nemesis> kinds =
                     Nemeses.applicableTo(cluster).stream().filter(wanted).toList();
             List<Nemesis> remaining = new ArrayList<>();

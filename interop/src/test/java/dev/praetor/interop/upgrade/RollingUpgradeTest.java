@@ -99,6 +99,12 @@ final class RollingUpgradeTest {
                 assertTtlIsUnavailable(last, first.agent(), second.agent(), client);
             }
         }
+        if (!(previousFeatures instanceof List<?> known && known.contains(Feature.AGENTLESS.name()))) {
+            for (Server leader : List.of(first, last)) {
+                transferLeadership(leader);
+                assertAgentlessIsUnavailable(first.agent(), second.agent());
+            }
+        }
         transferLeadership(last);
         restart(last, current);
         assertFeatures(Features.SUPPORTED.stream().map(Feature::name).sorted().toList(), last.agent(), client);
@@ -122,6 +128,7 @@ final class RollingUpgradeTest {
             restart(server, current);
         }
         assertKeyExpires();
+        assertClusterOwnsRegistration();
         assertNothingIsLost();
     }
 
@@ -134,6 +141,35 @@ final class RollingUpgradeTest {
             });
         }
         assertThat(old.agent().get("/v1/kv/too-early").statusCode()).isEqualTo(404);
+    }
+
+    private static HttpResponse<String> register(TestAgent server) {
+        return server.put("/v1/agent/service/register", "{\"Name\":\"leased\",\"Check\":{\"TTL\":\"1h\"}}");
+    }
+
+    private static void assertAgentlessIsUnavailable(TestAgent... upgraded) {
+        for (TestAgent server : upgraded) {
+            eventually("a 501 for agentless").untilAsserted(() -> {
+                HttpResponse<String> response = register(server);
+                assertThat(response.statusCode()).as(response.body()).isEqualTo(501);
+                assertThat(response.body()).contains("agentless");
+            });
+            assertThat(server.get("/v1/catalog/services?stale").body()).doesNotContain("leased");
+        }
+    }
+
+    private void assertClusterOwnsRegistration() {
+        eventually("a registration")
+                .until(() -> register(servers.getFirst().agent()).statusCode() == 200);
+        eventually("a heartbeat on another server")
+                .until(() -> servers.getLast()
+                                .agent()
+                                .put("/v1/agent/check/pass/service:leased", "")
+                                .statusCode()
+                        == 200);
+        eventually("a passing instance")
+                .until(() ->
+                        client.get("/v1/health/service/leased?passing").body().contains("\"agentless\""));
     }
 
     private void assertKeyExpires() {
@@ -185,7 +221,11 @@ final class RollingUpgradeTest {
 
     private void start(Server server, Release release) {
         step("starting " + server + " with " + release.name());
-        server.start(release, flags);
+        List<String> all = new ArrayList<>(flags);
+        if (!release.equals(previous)) {
+            all.add("-hcl=agentless { agent_api = true }");
+        }
+        server.start(release, all);
         awaitHealthy();
         awaitWrites();
     }

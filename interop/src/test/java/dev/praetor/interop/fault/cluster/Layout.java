@@ -39,6 +39,13 @@ public record Layout(
         return new Layout(servers, network, diskMegabytes, faultyDisks, raftMultiplier, variables, settings);
     }
 
+    /** Returns this layout with another HCL fragment. */
+    public Layout with(String setting) {
+        List<String> all = new ArrayList<>(settings);
+        all.add(setting);
+        return new Layout(servers, network, diskMegabytes, faultyDisks, raftMultiplier, environment, all);
+    }
+
     /** Returns the flags for a server that bootstraps the cluster. */
     List<String> flags(List<String> joinAddresses) {
         List<String> flags = joining(servers == 1 ? List.of() : joinAddresses);

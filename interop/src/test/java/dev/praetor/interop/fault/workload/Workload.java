@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Runs concurrent clients and then checks their histories. Owned by the fault thread. */
 public final class Workload implements AutoCloseable {
@@ -24,6 +25,7 @@ public final class Workload implements AutoCloseable {
     private static final Duration PART_LIMIT = Duration.ofSeconds(20);
     private static final Duration FINAL_LIMIT = Duration.ofSeconds(60);
     private static final Duration PAUSE = Duration.ofMillis(2);
+    private static final Duration AGENTLESS_PAUSE = Duration.ofMillis(100);
 
     private final Cluster cluster;
     private final Tally tally = new Tally();
@@ -33,6 +35,7 @@ public final class Workload implements AutoCloseable {
     private final List<LockClient> lockClients = new ArrayList<>();
     private final List<AppendClient> appendClients = new ArrayList<>();
     private final ClientThreads threads = new ClientThreads();
+    private @Nullable AgentlessClient agentless;
 
     private Workload(Cluster cluster) {
         this.cluster = cluster;
@@ -68,10 +71,19 @@ public final class Workload implements AutoCloseable {
         return workload;
     }
 
+    /** Adds a client that registers cluster-owned instances. The servers need {@code agentless.agent_api}. */
+    public void startAgentless(SplittableRandom random) {
+        agentless = new AgentlessClient(ClientRoute.direct(cluster), random, tally);
+        threads.start(agentless, AGENTLESS_PAUSE);
+    }
+
     private List<Client> clients() {
         List<Client> clients = new ArrayList<>(kvClients);
         clients.addAll(lockClients);
         clients.addAll(appendClients);
+        if (agentless != null) {
+            clients.add(agentless);
+        }
         return clients;
     }
 
@@ -130,6 +142,9 @@ public final class Workload implements AutoCloseable {
             acknowledged += client.count();
             verifyAcknowledged(client, violations);
         }
+        if (agentless != null) {
+            verifyInstances(agentless, violations);
+        }
         List<String> defaultReads = keys.check(withDefaultReads).stream()
                 .filter(Verdict.Violation.class::isInstance)
                 .map(Report::of)
@@ -152,6 +167,17 @@ public final class Workload implements AutoCloseable {
                 return;
             }
         }
+    }
+
+    private static void verifyInstances(AgentlessClient client, List<String> violations) {
+        retryRead(violations, "the cluster-owned instances", () -> {
+            // One more instance shows that the agent API works again.
+            List<String> wrong = client.step() ? client.violations() : null;
+            if (wrong != null) {
+                violations.addAll(wrong);
+            }
+            return wrong != null;
+        });
     }
 
     private void verifyAcknowledged(AppendClient client, List<String> violations) {
