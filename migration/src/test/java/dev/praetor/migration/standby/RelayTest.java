@@ -46,7 +46,7 @@ import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.CallOrigin;
 import dev.praetor.rpc.ChannelTakeover;
-import dev.praetor.server.admission.PhaseGate;
+import dev.praetor.server.phase.PhaseGate;
 import dev.praetor.server.route.CallBodies;
 import dev.praetor.server.snapshot.RestoreProposals;
 import dev.praetor.state.StateSnapshot;

@@ -8,10 +8,10 @@ import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.protocol.Routing;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
-import dev.praetor.server.admission.PhaseGate;
 import dev.praetor.server.dispatch.GuardedCalls;
 import dev.praetor.server.dispatch.HeldPermissions;
 import dev.praetor.server.dispatch.StreamTokens;
+import dev.praetor.server.phase.PhaseGate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 

@@ -1,4 +1,4 @@
-package dev.praetor.server.admission;
+package dev.praetor.server.phase;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
