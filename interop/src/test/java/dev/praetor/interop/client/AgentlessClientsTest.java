@@ -71,10 +71,11 @@ final class AgentlessClientsTest {
                 "http://127.0.0.1:" + springPort + "/greeting");
         eventually()
                 .untilAsserted(() -> assertThat(checks())
-                        .as(log("spring") + log("python"))
+                        .as(log("python"))
                         .contains("service:orders", "service:worker-ttl", "service:worker-http")
                         .doesNotContain("critical"));
         String before = checks();
+        int logged = log("haproxy").length();
 
         for (String server : SERVERS) {
             cluster.agent(server).kill();
@@ -94,6 +95,9 @@ final class AgentlessClientsTest {
                         == 200);
         eventually().until(() -> cluster.get("health/checks/silent").contains("critical"));
         assertThat(checks()).as("the checks, including their ModifyIndex").isEqualTo(before);
+        assertThat(log("haproxy").substring(logged))
+                .as("a restarting server must not deny that a token or check exists")
+                .doesNotContain("403 /v1/agent/", "404 /v1/agent/");
 
         spring.destroyForcibly();
         eventually().until(() -> cluster.get("health/state/critical").contains("service:worker-http"));
@@ -175,14 +179,22 @@ final class AgentlessClientsTest {
                         cluster.token("key_prefix \"config/\" { policy = \"read\" }"),
                         tokenFor("orders")));
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return start(
-                "spring",
-                java,
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Xmx192m",
-                "-jar",
-                APPLICATION.toString());
+        // Spring exits if an election fails one of its requests during startup.
+        for (int attempt = 0; attempt < 3; attempt++) {
+            Process spring = start(
+                    "spring",
+                    java,
+                    "-XX:+UseSerialGC",
+                    "-XX:TieredStopAtLevel=1",
+                    "-Xmx192m",
+                    "-jar",
+                    APPLICATION.toString());
+            eventually().until(() -> !spring.isAlive() || log("spring").contains("Started Application"));
+            if (spring.isAlive()) {
+                return spring;
+            }
+        }
+        throw new AssertionError(log("spring"));
     }
 
     private Process start(String name, String... command) throws IOException {
