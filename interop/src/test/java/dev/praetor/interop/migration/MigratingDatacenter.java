@@ -109,6 +109,7 @@ final class MigratingDatacenter implements AutoCloseable {
         int count = consulServers.size();
         consulServers.clear();
         startServers(Executable.path(), "consul", count, "", consulServers);
+        consulServers.forEach(this::awaitRegistered);
         return consulServers();
     }
 

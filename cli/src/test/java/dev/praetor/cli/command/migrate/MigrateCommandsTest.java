@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.praetor.cli.FakeAgent;
 import dev.praetor.cli.FakeAgent.CommandResult;
+import dev.praetor.cli.fixture.DevAgent;
 import dev.praetor.cli.fixture.Run;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -86,6 +87,16 @@ final class MigrateCommandsTest {
         assertThat(agent.run("migrate", "run", "-max-pause=0").error()).contains("must be positive");
         assertThat(agent.respond(STATUS, 404, "").run("migrate", "run").error()).contains("-http-addr");
         assertThat(agent.requests()).containsExactly(STATUS);
+    }
+
+    @Test
+    void anOrdinaryClusterRejectsAMigration() {
+        try (DevAgent dev = DevAgent.start()) {
+            assertThat(Run.of(dev.address(), "migrate", "status").out()).contains("none (no migration is configured)");
+            assertThat(Run.of(dev.address(), "migrate", "run").error()).startsWith("Cannot migrate: ");
+            assertThat(Run.of(dev.address(), "migrate", "back", "-max-pause=1h").error())
+                    .isEqualTo("MaxPause must be between 1ms and 10m0s, but is 1h0m0s\n");
+        }
     }
 
     @Test
