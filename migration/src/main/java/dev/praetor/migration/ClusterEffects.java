@@ -26,9 +26,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Performs the state machine's calls on the real clusters, during one of Praetor's terms. Thread-safe; calls block. */
 final class ClusterEffects implements Effects {
+
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server.migration");
 
     /** A backstop: the state machine has shorter timeouts, after which the call is interrupted. */
     private static final Duration TIMEOUT = Duration.ofHours(1);
@@ -92,6 +96,13 @@ final class ClusterEffects implements Effects {
     public RaftResponse install(ConsulServerLog server, InstallSnapshot request, State state) throws IOException {
         try (InputStream data = state.open()) {
             return raft.installSnapshot(membership.locate(server), request, data, TIMEOUT);
+        } catch (IOException failure) {
+            // No operator is waiting for the result of a periodic snapshot.
+            LOG.atWarn()
+                    .addKeyValue("server", server.name())
+                    .addKeyValue("error", failure.getMessage())
+                    .log("failed to send a snapshot to a Consul server");
+            throw failure;
         }
     }
 
