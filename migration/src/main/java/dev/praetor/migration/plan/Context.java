@@ -4,6 +4,7 @@ import dev.praetor.migration.raft.RaftServer;
 import dev.praetor.model.migration.ConsulServerLog;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /**
  * The parts that all phases share.
@@ -12,7 +13,7 @@ import java.util.OptionalLong;
  */
 record Context(RaftServer self, Agenda agenda, Ledger ledger, Heartbeats heartbeats, Progress progress) {
 
-    private static final long TIMEOUT_NOW_TIMEOUT = 500;
+    private static final long CANDIDATE_TIMEOUT = 1_000;
 
     static int majority(List<ConsulServerLog> servers) {
         return servers.size() / 2 + 1;
@@ -26,18 +27,26 @@ record Context(RaftServer self, Agenda agenda, Ledger ledger, Heartbeats heartbe
         return agenda.now();
     }
 
-    /** Sends TimeoutNow to the first candidate that responds. */
+    /** Sends TimeoutNow to the first candidate that responds, unless that would depose a leader elected since. */
     void startElection(Scope scope, List<ConsulServerLog> candidates, Runnable next) {
         if (candidates.isEmpty()) {
             next.run();
             return;
         }
-        Call.Action timeoutNow = effects -> effects.timeoutNow(candidates.getFirst());
+        ConsulServerLog candidate = candidates.getFirst();
+        Consumer<String> tryNext = _ -> startElection(scope, candidates.subList(1, candidates.size()), next);
+        Call.Action timeoutNow = effects -> effects.timeoutNow(candidate);
         scope.call(
-                TIMEOUT_NOW_TIMEOUT,
-                timeoutNow.asOperation(),
-                _ -> next.run(),
-                _ -> startElection(scope, candidates.subList(1, candidates.size()), next));
+                CANDIDATE_TIMEOUT,
+                effects -> effects.stats(candidate),
+                stats -> {
+                    if (stats.lastTerm() > ledger.record().term()) {
+                        next.run();
+                    } else {
+                        scope.call(CANDIDATE_TIMEOUT, timeoutNow.asOperation(), _ -> next.run(), tryNext);
+                    }
+                },
+                tryNext);
     }
 
     /**

@@ -100,6 +100,20 @@ final class MigrationTest {
     }
 
     @Test
+    void aLateAbortDoesNotDeposeConsulsNewLeader() {
+        world.submit(RUN);
+        world.await("no copy", () -> world.migration().status().step().equals("copy"));
+        world.replaceLeader(30_000, 10_000);
+        world.run(29_000);
+        long term = world.consul.getFirst().log.last().term();
+        assertThat(term).isGreaterThan(world.record.term());
+
+        world.run(20_000);
+
+        assertThat(world.consul).allMatch(server -> server.log.last().term() == term);
+    }
+
+    @Test
     void goesBackOnlyWithAMajority() {
         world.complete(RUN);
         world.consul.get(0).crash(10_000);

@@ -161,7 +161,7 @@ final class Simulation {
         index = Math.max(index, snapshotIndex) + 1;
     }
 
-    private void replaceLeader(long frozenFor, long thenRunsFor) {
+    void replaceLeader(long frozenFor, long thenRunsFor) {
         if (leader.leads()) {
             leader.depose(frozenFor, thenRunsFor);
             network.after(faultDuration(), () -> leader = new ModelLeader(this, "p" + network.random.nextInt(3)));
