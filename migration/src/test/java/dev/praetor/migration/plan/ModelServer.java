@@ -131,6 +131,7 @@ final class ModelServer {
             log.takeSnapshot();
         }
         if (isLeader()) {
+            peers().forEach(this::heartbeat);
             replicate();
             promote();
         } else if (isUp() && network.now() >= deadline) {
@@ -227,6 +228,11 @@ final class ModelServer {
         Writes.check(log.append(log.last(), List.of(entry)), "Consul's leader cannot append");
         match(id, entry.index());
         replicate();
+    }
+
+    private void heartbeat(ModelServer peer) {
+        long leading = term;
+        exchange(peer, () -> peer.append(id, leading, new Position(0, 0), List.of(), 0), _ -> {});
     }
 
     private void replicate() {

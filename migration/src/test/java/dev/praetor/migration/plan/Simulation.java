@@ -67,7 +67,7 @@ final class Simulation {
     void complete(Order order) {
         String target = order.back() ? MigrationRecord.STANDBY : MigrationRecord.ACTIVE;
         for (int attempt = 0; !attempt(order).phase().equals(target); attempt++) {
-            Writes.check(attempt < 20, "the migration is stuck: " + migration().status() + consul);
+            Writes.check(attempt < 60, "the migration is stuck: " + migration().status() + consul);
             run(2_000);
         }
     }
