@@ -59,13 +59,8 @@ record HttpExpectation(List<Integer> codes, String expression) {
         }
     }
 
-    /** The number of leading body bytes that {@link #matches} needs. */
+    /** The number of leading body bytes that a {@link BodySearch} needs. */
     int prefixBytes() {
         return expression.isEmpty() ? 0 : MAX_BODY_BYTES;
-    }
-
-    /** Compiles the expression each time, because its program can be far larger than the rest of an idle check. */
-    boolean matches(String bodyPrefix) {
-        return expression.isEmpty() || GoRegexp.compile(expression).isFoundIn(bodyPrefix);
     }
 }

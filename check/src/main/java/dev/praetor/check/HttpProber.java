@@ -1,10 +1,12 @@
 package dev.praetor.check;
 
+import dev.praetor.base.socket.Deadline;
 import dev.praetor.base.text.RedactedUrl;
 import dev.praetor.base.time.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 
 /** Runs an HTTP check. By default, 2xx is passing, 429 is warning, and anything else is critical (semantics.md 5.2). */
 public final class HttpProber implements Prober {
@@ -12,6 +14,7 @@ public final class HttpProber implements Prober {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
     private static final int TOO_MANY_REQUESTS = 429;
 
+    private final Timers timers;
     private final HttpCaller caller;
     private final HttpCaller.Call call;
     private final String displayUrl;
@@ -22,6 +25,7 @@ public final class HttpProber implements Prober {
         Map<String, List<String>> headers = probe.header() == null ? Map.of() : probe.header();
         displayUrl = RedactedUrl.of(probe.http());
         expected = HttpExpectation.of(probe);
+        this.timers = timers;
         caller = new HttpCaller(timers, dialer);
         call = new HttpCaller.Call(
                 probe.method().isEmpty() ? "GET" : probe.method(),
@@ -48,8 +52,14 @@ public final class HttpProber implements Prober {
         if (!listed && !expected.codes().isEmpty()) {
             return CheckResult.critical(output(response, " (status is not in ExpectStatus)"));
         }
-        if (!expected.matches(response.prefix())) {
-            return CheckResult.critical(output(response, " (body does not match ExpectBody)"));
+        if (!expected.expression().isEmpty()) {
+            try (Deadline deadline = new Deadline(timers, call.timeout())) {
+                if (!new BodySearch(expected.expression(), response.prefix(), deadline).find()) {
+                    return CheckResult.critical(output(response, " (body does not match ExpectBody)"));
+                }
+            } catch (CancellationException tooSlow) {
+                return CheckResult.critical(output(response, " (ExpectBody timed out; simplify the expression)"));
+            }
         }
         String output = output(response, "");
         if (listed || (response.code() >= 200 && response.code() <= 299)) {

@@ -4,9 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.praetor.base.time.SleepingTimers;
+import dev.praetor.base.time.Timers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +16,10 @@ class HttpExpectationTest {
 
     /** Probes a server whose redirects lead to a 200. */
     private static CheckResult probe(String fields, int code, String body) throws IOException {
+        return probe(fields, code, body, (_, _) -> () -> {});
+    }
+
+    private static CheckResult probe(String fields, int code, String body, Timers timers) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.createContext("/", exchange -> {
             exchange.getResponseHeaders().add("Location", "/next");
@@ -23,7 +28,7 @@ class HttpExpectationTest {
             exchange.close();
         });
         server.start();
-        try (SleepingTimers timers = new SleepingTimers("test-timers")) {
+        try {
             String target = "\"Timeout\":\"1m\",\"HTTP\":\"http://127.0.0.1:"
                     + server.getAddress().getPort() + "\",";
             return new HttpProber(Definitions.of(target + fields).type(), 4, timers, Dialer.PLAIN).probe();
@@ -51,6 +56,24 @@ class HttpExpectationTest {
         """)
     void statusAndBodyMustBothMatch(String fields, int code, String body, String status) throws IOException {
         assertThat(probe(fields, code, body).status()).isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @CsvSource({".{300}UP", "y{1000}y{1000}|UP"})
+    void longSearchRunsUntilItsTimeout(String expression) throws IOException {
+        AtomicInteger deadlines = new AtomicInteger();
+        Timers expiringAfterTheRequest = (_, task) -> {
+            if (deadlines.incrementAndGet() > 1) {
+                task.run();
+            }
+            return () -> {};
+        };
+        String fields = "\"ExpectBody\":\"" + expression + "\"";
+        String body = "x".repeat(8_000) + "UP";
+        CheckResult result = probe(fields, 200, body, expiringAfterTheRequest);
+        assertThat(result.status()).isEqualTo("critical");
+        assertThat(result.output()).contains("ExpectBody timed out");
+        assertThat(probe(fields, 200, body).status()).isEqualTo("passing");
     }
 
     @Test

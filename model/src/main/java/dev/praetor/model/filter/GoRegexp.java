@@ -136,7 +136,7 @@ public final class GoRegexp {
     }
 
     /** Returns whether the pattern matches anywhere in a string. */
-    public boolean isFoundIn(String text) {
+    public boolean isFoundIn(CharSequence text) {
         Matcher matcher = searchPattern.matcher(text);
         return deep ? DeepStack.call(matcher::find) : matcher.find();
     }
