@@ -45,6 +45,9 @@ public final class CodecProcessor extends AbstractProcessor {
         TypeElement record = (TypeElement) element;
         try {
             GoStructModel struct = new StructReader(processingEnv.getElementUtils()).read(record);
+            for (String key : struct.duplicateKeys()) {
+                error("duplicate msgpack key " + key + ", counting inlined fields; rename one with @Key", record);
+            }
             String qualified = struct.packageName() + "." + struct.name();
             write(qualified + "Codec", CodecSource.of(struct), record);
             if (struct.filterable()) {

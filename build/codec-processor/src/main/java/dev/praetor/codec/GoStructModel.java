@@ -2,7 +2,9 @@ package dev.praetor.codec;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The processor's model of a record.
@@ -39,6 +41,18 @@ record GoStructModel(
         List<Field> fields = fields();
         fields.sort(Comparator.comparing(Field::goName));
         return fields;
+    }
+
+    /** Returns the msgpack keys that several fields share, which would make the map shorter than its header says. */
+    List<String> duplicateKeys() {
+        Set<String> seen = new HashSet<>(nilFields);
+        List<String> duplicates = new ArrayList<>();
+        for (Field field : fields()) {
+            if (!field.jsonOnly() && !seen.add(field.goName())) {
+                duplicates.add(field.goName());
+            }
+        }
+        return duplicates;
     }
 
     private static void collect(List<Component> components, List<Field> into) {
