@@ -145,7 +145,9 @@ final class AgentlessApiTest {
         assertThat(body(404, follower.put("/v1/agent/service/deregister/web1", "")))
                 .startsWith("Unknown service ID");
         body(404, put(follower, "/v1/agent/check/register", "{'Name':'extra','ServiceID':'web1','TTL':'1h'}"));
-        body(404, follower.get("/v1/agent/service/web1"));
+        HttpResponse<String> missing = follower.get("/v1/agent/service/web1");
+        assertThat(body(404, missing)).isEqualTo("unknown service ID: web1");
+        assertThat(missing.headers().firstValue("X-Praetor-Owner")).hasValue("cluster");
     }
 
     @Test

@@ -41,6 +41,8 @@ final class AgentRegistration implements WatchLoopListener {
      */
     static final Duration SLOW_RETRY_DELAY = Duration.ofSeconds(20);
 
+    private static final Duration OWNER_LOOKUP_DELAY = Duration.ofSeconds(1);
+
     private final ClientThread thread;
     private final ExecutorService workers;
     private final Agents all;
@@ -53,6 +55,7 @@ final class AgentRegistration implements WatchLoopListener {
 
     private Agents agent;
     private WatchLoop loop;
+    private CompletableFuture<AgentResponse> attempt = new CompletableFuture<>();
     private boolean clusterOwned;
     private boolean previouslyRegistered;
     private boolean registering;
@@ -129,17 +132,50 @@ final class AgentRegistration implements WatchLoopListener {
         Request put = Request.put(
                 "/v1/agent/service/register" + (watching ? "" : "?replace-existing-checks=true"),
                 definition.json(results, previouslyRegistered));
-        Futures.whenDone(new Calls(agent).begin(put, RetryPolicy.ONCE), (response, failure) -> {
+        attempt = new Calls(agent).begin(put, RetryPolicy.ONCE);
+        Futures.whenDone(attempt, (response, failure) -> {
             registering = false;
             if (failure instanceof RefusedException permanent) {
                 rejected(permanent);
             } else if (failure != null) {
-                scheduleRetry(Failures.unwrap(failure), MAX_BACKOFF);
+                scheduleRetry(Failures.unwrap(failure), attempt.isCancelled() ? Duration.ZERO : MAX_BACKOFF);
             } else if (response.status() == 200 && response.text().isEmpty()) {
-                setClusterOwned(response.header("x-praetor-owner").equals("cluster"));
+                setClusterOwned(isFromCluster(response));
                 registered();
             } else {
                 rejected(response.toRefusedException(put));
+            }
+        });
+    }
+
+    private static boolean isFromCluster(AgentResponse response) {
+        return response.header("x-praetor-owner").equals("cluster");
+    }
+
+    /**
+     * If the agent is down before it has accepted the service, finds out whether the other addresses are servers that
+     * act as one agent, and registers there. Otherwise this is a local agent, which may still be starting.
+     */
+    void scheduleOwnerLookup(Address next) {
+        thread.after(OWNER_LOOKUP_DELAY, () -> {
+            if (watching || stopped) {
+                return;
+            }
+            if (agent.reachability().isUnreachable()) {
+                lookUpOwner(next);
+            } else {
+                scheduleOwnerLookup(next);
+            }
+        });
+    }
+
+    private void lookUpOwner(Address next) {
+        Agents others = all.startingAt(next);
+        Futures.whenDone(new Calls(others).begin(Request.get(path("")), RetryPolicy.ALWAYS), (response, failure) -> {
+            if (response != null && isFromCluster(response) && !watching && !stopped) {
+                agent = others;
+                setClusterOwned(true);
+                attempt.cancel(true);
             }
         });
     }
@@ -156,7 +192,7 @@ final class AgentRegistration implements WatchLoopListener {
         }
     }
 
-    /** Switches between all addresses and only the one that has just accepted the registration. */
+    /** Switches between all addresses and only the one that has just responded. */
     private void setClusterOwned(boolean owned) {
         if (owned == clusterOwned || stopped) {
             return;

@@ -62,6 +62,9 @@ final class ClientRegistration implements Registration {
         cluster.agents().exchanges().failOnClose(firstRegistration);
         thread.execute(() -> {
             current.register();
+            if (addresses().size() > 1) {
+                current.scheduleOwnerLookup(addresses().get(addressIndex + 1));
+            }
             scheduleFailoverCheck();
         });
     }

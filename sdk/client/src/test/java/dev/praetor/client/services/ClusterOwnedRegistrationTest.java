@@ -98,14 +98,38 @@ final class ClusterOwnedRegistrationTest {
         assertNoDeregistrationForTwoMinutes();
     }
 
+    /** Fails the first attempt, and returns the owner lookup that the second server then gets. */
+    private ReceivedRequest failFirstAttempt() throws InterruptedException {
+        first.next().respond(429, "", "");
+        await().until(() -> thread.isDueWithin(Duration.ofMillis(250)));
+        thread.advance(INTERVAL);
+        ReceivedRequest lookup = second.next();
+        assertThat(lookup.method() + " " + lookup.target()).isEqualTo("GET /v1/agent/service/w1");
+        return lookup;
+    }
+
+    @Test
+    void firstRegistrationSkipsAServerThatIsDown() throws InterruptedException {
+        CompletableFuture<Registration> registered = begin(Check.tcp());
+        failFirstAttempt().respond(404, OWNED, "unknown service ID: w1");
+        ReceivedRequest moved = second.next();
+        assertThat(moved.target()).isEqualTo("/v1/agent/service/register?replace-existing-checks=true");
+        assertThat(moved.body()).doesNotContain("passing");
+        moved.respond(200, OWNED, "");
+        assertThat(second.next().target()).isEqualTo("/v1/agent/service/w1");
+        registered.join();
+    }
+
     @Test
     void serverThatWasDownAtTheStartIsNeverToldToDeregister() throws InterruptedException {
-        first.close();
         CompletableFuture<Registration> registered = begin(Check.tcp());
+        failFirstAttempt().respond(404, "", "unknown service ID: w1");
+        first.close();
         await().pollInterval(Duration.ofMillis(5)).until(() -> {
             thread.advance(Duration.ofMillis(250));
             return second.hasRequest();
         });
+        assertThat(Duration.ofNanos(thread.nanoTime())).isGreaterThanOrEqualTo(Duration.ofSeconds(30));
         // An attempt may have timed out while the clock ran, so respond until the client starts to watch.
         await().pollInterval(Duration.ofMillis(20)).ignoreExceptions().until(() -> {
             if (!second.hasRequest()) {

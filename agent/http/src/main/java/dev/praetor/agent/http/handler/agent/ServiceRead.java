@@ -59,7 +59,12 @@ public final class ServiceRead implements Handler {
                                     .map(later -> hashed(later, id))
                             : Reply.of(current);
                 })
-                .map(service -> ClusterApi.owned(response(service)));
+                .map(ServiceRead::response)
+                // The header on a 404 tells a client that it may register with any server.
+                .otherwise(cause -> cause instanceof HttpError error
+                        ? Reply.of(Response.text(error.status(), String.valueOf(error.getMessage())))
+                        : Reply.failed(cause))
+                .map(ClusterApi::owned);
     }
 
     private AgentService hashed(OwnedInstances found, String id) {
