@@ -43,7 +43,8 @@ class CommandCodecTest {
 
     @Test
     void skipsIgnorableUnknownTypesAndRejectsOthers() {
-        assertThat(CommandCodec.decode(new byte[] {(byte) 0xfd, (byte) 0x80})).isNull();
+        assertThat(CommandCodec.decode(new byte[] {(byte) (128 | 100), (byte) 0x80}))
+                .isNull();
         assertThat(CommandCodec.decode(CommandCodec.noOp())).isNull();
         assertThatThrownBy(() -> CommandCodec.decode(new byte[] {100, (byte) 0x80}))
                 .isInstanceOf(UnknownCommandException.class)
