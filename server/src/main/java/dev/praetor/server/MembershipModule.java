@@ -26,6 +26,7 @@ final class MembershipModule implements ServerModule {
                         context.consensus(),
                         context.pools().lan(),
                         tools.serverRule(),
+                        context.agentlessReserved(),
                         tools.leaderObserver(),
                         tools.clock(),
                         tools.timers(),

@@ -213,7 +213,8 @@ public final class ServerNode implements AutoCloseable {
                 new PoolBroadcast(tools.pools().lan()),
                 nodeNames,
                 meshCa,
-                quota);
+                quota,
+                () -> agentless.isNameReserved(raft.snapshot()));
         LeaderTasks leaderTasks = new LeaderTasks(tools.leaderExecutor(), tools.timers(), nodeNames, phase::runsTasks);
         registrations = new Registrations(leaderTasks);
         modules.forEach(module -> module.register(registrations, context));

@@ -131,6 +131,10 @@ record ServerCore(
             throw failure;
         }
         node.agentless().configure(AgentlessConfig.of(config));
+        // Until there is a leader, the state may not show an agent that already has the name.
+        gossip.reserveAgentlessName(
+                () -> !node.consensus().leadership().leaderId().isEmpty()
+                        && node.agentless().isNameReserved(node.consensus().snapshot()));
         if (enrollmentEnabled) {
             Supplier<List<CARoot>> roots = () ->
                     new ListCaRoots().run(node.consensus().snapshot()).value().all();

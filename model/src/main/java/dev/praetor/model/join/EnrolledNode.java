@@ -3,7 +3,6 @@ package dev.praetor.model.join;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.praetor.base.go.GoQuote;
-import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
 import dev.praetor.model.wire.Unsigned;
@@ -36,9 +35,6 @@ public record EnrolledNode(
 
     /** Returns why a node with this name cannot be enrolled, or null. Names appear in certificates and ACL rules. */
     public static @Nullable String nameError(String name) {
-        if (Agentless.isNode(name)) {
-            return Agentless.RESERVED_NAME;
-        }
         return NAME.matcher(name).matches()
                 ? null
                 : "node name " + GoQuote.quote(name)

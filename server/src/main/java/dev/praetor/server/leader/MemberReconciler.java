@@ -12,6 +12,7 @@ import dev.praetor.gossip.Pool;
 import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.UserEvent;
 import dev.praetor.gossip.cluster.PraetorTag;
+import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.request.DeregisterRequest;
@@ -30,6 +31,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,6 +55,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     private final Consensus consensus;
     private final Pool lan;
     private final RaftPeers peers;
+    private final BooleanSupplier agentlessReserved;
     private final LeaderWrites writes;
     private final LeaderObserver observer;
     private final Clock clock;
@@ -84,6 +87,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             Consensus consensus,
             Pool lan,
             ServerRule rule,
+            BooleanSupplier agentlessReserved,
             LeaderObserver observer,
             Clock clock,
             Timers timers,
@@ -93,6 +97,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         this.consensus = consensus;
         this.lan = lan;
         this.peers = new RaftPeers(self, consensus, lan, rule);
+        this.agentlessReserved = agentlessReserved;
         this.writes = new LeaderWrites(consensus);
         this.observer = observer;
         this.clock = clock;
@@ -252,6 +257,12 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         Member member = find(name);
         if (member == null) {
             handleReaped(name, done);
+            return;
+        }
+        if (Agentless.isNode(name) && agentlessReserved.getAsBoolean()) {
+            // It joined before the name was reserved, and must neither take the node nor remove it by leaving.
+            LOG.atWarn().addKeyValue("error", Agentless.RESERVED_NAME).log(FAILURE);
+            done.accept(true);
             return;
         }
         ServerMember server = ServerMember.of(member);

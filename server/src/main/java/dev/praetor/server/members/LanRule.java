@@ -7,6 +7,7 @@ import dev.praetor.model.agentless.Agentless;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nodeName this agent's node name
  * @param nodeId this agent's node ID
+ * @param agentlessReserved whether this agent knows that the node name {@code agentless} is reserved
  */
-public record LanRule(String datacenter, String nodeName, String nodeId) implements AdmissionRule {
+public record LanRule(String datacenter, String nodeName, String nodeId, BooleanSupplier agentlessReserved)
+        implements AdmissionRule {
 
     private static final Pattern VERSION = Pattern.compile("(\\d+)\\.(\\d+)\\.(\\d+)");
 
@@ -28,7 +31,7 @@ public record LanRule(String datacenter, String nodeName, String nodeId) impleme
     @Override
     public @Nullable String reject(List<Member> members) {
         // Each member of a merge is also checked alone, so one such agent does not keep the others out.
-        if (members.size() == 1 && Agentless.isNode(members.getFirst().name())) {
+        if (members.size() == 1 && Agentless.isNode(members.getFirst().name()) && agentlessReserved.getAsBoolean()) {
             return Agentless.RESERVED_NAME;
         }
         Map<String, String> names = new HashMap<>();

@@ -14,6 +14,7 @@ import dev.praetor.server.replication.Replication;
 import dev.praetor.server.route.DatacenterCalls;
 import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.server.watch.Watches;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -28,6 +29,7 @@ import java.util.function.UnaryOperator;
  * @param nodeNames resolves a Raft peer's ID to its node name
  * @param meshCa the mesh CA, which initializes on first use
  * @param quota limits the size of the state
+ * @param agentlessReserved whether the node name {@code agentless} is reserved
  */
 public record ServerContext(
         ServerSettings settings,
@@ -42,7 +44,8 @@ public record ServerContext(
         EventBroadcast events,
         UnaryOperator<String> nodeNames,
         MeshCa meshCa,
-        StoreQuota quota) {
+        StoreQuota quota,
+        BooleanSupplier agentlessReserved) {
 
     /** Returns the name of the local datacenter. */
     public String datacenter() {

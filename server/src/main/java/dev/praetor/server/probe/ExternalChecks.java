@@ -3,6 +3,7 @@ package dev.praetor.server.probe;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.server.agentless.CheckTracker;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.catalog.AgentlessNode;
 import dev.praetor.state.catalog.CatalogReads;
 import java.time.Duration;
 import java.util.HashMap;
@@ -35,6 +36,7 @@ final class ExternalChecks {
     void update(StateSnapshot state, CheckKey key) {
         HealthCheck row = CatalogReads.check(state, key.node(), key.checkId());
         if (row == null
+                || AgentlessNode.matches(state, key.node())
                 || !ExternalDefinitions.hasTarget(row)
                 || !ExternalDefinitions.isExternal(CatalogReads.node(state, key.node()))) {
             overLimit.remove(key);

@@ -15,6 +15,7 @@ import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.agentless.CheckDefinitions;
 import dev.praetor.state.agentless.StoredDefinition;
+import dev.praetor.state.catalog.AgentlessNode;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.feature.UsedFeatures;
@@ -182,11 +183,12 @@ final class ProbeFeed {
         if (!changed.remove(key)) {
             return;
         }
-        boolean owned = Agentless.isNode(key.node());
-        if (owned && probesOwned.get()) {
-            updateOwned(state(), key);
-        } else if (!owned && probesExternal) {
-            external.update(state(), key);
+        StateSnapshot state = state();
+        if (probesExternal) {
+            external.update(state, key);
+        }
+        if (probesOwned.get() && AgentlessNode.matches(state, key.node())) {
+            updateOwned(state, key);
         }
     }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Admission rules of the gossip pools (wire-gossip.md section 10). */
 class AdmissionTest {
 
-    private final LanRule lan = new LanRule("dc1", "me", "id-me");
+    private final LanRule lan = new LanRule("dc1", "me", "id-me", () -> true);
     private final WanRule wan = new WanRule();
 
     @Test
@@ -43,6 +43,12 @@ class AdmissionTest {
     void rejectsTheReservedNameButNotItsWholeCluster() {
         assertThat(lan.reject(List.of(client("Agentless", "x")))).contains("is reserved");
         assertThat(lan.reject(List.of(client("agentless", "x"), client("c1", "y"))))
+                .isNull();
+    }
+
+    @Test
+    void admitsAnyNameWhileNoneIsReserved() {
+        assertThat(new LanRule("dc1", "me", "id-me", () -> false).reject(List.of(client("agentless", "x"))))
                 .isNull();
     }
 

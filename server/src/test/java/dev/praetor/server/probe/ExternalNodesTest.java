@@ -44,6 +44,15 @@ class ExternalNodesTest {
     }
 
     @Test
+    void probesANodeThatAlreadyHadTheReservedName() {
+        probes.leader().node.agentless().configure(AgentlessSettings.OFF);
+        probes.registerNode("agentless", true);
+        probes.leader().node.agentless().configure(ProbeCluster.settings(true, "127.0.0.1/32", 10));
+        probes.advance(2);
+        assertThat(probes.observe()).containsOnlyKeys("agentless");
+    }
+
+    @Test
     void correctsAStatusThatARegistrationOverwrote() {
         probes.registerNode("db", true);
         probes.advance(2);

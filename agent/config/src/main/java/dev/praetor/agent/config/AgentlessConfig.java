@@ -31,10 +31,10 @@ public final class AgentlessConfig {
     }
 
     static void validate(RuntimeConfig config) throws ConfigException {
-        if (Agentless.isNode(config.node().name())) {
+        AgentlessSettings agentless = of(config);
+        if (agentless.agentApi() && Agentless.isNode(config.node().name())) {
             throw new ConfigException("node_name is invalid: " + Agentless.RESERVED_NAME);
         }
-        AgentlessSettings agentless = of(config);
         if (agentless.defaultLease().compareTo(AgentlessSettings.MIN_LEASE) < 0) {
             throw new ConfigException("agentless.default_lease must be at least 5s, but is "
                     + config.settings().asWritten(AgentlessKeys.DEFAULT_LEASE));

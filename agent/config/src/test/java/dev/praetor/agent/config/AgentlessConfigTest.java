@@ -26,8 +26,9 @@ class AgentlessConfigTest {
     }
 
     @Test
-    void noAgentMayTakeTheReservedName() {
-        assertThatThrownBy(() -> ConfigFixture.dev("node_name = \"Agentless\""))
+    void nameIsReservedOnlyWithTheAgentApi() throws ConfigException {
+        assertThat(ConfigFixture.dev("node_name = \"agentless\"").node().name()).isEqualTo("agentless");
+        assertThatThrownBy(() -> ConfigFixture.dev("node_name = \"Agentless\" agentless { agent_api = true }"))
                 .hasMessageContainingAll("node_name", "reserved");
     }
 }

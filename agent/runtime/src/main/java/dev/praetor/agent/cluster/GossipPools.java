@@ -35,7 +35,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +53,7 @@ public final class GossipPools implements AutoCloseable {
     private final @Nullable WanJoin wanJoin;
     private final BiConsumer<String, String> tagSetter;
     private final @Nullable ServerRediscovery rediscovery;
+    private final AtomicReference<BooleanSupplier> agentlessReserved;
 
     private GossipPools(
             Pools pools,
@@ -57,7 +61,9 @@ public final class GossipPools implements AutoCloseable {
             RetryJoin lanJoin,
             @Nullable WanJoin wanJoin,
             BiConsumer<String, String> tagSetter,
-            @Nullable ServerRediscovery rediscovery) {
+            @Nullable ServerRediscovery rediscovery,
+            AtomicReference<BooleanSupplier> agentlessReserved) {
+        this.agentlessReserved = agentlessReserved;
         this.rediscovery = rediscovery;
         this.tagSetter = tagSetter;
         this.pools = pools;
@@ -108,8 +114,13 @@ public final class GossipPools implements AutoCloseable {
                         !config.gossip().lan().join().isEmpty());
         events.add(new ServerLog(false));
         events.add(advertisement);
-        Pool lan =
-                lan(config).open(advertisement.currentTags(), new LanRule(datacenter, name, nodeId), events, metrics);
+        AtomicReference<BooleanSupplier> reserved = new AtomicReference<>(() -> false);
+        LanRule rule = new LanRule(
+                datacenter,
+                name,
+                nodeId,
+                () -> Objects.requireNonNull(reserved.get()).getAsBoolean());
+        Pool lan = lan(config).open(advertisement.currentTags(), rule, events, metrics);
         stage.setLanPool(lan);
         LanServers servers = new LanServers(datacenter, lan::members);
         events.add(servers);
@@ -148,7 +159,8 @@ public final class GossipPools implements AutoCloseable {
                 retryJoin("LAN", lan, gossip.lan(), attempted, timers, fatal),
                 wanJoin,
                 advertisement::setTag,
-                null);
+                null,
+                reserved);
     }
 
     /**
@@ -166,7 +178,7 @@ public final class GossipPools implements AutoCloseable {
                 timers,
                 () -> {},
                 reason -> {});
-        return new GossipPools(pools, servers, noJoin, null, (_, _) -> {}, null);
+        return new GossipPools(pools, servers, noJoin, null, (_, _) -> {}, null, new AtomicReference<>());
     }
 
     /** Joins the WAN pool once the LAN members are known. */
@@ -211,7 +223,7 @@ public final class GossipPools implements AutoCloseable {
         Pool lan = lan(config)
                 .open(
                         PraetorTag.addTo(tags.lan()),
-                        new LanRule(datacenter, config.node().name(), nodeId),
+                        new LanRule(datacenter, config.node().name(), nodeId, () -> false),
                         events,
                         metrics);
         LanServers servers = new LanServers(datacenter, lan::members);
@@ -228,7 +240,13 @@ public final class GossipPools implements AutoCloseable {
                 AutoJoin.of("LAN", lan, timers),
                 timers);
         return new GossipPools(
-                new Pools(lan, events, null, new PoolHub()), servers, join, null, (_, _) -> {}, rediscovery);
+                new Pools(lan, events, null, new PoolHub()),
+                servers,
+                join,
+                null,
+                (_, _) -> {},
+                rediscovery,
+                new AtomicReference<>());
     }
 
     private static RetryJoin retryJoin(
@@ -317,6 +335,11 @@ public final class GossipPools implements AutoCloseable {
     /** Sets one of this server's LAN tags, or removes it if the value is empty. Does not block. */
     public void advertise(String tag, String value) {
         tagSetter.accept(tag, value);
+    }
+
+    /** Makes a server reject members named {@code agentless} while a condition holds. It must not block. */
+    public void reserveAgentlessName(BooleanSupplier condition) {
+        agentlessReserved.set(condition);
     }
 
     /** The servers of this datacenter. */

@@ -3,6 +3,7 @@ package dev.praetor.server.endpoint.agentless;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.agentless.AgentlessSettings;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.server.agentless.CheckTracker;
@@ -14,9 +15,14 @@ import dev.praetor.server.module.CommitListeners;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
+import dev.praetor.state.agentless.CheckDefinitions;
+import dev.praetor.state.catalog.AgentlessNode;
+import dev.praetor.state.feature.UsedFeatures;
+import dev.praetor.state.table.StateReader;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Registrations that the cluster owns, and the settings and tracker of all checks without an agent. Thread-safe. */
@@ -50,20 +56,30 @@ public final class AgentlessModule implements ServerModule {
         AgentlessRegister register = new AgentlessRegister(
                 context.datacenter(), context.proposals(), tracker(), new VirtualIpActivation(context));
         AgentlessReads reads = new AgentlessReads(context.watches(), tracker());
-        whileEnabled(registry, AgentlessMethods.REGISTER, register);
-        whileEnabled(registry, AgentlessMethods.DEREGISTER, new AgentlessDeregister(context.proposals()));
-        whileEnabled(registry, AgentlessMethods.UPDATE, new AgentlessUpdate(tracker()));
-        whileEnabled(registry, AgentlessMethods.GET, reads::get);
-        whileEnabled(registry, AgentlessMethods.LIST, reads::list);
+        BooleanSupplier serving = () -> settings.agentApi() && !AgentlessNode.isTaken(consensus.snapshot());
+        implementWhile(() -> settings.agentApi(), registry, AgentlessMethods.REGISTER, register);
+        implementWhile(serving, registry, AgentlessMethods.DEREGISTER, new AgentlessDeregister(context.proposals()));
+        implementWhile(serving, registry, AgentlessMethods.UPDATE, new AgentlessUpdate(tracker()));
+        implementWhile(serving, registry, AgentlessMethods.GET, reads::get);
+        implementWhile(serving, registry, AgentlessMethods.LIST, reads::list);
     }
 
-    /** Implements a method that returns its zero value while the agent API is off. */
-    private <Q, R> void whileEnabled(ModuleRegistry registry, Method<Q, R> method, ServiceMethod<Q, R> endpoint) {
+    /** Implements a method that returns its zero value unless it is enabled. */
+    private static <Q, R> void implementWhile(
+            BooleanSupplier enabled, ModuleRegistry registry, Method<Q, R> method, ServiceMethod<Q, R> endpoint) {
         registry.method(
                 method,
-                (request, permissions) -> settings.agentApi()
+                (request, permissions) -> enabled.getAsBoolean()
                         ? endpoint.call(request, permissions)
                         : Reply.of(Responses.unshared(method.replyCodec().zero())));
+    }
+
+    /** The node name is reserved once the feature is on or used, unless an ordinary node still has it. */
+    public boolean isNameReserved(StateReader state) {
+        return (settings.agentApi()
+                        || UsedFeatures.contains(state, Feature.AGENTLESS)
+                        || CheckDefinitions.existIn(state))
+                && !AgentlessNode.isTaken(state);
     }
 
     /** Applies the settings at startup or after a reload. */

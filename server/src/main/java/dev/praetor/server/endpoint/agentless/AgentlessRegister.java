@@ -29,6 +29,7 @@ import dev.praetor.server.endpoint.catalog.ServiceRules;
 import dev.praetor.server.endpoint.mesh.VirtualIpActivation;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.agentless.CheckDefinitions;
+import dev.praetor.state.catalog.AgentlessNode;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.lifecycle.AgentlessCommands;
@@ -68,9 +69,9 @@ record AgentlessRegister(String datacenter, Proposals proposals, CheckTracker tr
         ClusterRegistration command = new ClusterRegistration(
                 datacenter, owner.id(), service, checks, request.replaceChecks(), Responses.NO_TOKEN);
         authorize(permissions, command, state);
-        if (CatalogReads.check(state, Agentless.NODE, HealthCheck.SERF_HEALTH) != null) {
-            throw new RpcException(
-                    "An agent uses the reserved node name \"" + Agentless.NODE + "\"; rename it and remove that node");
+        if (AgentlessNode.isTaken(state)) {
+            throw new RpcException("An agent or a catalog registration uses the node name \"" + Agentless.NODE
+                    + "\", which agentless.agent_api needs; rename it and remove that node");
         }
         return virtualIps
                 .after(propose(command, permissions, state), VirtualIpActivation.usesMesh(service))

@@ -20,7 +20,9 @@ public final class CatalogModule implements ServerModule {
         Proposals proposals = context.proposals();
         DistanceSorter sorter = new DistanceSorter(consensus, context.datacenter());
 
-        registry.method(CatalogMethods.REGISTER, new CatalogRegister(proposals, new VirtualIpActivation(context)));
+        registry.method(
+                CatalogMethods.REGISTER,
+                new CatalogRegister(proposals, new VirtualIpActivation(context), context.agentlessReserved()));
         registry.method(CatalogMethods.DEREGISTER, new CatalogDeregister(proposals));
         registry.method(
                 CatalogMethods.LIST_DATACENTERS, new CatalogListDatacenters(context.pools(), context.datacenter()));

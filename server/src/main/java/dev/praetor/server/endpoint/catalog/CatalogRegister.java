@@ -2,8 +2,10 @@ package dev.praetor.server.endpoint.catalog;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Submission;
+import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
+import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
@@ -16,24 +18,32 @@ import dev.praetor.server.endpoint.GatedFields;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.mesh.VirtualIpActivation;
+import dev.praetor.state.catalog.CatalogLimits;
+import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.modules.MessageType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** Registers a node, a service and checks in one command (semantics.md 4.1, http-api.md 2.3.1). */
 public final class CatalogRegister implements ServiceMethod<RegisterRequest, Nothing> {
 
     private final Proposals proposals;
     private final VirtualIpActivation virtualIps;
+    private final BooleanSupplier agentlessReserved;
 
-    public CatalogRegister(Proposals proposals, VirtualIpActivation virtualIps) {
+    public CatalogRegister(Proposals proposals, VirtualIpActivation virtualIps, BooleanSupplier agentlessReserved) {
         this.proposals = proposals;
         this.virtualIps = virtualIps;
+        this.agentlessReserved = agentlessReserved;
     }
 
     @Override
     public Reply<RpcResponse<Nothing>> call(RegisterRequest request, Permissions permissions) {
         RegisterRequest prepared = prepare(request);
+        if (Agentless.isNode(prepared.node())) {
+            requireAllowedOnAgentless(prepared);
+        }
         Reply<Submission.Applied> written = proposals.proposeToCatalog(
                 GatedFields.command(MessageType.REGISTER, prepared),
                 permissions,
@@ -41,6 +51,14 @@ public final class CatalogRegister implements ServiceMethod<RegisterRequest, Not
         return virtualIps
                 .after(written, VirtualIpActivation.usesMesh(prepared.service()))
                 .map(applied -> RpcResponse.written(Nothing.INSTANCE, applied.index()));
+    }
+
+    private void requireAllowedOnAgentless(RegisterRequest request) {
+        Node kept = request.skipNodeUpdate() ? CatalogReads.node(proposals.state(), request.node()) : null;
+        String address = kept == null ? request.address() : kept.address();
+        NodeRules.requireNameAllowed(request.node(), request.id(), address, agentlessReserved);
+        CatalogLimits.requestChecks(request)
+                .forEach(check -> NodeRules.requireCheckAllowed(request.node(), check.checkId(), agentlessReserved));
     }
 
     /**
@@ -89,7 +107,6 @@ public final class CatalogRegister implements ServiceMethod<RegisterRequest, Not
         requireLocal(check.peerName());
         HealthCheckBuilder prepared = HealthCheckBuilder.from(check);
         String id = check.checkId().isEmpty() ? check.name() : check.checkId();
-        NodeRules.requireCheckAllowed(node, id);
         prepared.checkId(id);
         if (check.node().isEmpty()) {
             prepared.node(node);

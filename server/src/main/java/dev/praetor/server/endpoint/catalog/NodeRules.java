@@ -6,6 +6,7 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.endpoint.Uuids;
 import dev.praetor.state.table.Names;
+import java.util.function.BooleanSupplier;
 
 /** Stateless node validation, with the messages of Consul's UUID parser (verified against 1.21.4). */
 public final class NodeRules {
@@ -22,16 +23,26 @@ public final class NodeRules {
             if (error != null) {
                 throw new RpcException("Bad node ID: " + error);
             }
-            // An agent registers its node, with an ID, before it removes the services that it does not know.
-            if (Agentless.isNode(node)) {
-                throw new RpcException(Agentless.RESERVED_NAME);
-            }
+        }
+    }
+
+    /**
+     * Keeps the node of cluster-owned instances from becoming an ordinary one. An agent registers its node, with an ID,
+     * before it removes the services that it does not know.
+     */
+    public static void requireNameAllowed(String node, String id, String address, BooleanSupplier agentlessReserved) {
+        if (Agentless.isNode(node)
+                && (!id.isEmpty() || !address.equals(Agentless.ADDRESS))
+                && agentlessReserved.getAsBoolean()) {
+            throw new RpcException(Agentless.RESERVED_NAME);
         }
     }
 
     /** The leader removes a node that has {@code serfHealth} but no agent, and with it every service on that node. */
-    public static void requireCheckAllowed(String node, String checkId) {
-        if (Agentless.isNode(node) && Names.same(checkId, HealthCheck.SERF_HEALTH)) {
+    public static void requireCheckAllowed(String node, String checkId, BooleanSupplier agentlessReserved) {
+        if (Agentless.isNode(node)
+                && Names.same(checkId, HealthCheck.SERF_HEALTH)
+                && agentlessReserved.getAsBoolean()) {
             throw new RpcException("Check ID " + GoQuote.quote(checkId) + " is not allowed on the node "
                     + Agentless.NODE + ", which has no agent");
         }

@@ -11,6 +11,7 @@ import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.model.acl.ACLToken;
+import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.join.EnrolledNode;
 import dev.praetor.model.join.EnrollmentCommand;
 import dev.praetor.model.join.GossipAccess;
@@ -81,6 +82,9 @@ record Enrollments(ServerContext context) {
         String nameError = EnrolledNode.nameError(request.node());
         if (nameError != null) {
             throw new RpcException(JoinErrors.INVALID + nameError);
+        }
+        if (Agentless.isNode(request.node()) && context.agentlessReserved().getAsBoolean()) {
+            throw new RpcException(JoinErrors.INVALID + Agentless.RESERVED_NAME);
         }
         if (server && (request.httpsPort() < 1 || request.httpsPort() > MAX_PORT)) {
             throw new RpcException(

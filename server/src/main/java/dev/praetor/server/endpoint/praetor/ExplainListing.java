@@ -7,7 +7,6 @@ import dev.praetor.gossip.Member;
 import dev.praetor.gossip.Pool;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.explain.ExplainListingRequest;
@@ -21,6 +20,7 @@ import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.server.endpoint.agentless.AgentlessModule;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.catalog.AgentlessNode;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.table.Names;
@@ -78,7 +78,7 @@ public final class ExplainListing implements ServiceMethod<ExplainListingRequest
             permissions.require(
                     Resource.SERVICE, Access.READ, instance.service().service());
         }
-        if (Agentless.isNode(node.node())) {
+        if (AgentlessNode.matches(state, node.node())) {
             return owned.explain(request.datacenter(), instance == null ? null : instance.service(), state);
         }
         boolean hadAgent = CatalogReads.check(state, node.node(), HealthCheck.SERF_HEALTH) != null;

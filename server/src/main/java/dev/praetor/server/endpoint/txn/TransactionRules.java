@@ -31,6 +31,7 @@ import dev.praetor.state.txn.DryRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,9 +62,11 @@ final class TransactionRules {
     private static final Set<String> CATALOG_VERBS = Set.of(GET, "set", "cas", "delete", "delete-cas");
 
     private final LockDelays lockDelays;
+    private final BooleanSupplier agentlessReserved;
 
-    TransactionRules(LockDelays lockDelays) {
+    TransactionRules(LockDelays lockDelays, BooleanSupplier agentlessReserved) {
         this.lockDelays = lockDelays;
+        this.agentlessReserved = agentlessReserved;
     }
 
     /** The normalized operations and any validation errors. */
@@ -128,13 +131,16 @@ final class TransactionRules {
         }
     }
 
-    private static void requireValid(TxnNodeOp operation, StoredPermissions stored) {
+    private void requireValid(TxnNodeOp operation, StoredPermissions stored) {
         requireKnown(CATALOG_VERBS, operation.verb(), "node");
         if (operation.verb().equals(GET)) {
             return;
         }
         Node node = operation.node();
         NodeRules.requireValid(node.node(), node.id());
+        if (SETTING_VERBS.contains(operation.verb())) {
+            NodeRules.requireNameAllowed(node.node(), node.id(), node.address(), agentlessReserved);
+        }
         CatalogRegister.requireLocal(node.peerName());
         // A delete goes by name and ignores the ID.
         stored.requireNodeWrite(node.node(), SETTING_VERBS.contains(operation.verb()) ? node.id() : "");
@@ -152,7 +158,7 @@ final class TransactionRules {
         return new TxnServiceOp(operation.verb(), operation.node(), service);
     }
 
-    private static TxnCheckOp prepare(TxnCheckOp operation, StoredPermissions stored) {
+    private TxnCheckOp prepare(TxnCheckOp operation, StoredPermissions stored) {
         requireKnown(CATALOG_VERBS, operation.verb(), "check");
         if (operation.verb().equals(GET)) {
             return operation;
@@ -163,7 +169,7 @@ final class TransactionRules {
                 ? HealthCheckBuilder.from(submitted).checkId(submitted.name()).build()
                 : submitted;
         if (SETTING_VERBS.contains(operation.verb())) {
-            NodeRules.requireCheckAllowed(check.node(), check.checkId());
+            NodeRules.requireCheckAllowed(check.node(), check.checkId(), agentlessReserved);
         }
         if (check.serviceId().isEmpty()) {
             stored.requireOnNode(Resource.NODE, Access.WRITE, check.node());

@@ -9,7 +9,6 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
-import dev.praetor.server.endpoint.LockDelays;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.StoredPermissions;
@@ -28,9 +27,9 @@ public final class TxnApply implements ServiceMethod<TxnRequest, TxnResponse> {
     private final TransactionRules rules;
     private final VirtualIpActivation virtualIps;
 
-    public TxnApply(Proposals proposals, LockDelays lockDelays, VirtualIpActivation virtualIps) {
+    TxnApply(Proposals proposals, TransactionRules rules, VirtualIpActivation virtualIps) {
         this.proposals = proposals;
-        this.rules = new TransactionRules(lockDelays);
+        this.rules = rules;
         this.virtualIps = virtualIps;
     }
 

@@ -18,10 +18,10 @@ public final class TxnModule implements ServerModule {
 
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
-        registry.method(
-                TxnMethods.APPLY, new TxnApply(context.proposals(), lockDelays, new VirtualIpActivation(context)));
+        TransactionRules rules = new TransactionRules(lockDelays, context.agentlessReserved());
+        registry.method(TxnMethods.APPLY, new TxnApply(context.proposals(), rules, new VirtualIpActivation(context)));
         registry.method(
                 TxnMethods.READ,
-                new TxnRead(context.consensus(), context.watches().metaSource(), lockDelays));
+                new TxnRead(context.consensus(), context.watches().metaSource(), rules));
     }
 }

@@ -9,7 +9,6 @@ import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
-import dev.praetor.server.endpoint.LockDelays;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.watch.MetaSource;
 import dev.praetor.state.txn.ReadTransaction;
@@ -24,10 +23,10 @@ public final class TxnRead implements ServiceMethod<TxnReadRequest, TxnReadRespo
     private final MetaSource meta;
     private final TransactionRules rules;
 
-    public TxnRead(Consensus consensus, MetaSource meta, LockDelays lockDelays) {
+    TxnRead(Consensus consensus, MetaSource meta, TransactionRules rules) {
         this.consensus = consensus;
         this.meta = meta;
-        this.rules = new TransactionRules(lockDelays);
+        this.rules = rules;
     }
 
     @Override

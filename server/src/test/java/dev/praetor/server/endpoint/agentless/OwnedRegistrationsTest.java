@@ -28,6 +28,7 @@ import dev.praetor.protocol.HistoryMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.PraetorMethods;
 import dev.praetor.protocol.TxnMethods;
+import dev.praetor.server.FakeGossip;
 import dev.praetor.server.ServerRelease;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestRestores;
@@ -54,6 +55,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OwnedRegistrationsTest {
 
     private static final String TTL = "{'TTL':'10s','DeregisterCriticalServiceAfter':'30s'}";
+
+    private static final String AGENT_ID = "aaaaaaaa-0000-4000-8000-000000000001";
 
     private final TestCluster cluster = new TestCluster(3);
     private final TestServer leader = start(0);
@@ -342,6 +345,54 @@ class OwnedRegistrationsTest {
                         .value()
                         .errors())
                 .hasSize(1);
+    }
+
+    @Test
+    void nameStaysReservedAfterTheApiIsSwitchedOff() {
+        register("web");
+        leader.node.agentless().configure(AgentlessSettings.OFF);
+        String node = "{'Node':'agentless','Address':'a'}";
+        assertThat(send(CatalogMethods.REGISTER, node).error()).contains("is reserved");
+        assertThat(send(TxnMethods.APPLY, "{'Ops':[{'Node':{'Verb':'set','Node':" + node + "}}]}")
+                        .value()
+                        .errors())
+                .hasSize(1);
+        cluster.gossip.alive(FakeGossip.client("agentless", AGENT_ID));
+        seconds(1);
+        assertThat(CatalogReads.checks(state(), Agentless.NODE)).isEmpty();
+        cluster.gossip.left("agentless");
+        seconds(1);
+        assertThat(instances()).containsExactly("web");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", AGENT_ID})
+    void nodeThatHadTheNameFirstStaysOrdinary(String nodeId) {
+        leader.node.agentless().configure(AgentlessSettings.OFF);
+        if (!nodeId.isEmpty()) {
+            cluster.gossip.alive(FakeGossip.client("agentless", nodeId));
+            seconds(1);
+            assertThat(CatalogReads.checks(state(), Agentless.NODE)).hasSize(1);
+        }
+        String node = "{'Node':'agentless','Address':'a','ID':'" + nodeId + "',";
+        send(CatalogMethods.REGISTER, node + "'Service':{'Service':'web'}}").value();
+
+        leader.node.agentless().configure(TestServer.agentApi(10));
+        send(CatalogMethods.REGISTER, node + "'Service':{'Service':'api'}}").value();
+        assertThat(follower.rejection(AgentlessMethods.REGISTER, registration("web", TTL)))
+                .contains("rename it");
+        assertThat(send(AgentlessMethods.DEREGISTER, "{'ServiceID':'web'}").value())
+                .isFalse();
+        assertThat(send(AgentlessMethods.LIST, "{}").value().instancesOrEmpty()).isEmpty();
+        assertThat(send(PraetorMethods.EXPLAIN_LISTING, "{'Node':'agentless','ServiceID':'web'}")
+                        .value()
+                        .listing())
+                .extracting(ListingExplanation::agent)
+                .isNotEqualTo("cluster");
+        assertThat(instances()).containsExactly("api", "web");
+
+        send(CatalogMethods.DEREGISTER, "{'Node':'agentless'}").value();
+        register("web", TTL);
     }
 
     @Test
