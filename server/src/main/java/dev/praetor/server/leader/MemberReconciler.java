@@ -261,7 +261,9 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         }
         if (Agentless.isNode(name) && agentlessReserved.getAsBoolean()) {
             // It joined before the name was reserved, and must neither take the node nor remove it by leaving.
-            LOG.atWarn().addKeyValue("error", Agentless.RESERVED_NAME).log(FAILURE);
+            if (member.status() == MemberStatus.ALIVE) {
+                LOG.atWarn().addKeyValue("error", Agentless.RESERVED_NAME).log(FAILURE);
+            }
             done.accept(true);
             return;
         }
