@@ -215,7 +215,7 @@ final class AgentlessApiTest {
         }
         assertThat(leader.log() + follower.log()).doesNotContain("hunter2");
         assertThat(body(500, follower.put("/v1/agent/check/pass/service:private", "")))
-                .endsWith("does not have associated TTL");
+                .isEqualTo("CheckID 'service:private' does not have associated TTL");
     }
 
     @Test
@@ -232,6 +232,8 @@ final class AgentlessApiTest {
         owned(put(leader, REGISTER + "?token=" + token, "{'Name':'app'}"));
         assertThat(body(403, leader.get("/v1/agent/service/app?token=" + token)))
                 .contains("node:read");
+        assertThat(body(403, put(follower, REGISTER + "?token=" + token, "{'Name':'other'}")))
+                .startsWith("Permission denied");
         assertThat(body(200, leader.get("/v1/agent/services?token=" + token))).isEqualTo("{}");
         assertThat(leader.get("/v1/praetor/doctor").body()).doesNotContain("cannot read the node agentless");
         body(200, put(leader, "/v1/agent/token/dns", "{'Token':'" + token + "'}"));

@@ -53,6 +53,7 @@ public enum ErrorCode {
 
     INVALID_REQUEST(JoinErrors.INVALID + "*", "Invalid OIDC login request: *"),
     CONFLICT(JoinErrors.CONFLICT + "*", RecoveryPlan.CONFLICT + "*", MigrationStatus.CONFLICT + "*"),
+    CHECK_WITHOUT_TTL("CheckID \"*"),
     QUERY_NOT_FOUND("Query not found"),
     INTENTION_NOT_FOUND("Intention not found"),
     INVALID_INTENTION_ID(

@@ -10,10 +10,12 @@ import dev.praetor.model.agentless.OwnedInstances;
 import dev.praetor.model.agentless.OwnedInstancesCodec;
 import dev.praetor.model.agentless.OwnedListRequest;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.error.ErrorMessages;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
 import java.util.List;
@@ -104,7 +106,16 @@ public record ClusterApi(Api api, BooleanSupplier enabled, Executor executor) {
     private <Q, R> Reply<R> call(Request request, Method<Q, R> method, Q call) {
         return api.praetorRouter()
                 .call(method, call, api.parameters().caller(request))
-                .map(RpcResponse::value);
+                .map(RpcResponse::value)
+                .otherwise(cause -> Reply.failed(asAgentError(cause)));
+    }
+
+    /** The errors that an agent also returns read the same on every server. */
+    private static Throwable asAgentError(Throwable cause) {
+        ErrorCode code = ErrorCode.of(cause);
+        return code.isDenial() || code == ErrorCode.CHECK_WITHOUT_TTL
+                ? new RpcException(ErrorMessages.original(cause))
+                : cause;
     }
 
     private static boolean isGated(Throwable cause) {
