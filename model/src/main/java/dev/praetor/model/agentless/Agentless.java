@@ -16,6 +16,9 @@ public final class Agentless {
     /** The LAN tag of servers that have {@code agentless.agent_api} on. */
     public static final String TAG = "praetor_agent_api";
 
+    /** Starts the system metadata key of a check's definition. */
+    public static final String DEFINITION_PREFIX = "praetor/check/";
+
     public static final String RESERVED_NAME =
             "Node name \"" + NODE + "\" is reserved for services without an agent; choose another name";
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CheckDefinitions {
 
-    private static final String PREFIX = "praetor/check/";
+    private static final String PREFIX = Agentless.DEFINITION_PREFIX;
     private static final SystemMetadata.Family ENTRIES = new SystemMetadata.Family(PREFIX);
 
     private CheckDefinitions() {}

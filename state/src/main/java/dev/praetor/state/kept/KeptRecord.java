@@ -1,6 +1,8 @@
 package dev.praetor.state.kept;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.agentless.Agentless;
+import dev.praetor.state.table.HeapSize;
 import dev.praetor.state.table.RowCodec;
 
 /**
@@ -11,7 +13,10 @@ import dev.praetor.state.table.RowCodec;
  * @param key the ID or name, unique within the type
  * @param value the msgpack encoding
  */
-public record KeptRecord(int type, Bytes key, Bytes value) {
+public record KeptRecord(int type, Bytes key, Bytes value) implements HeapSize.Tracked {
+
+    private static final int OBJECT_BYTES = 24;
+    private static final Bytes CHECK_PREFIX = Bytes.of(Agentless.DEFINITION_PREFIX);
 
     static final RowCodec<KeptRecord> CODEC = RowCodec.of(
             (kept, out) -> {
@@ -20,4 +25,11 @@ public record KeptRecord(int type, Bytes key, Bytes value) {
                 out.rawString(kept.value);
             },
             in -> new KeptRecord(in.int32(), in.rawString(), in.rawString()));
+
+    /** The leader and the probing server, which may be the same, each keep another copy of a check's definition. */
+    @Override
+    public long heapBytes() {
+        int copies = key.startsWith(CHECK_PREFIX) ? 3 : 1;
+        return OBJECT_BYTES + HeapSize.of(key) + copies * HeapSize.of(value);
+    }
 }

@@ -48,7 +48,7 @@ public final class HeapSize {
         }
     };
 
-    /** A value that tracks its own size, because it is not a record or is too large to walk for every change. */
+    /** A value that tracks its own size, because its fields do not show it or are too large to walk for every change. */
     public interface Tracked {
         long heapBytes();
     }
@@ -62,8 +62,8 @@ public final class HeapSize {
             case null -> 0;
             case String text -> text.isEmpty() ? 0 : SMALL_OBJECT + array(storedLength(text));
             case Bytes bytes -> SMALL_OBJECT + array(bytes.length());
-            case Record record -> ofRecord(record);
             case Tracked tracked -> tracked.heapBytes();
+            case Record record -> ofRecord(record);
             case Collection<?> items -> LIST + array((long) REFERENCE * items.size()) + ofAll(items);
             case Map<?, ?> map -> ofMap(map);
             case byte[] bytes -> array(bytes.length);
@@ -81,7 +81,10 @@ public final class HeapSize {
             return 0;
         }
         long growth = 0;
-        if (before instanceof Record && after != null && before.getClass() == after.getClass()) {
+        if (before instanceof Record
+                && !(before instanceof Tracked)
+                && after != null
+                && before.getClass() == after.getClass()) {
             for (Field field : LAYOUTS.get(before.getClass()).references()) {
                 growth += growth(read(field, before), read(field, after));
             }

@@ -332,6 +332,16 @@ class OwnedRegistrationsTest {
     }
 
     @Test
+    void quotaCountsTheCopiesOfADefinition() {
+        register("web", TTL);
+        long before = state().heapBytes();
+        register("web", "{'TTL':'10s','Body':'" + "x".repeat(100_000) + "'}");
+        assertThat(state().heapBytes() - before).isBetween(290_000L, 310_000L);
+        send(AgentlessMethods.DEREGISTER, "{'ServiceID':'web'}").value();
+        assertThat(state().heapBytes()).isBetween(before - 10_000, before + 10_000);
+    }
+
+    @Test
     void nodeCannotBeGivenAnAgent() {
         register("web");
         assertThat(send(CatalogMethods.REGISTER, "{'Node':'agentless','Address':'a','ID':'" + TestServer.ID + "'}")
