@@ -144,7 +144,7 @@ public final class ServerNode implements AutoCloseable {
         history = new HistoryModule(settings, tools);
         Relay relay = release.relay();
         probes = new ProbeModule(agentless, tools.clock(), tools.timers());
-        List<ServerModule> modules = new ArrayList<>(modules(settings, tools));
+        List<ServerModule> modules = new ArrayList<>(modules(settings, tools, relay != null));
         if (relay != null) {
             modules.add(relay);
         }
@@ -244,7 +244,7 @@ public final class ServerNode implements AutoCloseable {
     }
 
     /** Lists the features of a server. Their leader tasks start in this order. */
-    private List<ServerModule> modules(ServerSettings settings, ServerTools tools) {
+    private List<ServerModule> modules(ServerSettings settings, ServerTools tools, boolean migrating) {
         GatewayModule gateways = new GatewayModule();
         return List.of(
                 new ClockModule(tools.expiry()),
@@ -284,7 +284,7 @@ public final class ServerNode implements AutoCloseable {
                         agentless,
                         probes::serverOf),
                 new QueryModule(),
-                new RecoveryModule(ConsensusFactories.directory(settings), backups),
+                new RecoveryModule(ConsensusFactories.directory(settings), backups, migrating),
                 new SidecarModule(),
                 gateways,
                 new StatusModule(),

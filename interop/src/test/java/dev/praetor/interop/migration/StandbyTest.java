@@ -82,6 +82,11 @@ final class StandbyTest {
     }
 
     @Test
+    void doctorDoesNotSuggestARollingUpgradeOfConsul() {
+        eventually(() -> assertThat(standby.get("/v1/praetor/doctor")).contains("All responding servers run"));
+    }
+
+    @Test
     void pipesGrpcOnTheServerPort() {
         consul.getFirst().call("POST", "/v1/peering/token", "{\"PeerName\": \"piped\"}");
         assertThat(standby.get("/v1/peerings")).contains("piped");
@@ -126,6 +131,20 @@ final class StandbyTest {
 
     @Test
     @Order(Order.DEFAULT + 1)
+    void resolvesTheDoctorsTokenAtConsulWithoutItsOwnLeader() {
+        standbys.forEach(Machine::kill);
+        standby.start();
+
+        eventually(() -> standby.get("/v1/praetor/doctor"));
+        assertThat(standby.send("GET", "/v1/praetor/doctor?token=unknown", "").statusCode())
+                .isEqualTo(403);
+
+        standbys.stream().skip(1).forEach(Machine::start);
+        standbys.forEach(server -> eventually(() -> server.get("/v1/praetor/migration")));
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 2)
     void followsConsulsNewLeader() {
         Machine leader = MigratingDatacenter.leaderOf(consul);
         leader.kill();
@@ -134,7 +153,7 @@ final class StandbyTest {
     }
 
     @Test
-    @Order(Order.DEFAULT + 2)
+    @Order(Order.DEFAULT + 3)
     void leavingUndoesTheStandby() {
         standbys.forEach(Machine::leave);
         Machine leader = MigratingDatacenter.leaderOf(consul);

@@ -2,6 +2,8 @@ package dev.praetor.server.recovery;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.QuorumRecovery;
+import dev.praetor.model.migration.MigrationRecord;
+import dev.praetor.model.migration.StoredMigration;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.protocol.auth.AclSettings;
@@ -10,14 +12,17 @@ import dev.praetor.server.auth.StateTokenResolver;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.CommandType;
+import dev.praetor.state.migration.MigrationStateModule;
 import dev.praetor.state.modules.MessageType;
 import java.util.Set;
 
 /**
  * Resolves tokens without a leader. A restarted server applies its log only once a leader commits it, so until then
  * tokens come from a private replay of the log. Thread-safe.
+ *
+ * @param migrating whether this server has {@code migration.from_consul}
  */
-record LeaderlessTokens(ServerContext context) {
+record LeaderlessTokens(ServerContext context, boolean migrating) {
     /** These commands write most of the data and cannot affect a token. */
     private static final Set<CommandType> SKIPPED = Set.of(MessageType.KVS, MessageType.TXN, MessageType.REGISTER);
 
@@ -28,13 +33,20 @@ record LeaderlessTokens(ServerContext context) {
         if (!acl.enabled() || raft == null || context.consensus().lastContactMillis() >= 0) {
             return resolve(token);
         }
-        Reply<Permissions> logged = Reply.by(Thread::startVirtualThread, () -> {
-            StateSnapshot state = raft.loggedState(SKIPPED);
-            return new StateTokenResolver(() -> state, context.clock(), context.datacenter(), acl.allowByDefault())
-                    .of(token);
-        });
+        Reply<Permissions> logged = Reply.by(Thread::startVirtualThread, () -> raft.loggedState(SKIPPED))
+                .then(state -> isStandby(state)
+                        ? resolve(token)
+                        : Reply.of(new StateTokenResolver(
+                                        () -> state, context.clock(), context.datacenter(), acl.allowByDefault())
+                                .of(token)));
         // A secondary datacenter may not replicate tokens.
         return context.isPrimaryDatacenter() ? logged : logged.otherwise(_ -> resolve(token));
+    }
+
+    /** A standby's log has no tokens, or an old copy of Consul's. */
+    private boolean isStandby(StateSnapshot state) {
+        StoredMigration stored = MigrationStateModule.read(state);
+        return migrating && (stored == null || stored.isIn(MigrationRecord.STANDBY));
     }
 
     private Reply<Permissions> resolve(String token) {

@@ -34,9 +34,11 @@ public final class RecoveryModule implements ServerModule {
 
     private final @Nullable Path directory;
     private final BackupModule backups;
+    private final boolean migrating;
 
     /** @param directory the Raft directory; {@code null} if the log is in memory */
-    public RecoveryModule(@Nullable Path directory, BackupModule backups) {
+    public RecoveryModule(@Nullable Path directory, BackupModule backups, boolean migrating) {
+        this.migrating = migrating;
         this.backups = backups;
         this.directory = directory;
     }
@@ -95,9 +97,9 @@ public final class RecoveryModule implements ServerModule {
     }
 
     /** Runs a blocking task if the token has the given access to {@code operator}. */
-    private static <R> Reply<RpcResponse<R>> authorized(
+    private <R> Reply<RpcResponse<R>> authorized(
             StatusClient servers, ServerContext context, String token, Access access, Callable<Reply<R>> task) {
-        return new LeaderlessTokens(context).of(token).then(permissions -> {
+        return new LeaderlessTokens(context, migrating).of(token).then(permissions -> {
             permissions.require(Resource.OPERATOR, access);
             Reply<Reply<R>> started = Reply.by(servers.executor(), task);
             return started.then(reply -> reply.map(Responses::unshared));

@@ -113,6 +113,7 @@ final class StatusClient {
                 .map(ServerMember::of)
                 .filter(Objects::nonNull)
                 .filter(server -> server.datacenter().equals(context.datacenter())
+                        && !context.tools().serverRule().ignores(server)
                         && !server.id().isEmpty()
                         && !server.id().equals(context.settings().nodeId()))
                 .toList();
