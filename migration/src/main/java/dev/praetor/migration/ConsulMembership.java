@@ -62,11 +62,7 @@ final class ConsulMembership {
         boolean enrollsInSecondary = !context.isPrimaryDatacenter()
                 && !context.settings().connect().enrollment().equals(Enrollment.NONE);
         Optional<String> refusal = RpcPreflight.refusal(
-                context.pools().lan().members(),
-                context.datacenter(),
-                enrollsInSecondary,
-                token,
-                new RpcPreflight.Calls() {
+                context.pools(), context.datacenter(), enrollsInSecondary, token, new RpcPreflight.Calls() {
                     @Override
                     public <Q, R> R call(Method<Q, R> method, Q request) throws IOException {
                         return query(servers.getFirst().rpcAddress(), method, request);

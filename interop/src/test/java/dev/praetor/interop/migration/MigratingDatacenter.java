@@ -138,10 +138,18 @@ final class MigratingDatacenter implements AutoCloseable {
 
     /** Starts a Consul client agent with its own way to join and get a certificate. */
     Machine startClient(String config) {
-        Machine client = machine(consul, "client" + (clients.size() + 1)).configure(config);
+        return startClient(consul, config);
+    }
+
+    private Machine startClient(String executable, String config) {
+        Machine client = machine(executable, "client" + (clients.size() + 1)).configure(config);
         clients.add(client);
         awaitRegistered(client.start());
         return client;
+    }
+
+    Machine startPraetorClient(String config) {
+        return startClient(Executable.path(), config + join(servers()));
     }
 
     private Machine machine(String executable, String node) {

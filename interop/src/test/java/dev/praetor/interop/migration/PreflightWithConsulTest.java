@@ -50,6 +50,45 @@ final class PreflightWithConsulTest {
     }
 
     @Test
+    void refusesAStandbyThatWouldDisableAcls() {
+        try (MigratingDatacenter datacenter = new MigratingDatacenter(directory)) {
+            Machine consul = datacenter.startConsul(1).getFirst();
+            Machine standby = datacenter.startStandbys(1).getFirst();
+            standby.kill();
+            standby.configure("acl { enabled = false }").start();
+            eventually(() -> assertThat(consul.get("/v1/agent/members")).contains("\"acls\":\"0\""));
+
+            datacenter.assertRefused("acl.enabled is true on Consul's servers");
+        }
+    }
+
+    @Test
+    void migratesWithAPraetorClientAndWithoutAclsOrTls() {
+        String plain = """
+            acl { enabled = false }
+            auto_encrypt { allow_tls = false }
+            ports { grpc_tls = -1 }
+            tls {
+              defaults { ca_file = "", cert_file = "", key_file = "", verify_outgoing = false }
+              internal_rpc { verify_incoming = false, verify_server_hostname = false }
+            }
+            """;
+        try (MigratingDatacenter datacenter = new MigratingDatacenter(directory, "dc1", plain)) {
+            datacenter.startConsul(1);
+            List<Machine> clients = List.of(datacenter.startPraetorClient(plain));
+            Machine standby = datacenter.startStandbys(1).getFirst();
+            assertThat(standby.get("/v1/agent/members")).doesNotContain("use_tls");
+            check(clients.getFirst(), 0);
+            try (KeyWriters writers = new KeyWriters(clients)) {
+                for (String direction : List.of("run", "back")) {
+                    datacenter.migrate(direction);
+                    writers.verify(clients);
+                }
+            }
+        }
+    }
+
+    @Test
     void migratesFiveServersWithoutAMesh() {
         try (MigratingDatacenter datacenter = new MigratingDatacenter(
                 directory,

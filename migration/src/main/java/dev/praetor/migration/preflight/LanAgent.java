@@ -3,9 +3,10 @@ package dev.praetor.migration.preflight;
 import dev.praetor.base.Version;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.gossip.cluster.RaftClusters;
 import java.util.Map;
 
-/** A member of the LAN pool, as gossip or the HTTP API describes it. */
+/** A member of the LAN pool or a federated server, as gossip or the HTTP API describes it. */
 public record LanAgent(String name, Map<String, String> tags, MemberStatus status) {
 
     /** Whether the agent runs Consul and has not left. Praetor's HTTP API hides its own tag, so this reads the build. */
@@ -15,6 +16,19 @@ public record LanAgent(String name, Map<String, String> tags, MemberStatus statu
 
     boolean isConsulServer() {
         return runsConsul() && tag("role").equals(Pools.SERVER_ROLE);
+    }
+
+    boolean isStandby() {
+        return status == MemberStatus.ALIVE && !runsConsul() && tag("role").equals(Pools.SERVER_ROLE);
+    }
+
+    boolean hasAcls() {
+        return tag("acls").equals("1");
+    }
+
+    /** Returns the ID of a Praetor server's Raft cluster, or an empty string if it is unknown. */
+    String cluster() {
+        return tag(RaftClusters.TAG);
     }
 
     String id() {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The checks that prevent a takeover. Each allows only what the tests against a real Consul cover. */
 public final class Preflight {
@@ -20,8 +21,13 @@ public final class Preflight {
 
     private Preflight() {}
 
-    public static Finding version(List<LanAgent> agents) {
-        List<LanAgent> consul = agents.stream().filter(LanAgent::runsConsul).toList();
+    /** Checks the releases in this datacenter and on the servers that are federated with it. */
+    public static Finding version(List<LanAgent> agents, List<LanAgent> wanPool) {
+        Set<String> localIds = agents.stream().map(LanAgent::id).collect(Collectors.toSet());
+        List<LanAgent> consul = Stream.concat(
+                        agents.stream(), wanPool.stream().filter(server -> !localIds.contains(server.id())))
+                .filter(LanAgent::runsConsul)
+                .toList();
         List<String> enterprise = consul.stream()
                 .filter(LanAgent::isEnterprise)
                 .map(LanAgent::name)
@@ -96,6 +102,10 @@ public final class Preflight {
                     "Some Consul servers are not voters: " + Names.join(waiting),
                     "Wait for autopilot to promote them; see: consul operator raft list-peers");
         }
+        if (peers.stream().anyMatch(peer -> peer.address().startsWith("["))) {
+            return Finding.fail(
+                    "servers", "A takeover is untested with IPv6 server addresses", "Instead, " + USE_SNAPSHOT);
+        }
         if (!TESTED_SIZES.contains(servers.size())) {
             return Finding.fail(
                     "servers",
@@ -104,6 +114,44 @@ public final class Preflight {
         }
         return Finding.ok(
                 "servers", leader.get().node() + " is the leader, and all voters are alive (" + servers.size() + ")");
+    }
+
+    /** Checks that the running Praetor servers, if there are any yet, can replace Consul's. */
+    public static Finding standbys(List<LanAgent> agents) {
+        List<LanAgent> standbys = agents.stream().filter(LanAgent::isStandby).toList();
+        if (standbys.isEmpty()) {
+            return Finding.ok("standbys", "No standby is running yet");
+        }
+        boolean acls = agents.stream().filter(LanAgent::isConsulServer).anyMatch(LanAgent::hasAcls);
+        List<String> different = standbys.stream()
+                .filter(standby -> standby.hasAcls() != acls)
+                .map(LanAgent::name)
+                .toList();
+        if (!different.isEmpty() && agents.stream().anyMatch(LanAgent::isConsulServer)) {
+            return Finding.fail(
+                    "standbys",
+                    "acl.enabled is " + acls + " on Consul's servers, but not on " + Names.join(different),
+                    "Copy Consul's acl block there, and restart");
+        }
+        String names = Names.join(standbys.stream().map(LanAgent::name).toList());
+        if (standbys.stream()
+                        .map(LanAgent::cluster)
+                        .filter(id -> !id.isEmpty())
+                        .distinct()
+                        .count()
+                > 1) {
+            return Finding.fail(
+                    "standbys",
+                    "The standbys have formed separate Raft clusters: " + names,
+                    "If Consul is still in charge, set bootstrap_expect to the number of standbys, and start them"
+                            + " with empty data directories");
+        }
+        return TESTED_SIZES.contains(standbys.size())
+                ? Finding.ok("standbys", "Praetor is running on " + names)
+                : Finding.fail(
+                        "standbys",
+                        "A takeover is untested with " + standbys.size() + " running standbys: " + names,
+                        "Run 1, 3 or 5 standbys");
     }
 
     /** Checks the mesh CA's provider, which is empty if the mesh is disabled. */

@@ -1,6 +1,7 @@
 package dev.praetor.migration.preflight;
 
-import dev.praetor.gossip.Member;
+import dev.praetor.gossip.Pool;
+import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.config.ConfigEntryQuery;
@@ -18,7 +19,6 @@ import dev.praetor.protocol.Method;
 import dev.praetor.protocol.OperatorMethods;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,18 +37,14 @@ public final class RpcPreflight {
     /**
      * Returns why the datacenter cannot be taken over, if it cannot.
      *
-     * @param members the whole LAN pool
      * @param enrollsInSecondary whether this is a secondary datacenter with auto-encrypt or auto-config
      * @throws IOException if a check cannot run
      */
     public static Optional<String> refusal(
-            Collection<Member> members, String datacenter, boolean enrollsInSecondary, String token, Calls consul)
-            throws IOException {
-        List<LanAgent> agents = members.stream()
-                .map(member -> new LanAgent(member.name(), member.tags(), member.status()))
-                .toList();
+            Pools pools, String datacenter, boolean enrollsInSecondary, String token, Calls consul) throws IOException {
+        List<LanAgent> agents = members(pools.lan());
         // Another release may not understand the calls.
-        Optional<String> version = Preflight.refusal(List.of(Preflight.version(agents)));
+        Optional<String> version = Preflight.refusal(List.of(Preflight.version(agents, members(pools.wan()))));
         if (version.isPresent()) {
             return version;
         }
@@ -64,10 +60,19 @@ public final class RpcPreflight {
                         agents,
                         orEmpty(consul.call(OperatorMethods.RAFT_GET_CONFIGURATION, request)
                                 .servers())),
+                Preflight.standbys(agents),
                 Preflight.ca(provider),
                 Preflight.topology(
                         peersThroughGateways(consul, request), enrollsInSecondary && provider.equals("consul")),
                 Preflight.federation(gatewayMeta(consul.call(FederationMethods.LIST, request)))));
+    }
+
+    private static List<LanAgent> members(@Nullable Pool pool) {
+        return pool == null
+                ? List.of()
+                : pool.members().stream()
+                        .map(member -> new LanAgent(member.name(), member.tags(), member.status()))
+                        .toList();
     }
 
     private static boolean peersThroughGateways(Calls consul, DCSpecificRequest request) throws IOException {

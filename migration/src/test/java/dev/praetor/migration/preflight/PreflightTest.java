@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.Version;
 import dev.praetor.gossip.MemberStatus;
+import dev.praetor.gossip.cluster.RaftClusters;
 import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.operator.RaftServer;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,6 +30,12 @@ final class PreflightTest {
         return agent(name, "consul", CONSUL, status);
     }
 
+    private static LanAgent withTag(LanAgent agent, String key, String value) {
+        Map<String, String> tags = new HashMap<>(agent.tags());
+        tags.put(key, value);
+        return new LanAgent(agent.name(), tags, agent.status());
+    }
+
     private static RaftServer peer(String name, boolean voter) {
         return new RaftServer(name, name, name + ":8300", name.equals("c1"), "3", voter, 0);
     }
@@ -45,9 +53,45 @@ final class PreflightTest {
         "node, '', (unknown)"
     })
     void rejectsAnUntestedReleaseUntilItLeaves(String role, String build, String reason) {
-        assertFails(Preflight.version(List.of(LEADER, agent("n", role, build, MemberStatus.ALIVE))), reason);
-        assertThat(Preflight.version(List.of(LEADER, agent("n", role, build, MemberStatus.LEFT)))
+        assertFails(Preflight.version(List.of(LEADER, agent("n", role, build, MemberStatus.ALIVE)), List.of()), reason);
+        assertThat(Preflight.version(List.of(LEADER, agent("n", role, build, MemberStatus.LEFT)), List.of())
                         .level())
+                .isEqualTo("ok");
+    }
+
+    @Test
+    void rejectsAnUntestedReleaseInAFederatedDatacenter() {
+        LanAgent remote = agent("s1.dc2", "consul", "1.15.4:abc", MemberStatus.ALIVE);
+
+        assertFails(Preflight.version(List.of(LEADER), List.of(LEADER, remote)), "s1.dc2 (1.15.4)");
+    }
+
+    @Test
+    void rejectsIpv6() {
+        RaftServer leader = new RaftServer("c1", "c1", "[::1]:8300", true, "3", true, 0);
+
+        assertFails(Preflight.servers(List.of(LEADER), List.of(leader)), "IPv6");
+    }
+
+    @Test
+    void requiresStandbysWithConsulsAclSetting() {
+        LanAgent consul = withTag(LEADER, "acls", "1");
+        LanAgent standby = withTag(STANDBY, "acls", "1");
+
+        assertFails(Preflight.standbys(List.of(consul, STANDBY)), "is true on Consul's servers, but not on p1");
+        assertFails(Preflight.standbys(List.of(LEADER, standby)), "is false on Consul's servers");
+        assertThat(Preflight.standbys(List.of(consul, standby)).level()).isEqualTo("ok");
+    }
+
+    @Test
+    void requiresOneCompleteClusterOfStandbys() {
+        LanAgent first = withTag(STANDBY, RaftClusters.TAG, "a");
+        LanAgent other = withTag(STANDBY, RaftClusters.TAG, "b");
+        LanAgent failed = new LanAgent("p3", first.tags(), MemberStatus.FAILED);
+
+        assertFails(Preflight.standbys(List.of(LEADER, first, first, other)), "separate Raft clusters");
+        assertFails(Preflight.standbys(List.of(LEADER, first, first, failed)), "2 running standbys");
+        assertThat(Preflight.standbys(List.of(LEADER, first, first, STANDBY)).level())
                 .isEqualTo("ok");
     }
 

@@ -44,7 +44,13 @@ record HttpPreflight(ConsulClient agent, Terminal terminal) {
         Map<String, @Nullable Object> self = Fields.object(description.get("Config"));
         List<LanAgent> agents =
                 list("/v1/agent/members").stream().map(HttpPreflight::lanAgent).toList();
-        Finding version = Preflight.version(agents);
+        List<LanAgent> wanPool =
+                Fields.objects(agent.get(new Target("/v1/agent/members").with("wan", "1"))
+                                .json())
+                        .stream()
+                        .map(HttpPreflight::lanAgent)
+                        .toList();
+        Finding version = Preflight.version(agents, wanPool);
         List<RaftServer> peers;
         try {
             peers = peers();
@@ -55,6 +61,7 @@ record HttpPreflight(ConsulClient agent, Terminal terminal) {
         return List.of(
                 version,
                 Preflight.servers(agents, peers),
+                Preflight.standbys(agents),
                 snapshot(),
                 attempt("ca", "fail", () -> Preflight.ca(caProvider())),
                 attempt("federation", "fail", () -> Preflight.federation(gatewayMeta())),
