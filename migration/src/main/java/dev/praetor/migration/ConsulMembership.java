@@ -3,11 +3,15 @@ package dev.praetor.migration;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.migration.preflight.RpcPreflight;
 import dev.praetor.migration.standby.ConsulServers;
+import dev.praetor.model.acl.ACLAuthorizationResponse;
+import dev.praetor.model.acl.RemoteACLAuthorizationRequest;
+import dev.praetor.model.acl.rule.ACLAuthorizationRequest;
 import dev.praetor.model.migration.ConsulServerLog;
 import dev.praetor.model.operator.RaftServer;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySourceCodec;
+import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.OperatorMethods;
 import dev.praetor.protocol.settings.Enrollment;
@@ -71,6 +75,7 @@ final class ConsulMembership {
         if (refusal.isPresent()) {
             throw new IOException(refusal.get());
         }
+        rejectLaxerDefaultPolicy(servers.getFirst().rpcAddress());
         for (ServerMember server : servers) {
             if (peers(server.rpcAddress(), token)
                     .noneMatch(peer -> peer.id().equals(context.settings().nodeId()))) {
@@ -81,6 +86,25 @@ final class ConsulMembership {
         return servers.stream()
                 .map(server -> new ConsulServerLog(server.id(), server.name(), server.raftAddress(), 0, 0))
                 .toList();
+    }
+
+    /** No RPC reports Consul's default policy, so this tests whether the anonymous token may write anything. */
+    private void rejectLaxerDefaultPolicy(ServerAddress server) throws IOException {
+        if (!context.settings().acl().enabled() || !context.settings().acl().allowByDefault()) {
+            return;
+        }
+        List<ACLAuthorizationRequest> writes = Stream.of(
+                        "agent", "event", "key", "keyring", "node", "operator", "query", "service", "session")
+                .map(resource ->
+                        new ACLAuthorizationRequest(resource, context.settings().nodeId(), "write"))
+                .toList();
+        var anonymous =
+                new RemoteACLAuthorizationRequest(context.datacenter(), writes, new QueryOptionsBuilder().build());
+        if (query(server, AclMethods.AUTHORIZE, anonymous).stream().noneMatch(ACLAuthorizationResponse::allow)) {
+            throw new IOException(
+                    "acl.default_policy is \"allow\" on " + context.settings().nodeName()
+                            + ", but Consul denies anonymous writes; set it to \"deny\" on every standby");
+        }
     }
 
     /** Returns the IDs of the voters in a server's own configuration. Blocks. */

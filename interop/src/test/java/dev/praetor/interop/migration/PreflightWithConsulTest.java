@@ -2,6 +2,7 @@ package dev.praetor.interop.migration;
 
 import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
@@ -59,6 +60,23 @@ final class PreflightWithConsulTest {
             eventually(() -> assertThat(consul.get("/v1/agent/members")).contains("\"acls\":\"0\""));
 
             datacenter.assertRefused("acl.enabled is true on Consul's servers");
+        }
+    }
+
+    @Test
+    void allowsByDefaultOnlyIfConsulDoes() {
+        String allow = "acl { default_policy = \"allow\" }";
+        try (MigratingDatacenter datacenter = new MigratingDatacenter(directory)) {
+            Machine consul = datacenter.startConsul(1).getFirst();
+            Machine standby = datacenter.startStandbys(1).getFirst();
+            standby.kill();
+            standby.configure(allow).start();
+            eventually(() -> assertThatThrownBy(() -> datacenter.migrate("run"))
+                    .hasMessageContaining("but Consul denies anonymous writes"));
+
+            consul.kill();
+            consul.configure(allow).start();
+            eventually(() -> datacenter.migrate("run"));
         }
     }
 
