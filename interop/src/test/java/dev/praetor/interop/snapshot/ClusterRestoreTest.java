@@ -201,7 +201,8 @@ final class ClusterRestoreTest {
             lagging.start();
             try (Watchers laggingWatchers = Watchers.of(List.of(url(lagging)), WATCHED)) {
                 laggingWatchers.awaitBodies(bodies());
-                assertThat(lagging.log().substring(log.length())).contains("Installed remote snapshot");
+                // Until it has caught up, the follower forwards these reads.
+                eventually(() -> lagging.log().substring(log.length()).contains("Installed remote snapshot"));
                 put("/v1/kv/dir/watched", "once it was back");
                 registerWeb(82);
                 laggingWatchers.awaitBodies(bodies());

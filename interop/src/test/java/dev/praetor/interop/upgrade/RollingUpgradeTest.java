@@ -216,7 +216,8 @@ final class RollingUpgradeTest {
             awaitSnapshot(leader());
         }
         start(follower, release);
-        assertThat(follower.agent().log()).contains("Installed remote snapshot");
+        eventually("the snapshot on " + follower)
+                .until(() -> follower.agent().log().contains("Installed remote snapshot"));
     }
 
     private void start(Server server, Release release) {
