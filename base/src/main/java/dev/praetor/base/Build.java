@@ -25,7 +25,7 @@ public record Build(String version, String commit, boolean runsAsConsul) {
                 properties.getProperty("praetor.command", "").equals("consul"));
     }
 
-    /** For example {@code 0.4.0 (commit 1a2b3c4d)}. */
+    /** For example {@code 0.5.0 (commit 1a2b3c4d)}. */
     public String label() {
         return version + " (commit " + commit + ")";
     }
