@@ -39,3 +39,5 @@ done | sed 's/:$//' >"$folder/lib/classpath"
 modules=java.base,java.logging,java.naming,java.net.http,java.sql,jdk.jfr,jdk.management,jdk.unsupported
 "$jdk/bin/jlink" ${jmods:+--module-path "$jmods"} --add-modules "$modules" --no-header-files --no-man-pages --output "$folder/runtime"
 find "$folder/runtime" -name '*.debuginfo' -delete
+# jlink copies the JDK's trust store, which Debian fills with the build machine's CAs. Praetor uses the system's CAs.
+rm -f "$folder/runtime/lib/security/cacerts"

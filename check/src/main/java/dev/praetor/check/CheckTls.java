@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CheckTls {
 
-    /** Presents no certificate and trusts the CAs of the system and the JDK. */
+    /** Presents no certificate and trusts the system's CAs. */
     public static final CheckTls PLAIN = new CheckTls(null, List.of(), List.of());
 
     private final @Nullable Identity identity;
@@ -43,7 +43,7 @@ public final class CheckTls {
      * Creates the TLS settings for checks.
      *
      * @param identity the client certificate; {@code null} for none
-     * @param trusted the CAs; empty to use the system and JDK CAs
+     * @param trusted the CAs; empty to use the system's
      * @param protocols the enabled TLS versions, by their JDK names
      */
     public static CheckTls of(@Nullable Identity identity, List<X509Certificate> trusted, List<String> protocols) {
@@ -75,7 +75,7 @@ public final class CheckTls {
     private synchronized ServerTrust serverTrust() throws TlsException {
         if (serverTrust == null) {
             serverTrust = ServerTrust.of(
-                    trusted.isEmpty() ? SystemCas.of(System.getenv()).loadWithJdk() : trusted);
+                    trusted.isEmpty() ? SystemCas.of(System.getenv()).load() : trusted);
         }
         return serverTrust;
     }

@@ -33,12 +33,12 @@ public final class SharedTls implements Connector.Tls {
         this.serverName = serverName;
     }
 
-    /** Trusts the CAs of the system and the JDK. */
+    /** Trusts the system's CAs. */
     public static SharedTls system() {
         return of(null, "");
     }
 
-    /** Trusts the listed CAs or, if the list is null, those of the system and the JDK. */
+    /** Trusts the listed CAs or, if the list is null, the system's. */
     public static SharedTls trusting(@Nullable List<X509Certificate> trusted, SystemCas systemCas) {
         return new SharedTls(trusted, systemCas, null, "");
     }
@@ -46,7 +46,7 @@ public final class SharedTls implements Connector.Tls {
     /**
      * Uses the caller's TLS context.
      *
-     * @param factory null to trust the CAs of the system and the JDK
+     * @param factory null to trust the system's CAs
      * @param serverName the name that the server's certificate must have; empty for the URL's host
      */
     public static SharedTls of(@Nullable SSLSocketFactory factory, String serverName) {
@@ -67,7 +67,7 @@ public final class SharedTls implements Connector.Tls {
     private synchronized SSLSocketFactory factory() throws IOException {
         if (factory == null) {
             try {
-                factory = TlsContexts.with(null, ServerTrust.of(trusted == null ? systemCas.loadWithJdk() : trusted))
+                factory = TlsContexts.with(null, ServerTrust.of(trusted == null ? systemCas.load() : trusted))
                         .getSocketFactory();
             } catch (TlsException unusable) {
                 throw new IOException(unusable.getMessage(), unusable);

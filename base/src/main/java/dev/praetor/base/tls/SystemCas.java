@@ -46,15 +46,16 @@ public record SystemCas(List<String> bundles, List<String> directories) {
                 directories.isEmpty() ? DIRECTORIES : List.of(directories.split(File.pathSeparator)));
     }
 
-    /** The system's CAs, or the JDK's on a system that has none. */
+    /**
+     * The system's CAs. The JDK's trust store is used only on a system that has none, or if the operator names it with
+     * {@code -Djavax.net.ssl.trustStore}. Otherwise, removing a CA from the system would not remove the trust in it.
+     */
     public List<X509Certificate> load() throws TlsException {
         List<X509Certificate> system = read();
-        return system.isEmpty() ? ofJdk() : system;
-    }
-
-    /** The system's CAs and those in the JDK's trust store. */
-    public List<X509Certificate> loadWithJdk() throws TlsException {
-        return Stream.concat(read().stream(), ofJdk().stream()).distinct().toList();
+        if (!system.isEmpty() && System.getProperty("javax.net.ssl.trustStore") == null) {
+            return system;
+        }
+        return Stream.concat(system.stream(), ofJdk().stream()).distinct().toList();
     }
 
     private static List<X509Certificate> ofJdk() throws TlsException {

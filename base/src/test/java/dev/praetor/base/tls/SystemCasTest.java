@@ -27,9 +27,6 @@ final class SystemCasTest {
                 "SSL_CERT_FILE", bundle.toString(), "SSL_CERT_DIR", directory.resolve("none") + ":" + directory));
 
         assertThat(system.load()).containsExactly(first, second);
-        assertThat(system.loadWithJdk())
-                .contains(first, second)
-                .contains(TlsContexts.trust(null).getAcceptedIssuers());
     }
 
     @Test

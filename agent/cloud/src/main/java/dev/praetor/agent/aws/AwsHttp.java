@@ -54,7 +54,7 @@ public final class AwsHttp implements SdkHttpService, SdkHttpClient.Builder<AwsH
         try {
             tls = TlsContexts.with(
                             null,
-                            TlsContexts.trust(SystemCas.of(System.getenv()).loadWithJdk()))
+                            TlsContexts.trust(SystemCas.of(System.getenv()).load()))
                     .getSocketFactory();
         } catch (TlsException unusable) {
             throw new IOException(unusable.getMessage(), unusable);

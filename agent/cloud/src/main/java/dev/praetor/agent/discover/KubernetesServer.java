@@ -56,7 +56,7 @@ record KubernetesServer(String url, SSLSocketFactory tls, String serverName, Str
 
     private static List<X509Certificate> trusted(byte[] ca, CloudEnvironment environment) throws TlsException {
         List<X509Certificate> trusted =
-                ca.length == 0 ? SystemCas.of(environment.variables()).loadWithJdk() : CaCertificates.certificates(ca);
+                ca.length == 0 ? SystemCas.of(environment.variables()).load() : CaCertificates.certificates(ca);
         if (trusted.isEmpty()) {
             throw new TlsException("the cluster's CA contains no PEM certificate");
         }

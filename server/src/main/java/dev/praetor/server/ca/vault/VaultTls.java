@@ -50,7 +50,7 @@ final class VaultTls {
         }
         String path = tls.caFile().isEmpty() ? tls.caPath() : tls.caFile();
         if (path.isEmpty()) {
-            return SystemCas.of(System.getenv()).loadWithJdk();
+            return SystemCas.of(System.getenv()).load();
         }
         List<X509Certificate> found = certificates(path);
         if (found.isEmpty()) {
