@@ -8,7 +8,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -24,15 +23,9 @@ public final class MeasuredTransport implements RaftTransport {
     private final Map<String, Peer> peers = new ConcurrentHashMap<>();
     private final Map<RaftMessage, Sample> processingTimes = new EnumMap<>(RaftMessage.class);
     private final Sample contact;
-    /** When this member last heard from another leader. Any leadership of its own began later. */
-    private volatile long lastFollowedNanos = System.nanoTime();
 
-    /**
-     * Each metric is emitted twice: with the peer as a label, and with the peer in the name. {@code contactNanos} is 0
-     * before the first contact.
-     */
-    private record Peer(
-            List<Sample> requests, List<Sample> heartbeats, List<Sample> entries, AtomicLong contactNanos) {}
+    /** Each metric is emitted twice: with the peer as a label, and with the peer in the name. */
+    private record Peer(List<Sample> requests, List<Sample> heartbeats, List<Sample> entries, FollowerWait waited) {}
 
     public MeasuredTransport(RaftTransport transport, Metrics metrics) {
         this.transport = transport;
@@ -51,7 +44,7 @@ public final class MeasuredTransport implements RaftTransport {
                         labelledAndNamed(metrics::sample, "raft.replication.appendEntries.rpc", id),
                         labelledAndNamed(metrics::sample, "raft.replication.heartbeat", id),
                         labelledAndNamed(metrics::counter, "raft.replication.appendEntries.logs", id),
-                        new AtomicLong()));
+                        new FollowerWait()));
     }
 
     /** Creates a metric of one kind. */
@@ -70,9 +63,6 @@ public final class MeasuredTransport implements RaftTransport {
             public void handle(String from, RaftMessage kind, byte[] request, Consumer<byte[]> callback) {
                 Sample sample = processingTimes.get(kind);
                 long begin = System.nanoTime();
-                if (kind == RaftMessage.APPEND || kind == RaftMessage.HEARTBEAT) {
-                    lastFollowedNanos = begin;
-                }
                 handler.handle(from, kind, request, response -> {
                     if (sample != null) {
                         sample.addSince(begin);
@@ -97,17 +87,8 @@ public final class MeasuredTransport implements RaftTransport {
     public void send(
             String from, String to, RaftMessage kind, byte[] request, Duration timeout, ResponseCallback response) {
         boolean timed = kind == RaftMessage.APPEND || kind == RaftMessage.HEARTBEAT;
-        transport.send(from, to, kind, request, timeout, timed ? new Timed(response, peer(to), kind) : response);
-    }
-
-    /**
-     * Records the time since the last contact with a follower, ignoring contacts from before another member was leader.
-     */
-    private void recordContact(Peer peer, boolean measured, long nowNanos) {
-        long before = peer.contactNanos().getAndSet(nowNanos);
-        if (measured && before != 0 && before - lastFollowedNanos > 0) {
-            contact.add((nowNanos - before) / 1e6);
-        }
+        transport.send(
+                from, to, kind, request, timeout, timed ? new Timed(response, peer(to), kind, timeout) : response);
     }
 
     /** Times successful requests only, because the duration of a failure is not meaningful. */
@@ -115,25 +96,31 @@ public final class MeasuredTransport implements RaftTransport {
 
         private final ResponseCallback callback;
         private final Peer peer;
-        private final RaftMessage kind;
+        private final boolean heartbeat;
+        private final Duration timeout;
         private final long begin = System.nanoTime();
 
-        Timed(ResponseCallback response, Peer peer, RaftMessage kind) {
+        Timed(ResponseCallback response, Peer peer, RaftMessage kind, Duration timeout) {
             this.callback = response;
             this.peer = peer;
-            this.kind = kind;
+            this.heartbeat = kind == RaftMessage.HEARTBEAT;
+            this.timeout = timeout;
         }
 
         @Override
         public void received(byte[] response) {
-            boolean heartbeat = kind == RaftMessage.HEARTBEAT;
             (heartbeat ? peer.heartbeats() : peer.requests()).forEach(sample -> sample.addSince(begin));
-            recordContact(peer, heartbeat, System.nanoTime());
+            if (heartbeat) {
+                contact.add(peer.waited().responded(begin, System.nanoTime(), timeout) / 1e6);
+            }
             callback.received(response);
         }
 
         @Override
         public void failed(String reason, boolean timedOut) {
+            if (heartbeat) {
+                contact.add(peer.waited().failed(begin, System.nanoTime(), timeout) / 1e6);
+            }
             callback.failed(reason, timedOut);
         }
     }

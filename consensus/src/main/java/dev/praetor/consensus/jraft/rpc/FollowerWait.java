@@ -1,0 +1,38 @@
+package dev.praetor.consensus.jraft.rpc;
+
+import java.time.Duration;
+
+/**
+ * Measures how long the leader has been waiting for one follower: the time since the first heartbeat that no response
+ * has followed. The idle time between heartbeats does not count, so a healthy follower's value is its round-trip time,
+ * whatever the heartbeat interval is. Thread-safe; the caller supplies the time.
+ */
+final class FollowerWait {
+
+    private boolean waiting;
+    private long sinceNanos;
+    private long lastFailureNanos;
+
+    /** Records a response to a heartbeat, and returns the nanoseconds that the leader waited for it. */
+    synchronized long responded(long sentNanos, long nowNanos, Duration timeout) {
+        long waited = nowNanos - start(sentNanos, timeout);
+        waiting = false;
+        return waited;
+    }
+
+    /** Records a failed heartbeat, and returns the nanoseconds that the leader has waited so far. */
+    synchronized long failed(long sentNanos, long nowNanos, Duration timeout) {
+        sinceNanos = start(sentNanos, timeout);
+        waiting = true;
+        lastFailureNanos = nowNanos;
+        return nowNanos - sinceNanos;
+    }
+
+    /**
+     * A leader retries well within a heartbeat's timeout. After a longer gap, the earlier failures belong to another
+     * term or membership.
+     */
+    private long start(long sentNanos, Duration timeout) {
+        return waiting && sentNanos - lastFailureNanos <= 2 * timeout.toNanos() ? sinceNanos : sentNanos;
+    }
+}
