@@ -17,7 +17,7 @@ import java.util.TreeMap;
 final class CheckHttpRequest {
 
     private static final Set<String> CREDENTIALS =
-            Set.of("authorization", "cookie", "cookie2", "www-authenticate", "x-consul-token");
+            Set.of("authorization", "cookie", "cookie2", "proxy-authorization", "www-authenticate", "x-consul-token");
 
     private CheckHttpRequest() {}
 
@@ -37,15 +37,22 @@ final class CheckHttpRequest {
         return new WebRequest(method, target, host, headers, body.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Returns the request that follows a redirect. Credentials are not sent to another origin. */
+    /** Returns the request that follows a redirect. Credentials never go to another host, or from HTTPS to HTTP. */
     static WebRequest redirected(WebRequest request, Map<String, List<String>> defined, int code, String location)
             throws IOException {
-        Url target = request.url().resolve(parse(location));
+        Url from = request.url();
+        Url target = from.resolve(parse(location));
         Map<String, List<String>> headers = new LinkedHashMap<>(request.headers());
-        if (!target.hasSameOrigin(request.url())) {
+        boolean trusted = from.sharesCredentialsWith(target);
+        if (!trusted) {
             headers.keySet().removeIf(name -> CREDENTIALS.contains(name.toLowerCase(Locale.ROOT)));
         }
-        addDefault(headers, defined, "Referer", request.url().toString());
+        if (from.isSecure() && !target.isSecure()) {
+            headers.keySet().removeIf("Referer"::equalsIgnoreCase);
+        } else {
+            // The query may hold a token.
+            addDefault(headers, defined, "Referer", trusted ? from.toString() : from.origin() + from.path());
+        }
         return request.redirected(code, target).withHeaders(headers);
     }
 

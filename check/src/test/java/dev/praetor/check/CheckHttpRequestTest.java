@@ -17,7 +17,7 @@ final class CheckHttpRequestTest {
             Map.of("cookie", List.of("c"), "X-Consul-Token", List.of("t"), "Host", List.of("virtual"));
 
     private static WebRequest redirect(String location) throws IOException {
-        WebRequest first = CheckHttpRequest.of("PUT", "https://user:hush@a.test/x/y", DEFINED, "body");
+        WebRequest first = CheckHttpRequest.of("PUT", "https://user:hush@a.test/x/y?token=hush", DEFINED, "body");
         return CheckHttpRequest.redirected(first, DEFINED, 307, location);
     }
 
@@ -31,14 +31,29 @@ final class CheckHttpRequestTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"//b.test/", "http://a.test/", "https://a.test:8443/"})
-    void redirectToAnotherOriginCarriesNoCredentials(String location) throws IOException {
+    @ValueSource(strings = {"https://a.test/", "https://A.test:8443/", "http://a.test:8080/"})
+    void redirectWithinTheHostKeepsCredentials(String location) throws IOException {
+        WebRequest first = CheckHttpRequest.of("GET", "http://a.test/", DEFINED, "");
+        assertThat(CheckHttpRequest.redirected(first, DEFINED, 301, location).headers())
+                .containsKeys("cookie", "X-Consul-Token");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"//b.test/", "https://www.a.test/", "https://a.test@b.test/"})
+    void redirectToAnotherHostCarriesNoCredentials(String location) throws IOException {
         WebRequest next = redirect(location);
         assertThat(next.host()).isEqualTo(next.url().authority());
-        assertThat(next.url().userInfo()).isEmpty();
+        assertThat(next.url().userInfo()).doesNotContain("hush");
         assertThat(next.headers())
                 .doesNotContainKeys("cookie", "X-Consul-Token")
                 .containsEntry("Referer", List.of("https://a.test/x/y"));
+    }
+
+    @Test
+    void redirectOutOfTlsCarriesNoCredentialsOrReferer() throws IOException {
+        WebRequest next = redirect("http://a.test/");
+        assertThat(next.url().userInfo()).isEmpty();
+        assertThat(next.headers()).doesNotContainKeys("cookie", "X-Consul-Token", "Referer");
     }
 
     @ParameterizedTest

@@ -199,6 +199,14 @@ public record Url(String scheme, String userInfo, String authority, String path,
         return scheme.equals(other.scheme) && host().equalsIgnoreCase(other.host()) && port() == other.port();
     }
 
+    /**
+     * Whether credentials for this URL may follow a redirect to the target: the host is the same, and TLS is not lost.
+     * The port may differ, as in a redirect from HTTP to HTTPS.
+     */
+    public boolean sharesCredentialsWith(Url target) {
+        return host().equalsIgnoreCase(target.host()) && (target.isSecure() || !isSecure());
+    }
+
     /** Scheme, host and port, for messages. */
     public String origin() {
         return scheme + "://" + authority;

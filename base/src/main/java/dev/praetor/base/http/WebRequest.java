@@ -45,7 +45,7 @@ public record WebRequest(String method, Url url, String host, Map<String, List<S
 
     /**
      * Returns the request that follows a redirect. Except for 307 and 308, the body is dropped and methods other than
-     * HEAD become GET. All headers are kept, so the caller must keep credentials from reaching another origin.
+     * HEAD become GET. All headers are kept, so the caller must keep credentials from reaching another host.
      */
     public WebRequest redirected(int code, Url target) {
         boolean keepsBody = code == 307 || code == 308;

@@ -3,6 +3,7 @@ package dev.praetor.cli.client;
 import dev.praetor.base.http.BadResponseException;
 import dev.praetor.base.http.Connector;
 import dev.praetor.base.http.ResponseLimits;
+import dev.praetor.base.http.Url;
 import dev.praetor.base.http.WebConnection;
 import dev.praetor.base.http.WebRequest;
 import dev.praetor.base.proxy.ProxySettings;
@@ -27,6 +28,8 @@ public final class ConsulClient {
 
     private final Address address;
     private final Connector connector;
+
+    /** The token and the Basic credentials, if any. */
     private final Map<String, List<String>> headers;
 
     ConsulClient(Address address, ClientTls tls, ProxySettings proxies, Map<String, List<String>> headers) {
@@ -64,7 +67,7 @@ public final class ConsulClient {
             source.mark(1);
             source.read();
             source.reset();
-            return AgentResponse.read(open(deadline).upload(request, source, LIMITS), null);
+            return AgentResponse.read(open(request.url(), deadline).upload(request, source, LIMITS), null);
         } catch (IOException e) {
             throw failure(request, e);
         }
@@ -95,20 +98,47 @@ public final class ConsulClient {
     }
 
     /**
-     * Follows redirects within the agent, which it sends for keys with empty or dot segments ({@code a//b} becomes
-     * {@code a/b}).
+     * Follows redirects. The agent sends them for keys with empty or dot segments ({@code a//b} becomes {@code a/b}),
+     * and reverse proxies send them from HTTP to HTTPS.
      */
     private AgentResponse followRedirects(WebRequest first, @Nullable OutputStream sink) throws IOException {
         WebRequest request = first;
         for (int redirects = 0; redirects <= WebRequest.MAX_REDIRECTS; redirects++) {
             AgentResponse response = exchange(request, sink);
             String location = response.headers().getOrDefault("location", "");
-            if (!WebRequest.isRedirect(response.status()) || !location.startsWith("/") || location.startsWith("//")) {
+            if (!WebRequest.isRedirect(response.status()) || location.isEmpty()) {
                 return response;
             }
-            request = request.redirected(response.status(), address.at(location));
+            request = redirected(request, response.status(), location);
         }
         throw new IOException("stopped after " + WebRequest.MAX_REDIRECTS + " redirects");
+    }
+
+    /** Fails rather than drop the token or a write's body, because the command would then report a wrong result. */
+    private WebRequest redirected(WebRequest request, int status, String location) throws IOException {
+        Url from = request.url();
+        Url target = location.startsWith("/") && !location.startsWith("//")
+                ? new Url(from.scheme(), "", from.authority(), location, "")
+                : from.resolve(Url.parse(location));
+        WebRequest next = request.redirected(status, target);
+        if (from.hasSameOrigin(target)) {
+            return next;
+        }
+        if (address.socketPath() != null) {
+            throw notFollowed(target, "leave the Unix socket");
+        }
+        if (!next.method().equals(request.method())) {
+            throw notFollowed(target, "turn the " + request.method() + " into a GET");
+        }
+        if (!from.sharesCredentialsWith(target) && (!headers.isEmpty() || next.body().length > 0)) {
+            throw notFollowed(target, "send credentials or data to another host or without TLS");
+        }
+        return next;
+    }
+
+    private static IOException notFollowed(Url target, String consequence) {
+        return new IOException("not following the redirect to " + target.origin() + ", which would " + consequence
+                + "; set -http-addr to that address if you trust it");
     }
 
     private AgentResponse exchange(WebRequest request, @Nullable OutputStream sink) throws IOException {
@@ -117,17 +147,17 @@ public final class ConsulClient {
             all.put("Content-Type", List.of("application/json"));
         }
         try (Deadline deadline = Deadline.none()) {
-            return AgentResponse.read(open(deadline).send(request.withHeaders(all), LIMITS), sink);
+            return AgentResponse.read(open(request.url(), deadline).send(request.withHeaders(all), LIMITS), sink);
         }
     }
 
-    private WebConnection open(Deadline deadline) throws IOException {
+    private WebConnection open(Url url, Deadline deadline) throws IOException {
         if (address.socketPath() != null) {
             return Connector.openUnix(address.socketPath(), deadline);
         }
         for (int attempt = 1; ; attempt++) {
             try {
-                return connector.open(address.url(), deadline);
+                return connector.open(url, deadline);
             } catch (IOException e) {
                 boolean closed =
                         e instanceof HandshakeClosedException || e.getCause() instanceof HandshakeClosedException;
