@@ -88,6 +88,19 @@ class CheckCidrsTest {
     }
 
     @Test
+    void judgesAWildcardAddressAsLoopback() throws Exception {
+        try (ServerSocketChannel local = ServerSocketChannel.open().bind(address("127.0.0.1"))) {
+            local.configureBlocking(false);
+            String target = "0.0.0.0:" + local.socket().getLocalPort();
+            assertThat(probe(CheckCidrs.parse(List.of("0.0.0.0/8")), "TCP", target)
+                            .output())
+                    .contains("127.0.0.1", "agentless.check_cidrs");
+            assertThat(local.accept()).isNull();
+            assertThat(probe("TCP", target).status()).isEqualTo("passing");
+        }
+    }
+
+    @Test
     void neverAllowsTheUnspecifiedAddress() {
         CheckCidrs all = CheckCidrs.parse(List.of("0.0.0.0/0", "::/0"));
         assertThatThrownBy(() -> all.allowed(List.of(address("0.0.0.0"), address("::"))))
@@ -104,8 +117,12 @@ class CheckCidrsTest {
     }
 
     private CheckResult probe(String field, String target) throws InterruptedException {
+        return probe(cidrs, field, target);
+    }
+
+    private CheckResult probe(CheckCidrs allowed, String field, String target) throws InterruptedException {
         CheckType type = Definitions.of("\"" + field + "\":\"" + target + "\"").type();
-        return new NetworkProbers(timers, Dialer.restrictedTo(cidrs))
+        return new NetworkProbers(timers, Dialer.restrictedTo(allowed))
                 .create(type, 4096, new CheckLog("test"))
                 .probe();
     }

@@ -1,6 +1,7 @@
 package dev.praetor.base.metrics;
 
 import dev.praetor.base.go.GoHosts;
+import dev.praetor.base.socket.Dial;
 import java.io.IOException;
 import java.net.Socket;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,7 @@ final class TcpTransport implements Transport {
             open = new Socket();
             socket = open;
             try {
-                open.connect(GoHosts.lookup(host, port), CONNECT_MILLIS);
+                open.connect(Dial.destination(GoHosts.lookup(host, port)), CONNECT_MILLIS);
             } catch (IOException e) {
                 close();
                 throw e;

@@ -1,6 +1,7 @@
 package dev.praetor.base.metrics;
 
 import dev.praetor.base.go.GoHosts;
+import dev.praetor.base.socket.Dial;
 import java.io.IOException;
 import java.net.PortUnreachableException;
 import java.nio.ByteBuffer;
@@ -27,7 +28,7 @@ final class UdpTransport implements Transport {
         if (open == null) {
             open = DatagramChannel.open();
             try {
-                open.connect(GoHosts.lookup(host, port));
+                open.connect(Dial.destination(GoHosts.lookup(host, port)));
             } catch (IOException e) {
                 open.close();
                 throw e;

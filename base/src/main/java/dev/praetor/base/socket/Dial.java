@@ -1,8 +1,11 @@
 package dev.praetor.base.socket;
 
 import dev.praetor.base.go.GoAddress;
+import dev.praetor.base.go.GoHostPort;
 import dev.praetor.base.go.SocketErrors;
 import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -20,6 +23,19 @@ public final class Dial {
 
     public static Socket connect(HostPort target, Deadline deadline) throws IOException {
         return firstReachable(target.host(), List.of(Lookup.resolve(target, deadline)), 0, deadline);
+    }
+
+    /**
+     * Replaces {@code 0.0.0.0} and {@code ::} with loopback, as Linux does when it connects to them. The JDK would use
+     * the address of the machine's host name instead. Every connection to an address from a user needs this step.
+     */
+    public static InetSocketAddress destination(InetSocketAddress address) {
+        InetAddress host = address.getAddress();
+        if (host == null || !host.isAnyLocalAddress()) {
+            return address;
+        }
+        return new InetSocketAddress(
+                GoAddress.of(host instanceof Inet4Address ? "127.0.0.1" : "::1"), address.getPort());
     }
 
     /**
@@ -51,14 +67,21 @@ public final class Dial {
                 }
                 boolean expired = deadline.isExpired();
                 if (first == null || expired) {
-                    String name = host.isEmpty() ? ":" + address.getPort() : GoAddress.text(address);
                     String reason = silent || expired ? "i/o timeout" : "connect: " + SocketErrors.reason(cause);
-                    first = new IOException("dial tcp " + name + ": " + reason, cause);
+                    first = new IOException("dial tcp " + name(host, address) + ": " + reason, cause);
                 }
                 if (remaining.isEmpty() || expired) {
                     throw first;
                 }
             }
         }
+    }
+
+    /** Like Go, shows an empty or wildcard host as it was given. */
+    private static String name(String host, InetSocketAddress address) {
+        InetAddress literal = GoAddress.parse(host);
+        return host.isEmpty() || literal != null && literal.isAnyLocalAddress()
+                ? GoHostPort.join(host, address.getPort())
+                : GoAddress.text(address);
     }
 }

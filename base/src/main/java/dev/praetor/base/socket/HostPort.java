@@ -1,13 +1,8 @@
 package dev.praetor.base.socket;
 
-import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.GoHostPort;
-import dev.praetor.base.go.GoHosts;
 import dev.praetor.base.go.GoParseException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 
 /** An address to dial, as Go writes it: {@code host:port} or {@code [v6]:port}. */
 public record HostPort(String host, int port) {
@@ -35,26 +30,6 @@ public record HostPort(String host, int port) {
             throw new IOException("dial tcp: address " + port + ": invalid port");
         } catch (NumberFormatException cause) {
             throw new IOException("dial tcp: lookup tcp/" + port + ": unknown port", cause);
-        }
-    }
-
-    /** Whether the host needs no DNS lookup. */
-    boolean isLiteral() {
-        return host.isEmpty() || GoAddress.parse(host) != null;
-    }
-
-    /** Resolves all of the host's addresses, each with the port. Blocks on DNS. */
-    InetSocketAddress[] resolve() throws IOException {
-        try {
-            InetAddress[] found =
-                    host.isEmpty() ? new InetAddress[] {InetAddress.getLoopbackAddress()} : GoHosts.lookup(host);
-            InetSocketAddress[] addresses = new InetSocketAddress[found.length];
-            for (int index = 0; index < found.length; index++) {
-                addresses[index] = new InetSocketAddress(found[index], port);
-            }
-            return addresses;
-        } catch (UnknownHostException cause) {
-            throw new IOException("dial tcp: " + cause.getMessage(), cause);
         }
     }
 }

@@ -12,12 +12,15 @@ class HostPortTest {
     @Test
     void doesNotTreatAPortAsAHost() throws IOException {
         HostPort ofUrl = HostPort.parse("8080:80"); // the check has "http://8080/"
-        assertThatThrownBy(ofUrl::resolve).hasMessageStartingWith("dial tcp: lookup 8080: no such host");
+        assertThatThrownBy(() -> Lookup.resolve(ofUrl, Deadline.none()))
+                .hasMessageStartingWith("dial tcp: lookup 8080: no such host");
     }
 
     @Test
     void anEmptyHostMeansLoopback() throws IOException {
-        assertThat(HostPort.parse(":80").resolve()[0].getAddress().isLoopbackAddress())
+        assertThat(Lookup.resolve(HostPort.parse(":80"), Deadline.none())[0]
+                        .getAddress()
+                        .isLoopbackAddress())
                 .isTrue();
     }
 }

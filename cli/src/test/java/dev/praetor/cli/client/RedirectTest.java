@@ -104,7 +104,8 @@ final class RedirectTest {
     void reportsAWriteThatARedirectWouldTurnIntoARead() {
         location = secureUrl + "/new";
         status = 301;
-        assertThatThrownBy(() -> client(plainUrl, TOKEN).delete(OLD)).hasMessageContaining("turn the DELETE into a GET");
+        assertThatThrownBy(() -> client(plainUrl, TOKEN).delete(OLD))
+                .hasMessageContaining("turn the DELETE into a GET");
         assertThat(requests).isEmpty();
     }
 }

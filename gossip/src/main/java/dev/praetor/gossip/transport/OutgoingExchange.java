@@ -1,6 +1,7 @@
 package dev.praetor.gossip.transport;
 
 import dev.praetor.base.go.SocketErrors;
+import dev.praetor.base.socket.Dial;
 import dev.praetor.gossip.codec.CodecException;
 import dev.praetor.gossip.codec.StreamReader;
 import dev.praetor.gossip.swim.Transport.ExchangeResult;
@@ -50,7 +51,7 @@ final class OutgoingExchange extends ChannelInboundHandlerAdapter {
             bootstrap
                     .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, millis)
                     .handler(this)
-                    .connect(to)
+                    .connect(Dial.destination(to))
                     .addListener((ChannelFuture connecting) -> connected(connecting, message, channels));
         } catch (RuntimeException cause) {
             fail(false, NetworkErrors.dial(to, cause));

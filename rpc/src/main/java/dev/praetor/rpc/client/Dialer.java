@@ -1,5 +1,6 @@
 package dev.praetor.rpc.client;
 
+import dev.praetor.base.socket.Dial;
 import dev.praetor.rpc.Loops;
 import dev.praetor.rpc.PortProtocol;
 import dev.praetor.rpc.ServerAddress;
@@ -126,8 +127,8 @@ public final class Dialer {
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) limit.toMillis())
                 .handler(new ChannelInboundHandlerAdapter());
         ChannelFuture connecting = source == null
-                ? bootstrap.connect(address)
-                : bootstrap.connect(address, new InetSocketAddress(source, 0));
+                ? bootstrap.connect(Dial.destination(address))
+                : bootstrap.connect(Dial.destination(address), new InetSocketAddress(source, 0));
         connecting.addListener(done -> {
             Channel channel = connecting.channel();
             if (!done.isSuccess()) {

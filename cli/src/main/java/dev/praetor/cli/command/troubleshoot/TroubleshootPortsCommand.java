@@ -1,6 +1,7 @@
 package dev.praetor.cli.command.troubleshoot;
 
 import dev.praetor.base.go.GoHosts;
+import dev.praetor.base.socket.Dial;
 import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.command.Command;
 import dev.praetor.cli.flag.FlagSet;
@@ -47,7 +48,7 @@ public final class TroubleshootPortsCommand implements Command {
 
     private boolean isOpen(int port) {
         try (Socket socket = new Socket()) {
-            socket.connect(GoHosts.lookup(host.get(), port), TIMEOUT_MILLIS);
+            socket.connect(Dial.destination(GoHosts.lookup(host.get(), port)), TIMEOUT_MILLIS);
             return true;
         } catch (IOException _) {
             return false;

@@ -15,7 +15,8 @@ public record Address(String url) {
             Pattern.compile("(0[xX][0-9a-fA-F]+|[0-9]+)(\\.(0[xX][0-9a-fA-F]+|[0-9]+)){0,2}");
 
     /**
-     * Parses an address by the rules of {@code CONSUL_HTTP_ADDR}. The scheme defaults to HTTP.
+     * Parses an address by the rules of {@code CONSUL_HTTP_ADDR}. The scheme defaults to HTTP, and a wildcard
+     * address means loopback.
      *
      * @throws IllegalArgumentException if the address is invalid
      */
@@ -36,7 +37,9 @@ public record Address(String url) {
                 || NUMBER.matcher(uri.getHost()).matches()) {
             throw invalidAddress();
         }
-        return new Address(full);
+        // The JDK would connect to the address of the machine's host name, where the agent may not listen.
+        return new Address(full.replaceFirst("^(?<scheme>https?://)0\\.0\\.0\\.0(?=[:/]|$)", "${scheme}127.0.0.1")
+                .replaceFirst("^(?<scheme>https?://)\\[::]", "${scheme}[::1]"));
     }
 
     /** RFC 3986 allows underscores in host names and Docker Compose uses them, but {@link URI} then finds no host. */

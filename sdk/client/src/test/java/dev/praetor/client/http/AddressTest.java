@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.praetor.client.tls.ServerNameTrust;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,5 +70,12 @@ final class AddressTest {
                 .isThrownBy(() -> Address.parse(text))
                 .withMessageStartingWith("Invalid address. Expected a value such as 127.0.0.1:8500")
                 .withMessageNotContaining("secret");
+    }
+
+    @Test
+    void wildcardAddressMeansLoopback() {
+        assertThat(Address.parse("0.0.0.0:8500").url()).isEqualTo("http://127.0.0.1:8500");
+        assertThat(Address.parse("https://[::]/consul").url()).isEqualTo("https://[::1]/consul");
+        assertThat(Address.parse("10.0.0.0:8500").url()).isEqualTo("http://10.0.0.0:8500");
     }
 }

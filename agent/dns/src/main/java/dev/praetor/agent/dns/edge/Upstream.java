@@ -4,6 +4,7 @@ import dev.praetor.agent.dns.message.DnsQuestion;
 import dev.praetor.agent.dns.message.ResponseReader;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.socket.Dial;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -56,7 +57,7 @@ final class Upstream {
                     .channel(transport.datagram())
                     .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(MAX_BYTES));
         }
-        ChannelFuture connecting = bootstrap.connect(server);
+        ChannelFuture connecting = bootstrap.connect(Dial.destination(server));
         Channel channel = connecting.channel();
         Future<?> deadline = channel.eventLoop()
                 .schedule(

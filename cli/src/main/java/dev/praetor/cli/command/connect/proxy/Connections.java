@@ -1,5 +1,6 @@
 package dev.praetor.cli.command.connect.proxy;
 
+import dev.praetor.base.socket.Dial;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
@@ -46,7 +47,7 @@ record Connections(ConsulClient agent, String service, ServiceTls tls) {
             throw new IOException(
                     "connection from " + client.peer().service() + " denied: " + Fields.text(decision, "Reason"));
         }
-        local.connect(inbound.local().resolve(LOOPBACK), inbound.connectMillis());
+        local.connect(Dial.destination(inbound.local().resolve(LOOPBACK)), inbound.connectMillis());
         Relay.run(client.socket(), local);
     }
 
@@ -61,8 +62,9 @@ record Connections(ConsulClient agent, String service, ServiceTls tls) {
         Map<String, @Nullable Object> node = Fields.object(chosen.get("Node"));
         Map<String, @Nullable Object> instance = Fields.object(chosen.get("Service"));
         remote.connect(
-                new ProxyConfig.Endpoint(Fields.text(instance, "Address"), ProxyConfig.integer(instance, "Port", 0))
-                        .resolve(Fields.text(node, "Address")),
+                Dial.destination(new ProxyConfig.Endpoint(
+                                Fields.text(instance, "Address"), ProxyConfig.integer(instance, "Port", 0))
+                        .resolve(Fields.text(node, "Address"))),
                 upstream.connectMillis());
         ServiceTls.Secured server = tls.connect(remote, upstream.connectMillis());
         String proxied = Fields.text(Fields.object(instance.get("Proxy")), "DestinationServiceName");
