@@ -22,13 +22,29 @@ class RestartSettingsTest {
             config_entries { bootstrap = [{ kind = "mesh" }] }
             """))
                 .containsExactly(
-                        "acl.default_policy",
-                        "acl.tokens.initial_management",
-                        "config_entries.bootstrap",
-                        "ports.http",
-                        "retry_join",
-                        "tagged_addresses",
-                        "ui_config.content_path");
+                        "acl.default_policy", "ports.http", "retry_join", "tagged_addresses", "ui_config.content_path");
+    }
+
+    @Test
+    void namesTheCommandForASettingThatOnlySeedsACluster() throws ConfigException {
+        String seeds = "autopilot { min_quorum = 3, max_trailing_logs = 1 } connect { ca_config { x = 1 } }";
+
+        assertThat(changed("", seeds)).isEmpty();
+        assertThat(RestartSettings.changedSeeds(ConfigFixture.dev(""), ConfigFixture.dev(seeds)))
+                .containsExactly(
+                        "autopilot.max_trailing_logs, autopilot.min_quorum (run praetor operator autopilot set-config)",
+                        "connect.ca_config (run praetor connect ca set-config)");
+    }
+
+    @Test
+    void restartAppliesAGossipKeyOnlyWithoutASavedKeyring() throws ConfigException {
+        String first = " encrypt = \"AAAAAAAAAAAAAAAAAAAAAA==\"";
+        String second = " encrypt = \"AQAAAAAAAAAAAAAAAAAAAA==\"";
+        String saved = "disable_keyring_file = false";
+
+        assertThat(changed(saved, saved + first)).containsExactly("encrypt");
+        assertThat(changed(first, second)).containsExactly("encrypt");
+        assertThat(changed(saved + first, saved + second)).isEmpty();
     }
 
     @Test

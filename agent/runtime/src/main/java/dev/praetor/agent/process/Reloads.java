@@ -11,6 +11,7 @@ import dev.praetor.agent.start.Logs;
 import dev.praetor.agent.start.ServiceManager;
 import dev.praetor.agent.start.StartException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,7 +40,7 @@ final class Reloads implements Reload.Action {
     private AutoReload autoReload;
     private FileWatch files;
     private @Nullable Agent agent;
-    private volatile List<String> awaitingRestart = List.of();
+    private volatile List<String> warnings = List.of();
 
     /**
      * @param watched the initial auto-reload settings
@@ -109,12 +110,7 @@ final class Reloads implements Reload.Action {
             changed.unimplemented().forEach(log::warn);
             running.reload(changed);
             autoReload(changed.autoReload());
-            awaitingRestart = RestartSettings.changed(running.startupConfig(), changed);
-            if (!awaitingRestart.isEmpty()) {
-                log.atWarn()
-                        .addKeyValue("settings", String.join(", ", awaitingRestart))
-                        .log("Changed settings take effect only after a restart");
-            }
+            warnings = warnAboutUnapplied(running.startupConfig(), changed);
             setLogLevel(changed.logging().level());
         } catch (StartException e) {
             throw new IllegalArgumentException(e.advice().isEmpty() ? e.text() : e.text() + "\n" + e.advice(), e);
@@ -124,8 +120,23 @@ final class Reloads implements Reload.Action {
     }
 
     @Override
-    public List<String> awaitingRestart() {
-        return awaitingRestart;
+    public List<String> warnings() {
+        return warnings;
+    }
+
+    private static List<String> warnAboutUnapplied(RuntimeConfig started, RuntimeConfig changed) {
+        List<String> found = new ArrayList<>();
+        String restart = String.join(", ", RestartSettings.changed(started, changed));
+        if (!restart.isEmpty()) {
+            log.atWarn().addKeyValue("settings", restart).log("Changed settings take effect only after a restart");
+            found.add("these changed settings take effect only after a restart: " + restart);
+        }
+        String seeds = String.join(", ", RestartSettings.changedSeeds(started, changed));
+        if (!seeds.isEmpty()) {
+            log.atWarn().addKeyValue("settings", seeds).log("Changed settings only seed a new cluster");
+            found.add("these changed settings only seed a new cluster: " + seeds);
+        }
+        return found;
     }
 
     /** Sets the log level. An invalid level is ignored with a warning. */

@@ -8,7 +8,7 @@ import java.time.Duration;
 /** Settings for ACLs and the agent's tokens. */
 public final class AclKeys {
 
-    static final KeyGroup KEYS = new KeyGroup("ACLs");
+    static final KeyGroup KEYS = new KeyGroup("ACLs", Scope.AGREE);
     private static final KeyGroup RELOADABLE = KEYS.reloadable();
 
     public static final Key<Boolean> ENABLED = KEYS.flag(
@@ -36,24 +36,33 @@ public final class AclKeys {
             .doc("Replicates global tokens to this secondary datacenter.");
     public static final Key<Boolean> ENABLE_TOKEN_PERSISTENCE = KEYS.flag(
                     "acl.enable_token_persistence", false, "ACLTokens.EnablePersistence")
+            .scope(Scope.LOCAL)
             .doc("Saves agent tokens that are set through the API.");
-    public static final Key<String> INITIAL_MANAGEMENT_TOKEN =
-            KEYS.text("acl.tokens.initial_management", "").doc("Secret of a management token that the leader creates.");
+    public static final Key<String> INITIAL_MANAGEMENT_TOKEN = KEYS.text("acl.tokens.initial_management", "")
+            .seed("run praetor acl token create")
+            .doc("Secret of a management token that the leader creates.");
     public static final Key<String> DEFAULT_TOKEN =
-            RELOADABLE.text("acl.tokens.default", "").doc("Token for requests that have none.");
+            RELOADABLE.text("acl.tokens.default", "").scope(Scope.LOCAL).doc("Token for requests that have none.");
     public static final Key<String> AGENT_TOKEN = RELOADABLE
             .text("acl.tokens.agent", "")
+            .scope(Scope.LOCAL)
             .doc("Token for the agent's own requests. Falls back to the default token.");
     public static final Key<String> RECOVERY_TOKEN = RELOADABLE
             .text("acl.tokens.agent_recovery", "")
+            .scope(Scope.LOCAL)
             .doc("Grants access to this agent while servers are unreachable.");
-    public static final Key<String> REPLICATION_TOKEN =
-            RELOADABLE.text("acl.tokens.replication", "").doc("Token for replication from the primary datacenter.");
+    public static final Key<String> REPLICATION_TOKEN = RELOADABLE
+            .text("acl.tokens.replication", "")
+            .scope(Scope.LOCAL)
+            .doc("Token for replication from the primary datacenter.");
     public static final Key<String> REGISTRATION_TOKEN = RELOADABLE
             .text("acl.tokens.config_file_service_registration", "")
+            .scope(Scope.LOCAL)
             .doc("Token for services and checks in configuration files.");
-    public static final Key<String> DNS_TOKEN =
-            RELOADABLE.text("acl.tokens.dns", "").doc("Token for DNS lookups. Falls back to the default token.");
+    public static final Key<String> DNS_TOKEN = RELOADABLE
+            .text("acl.tokens.dns", "")
+            .scope(Scope.LOCAL)
+            .doc("Token for DNS lookups. Falls back to the default token.");
 
     private AclKeys() {}
 }

@@ -7,7 +7,7 @@ import java.util.List;
 /** Settings for services without an agent. */
 public final class AgentlessKeys {
 
-    static final KeyGroup KEYS = new KeyGroup("Services without agents").reloadable();
+    static final KeyGroup KEYS = new KeyGroup("Services without agents", Scope.AGREE).reloadable();
     private static final AgentlessSettings DEFAULTS = AgentlessSettings.OFF;
 
     public static final Key<Boolean> AGENT_API = KEYS.flag("agentless.agent_api", false)

@@ -43,6 +43,11 @@ public final class AllKeys {
         return keys;
     }
 
+    /** Returns the settings of one scope, in the order of the reference. */
+    public static List<Key<?>> withScope(Scope scope) {
+        return current().stream().filter(key -> key.scope() == scope).toList();
+    }
+
     /** Returns the deprecated names of current settings. */
     public static List<Key<?>> renamed() {
         return keysOf(List.of(LegacyKeys.RENAMED, LegacyKeys.RENAMED_UI));

@@ -8,12 +8,12 @@ import java.util.Map;
 /** Settings for the audit log. */
 public final class AuditKeys {
 
-    static final KeyGroup KEYS = new KeyGroup("Audit log");
+    static final KeyGroup KEYS = new KeyGroup("Audit log", Scope.LOCAL);
 
     public static final Key<Boolean> ENABLED =
-            KEYS.flag("audit.enabled", false).doc("Writes the [audit log](../audit-log.md).");
+            KEYS.flag("audit.enabled", false).scope(Scope.AGREE).doc("Writes the [audit log](../audit-log.md).");
     public static final Key<Boolean> INCLUDE_READS =
-            KEYS.flag("audit.include_reads", true).doc("Also records read requests.");
+            KEYS.flag("audit.include_reads", true).scope(Scope.AGREE).doc("Also records read requests.");
     public static final Key<Map<String, Object>> SINKS =
             KEYS.object("audit.sink", Kind.OBJECT_MAP).doc("Destinations, by name.");
     public static final Key<String> PATH = KEYS.text("audit.sink[].path", "").doc("File to write to. Required.");

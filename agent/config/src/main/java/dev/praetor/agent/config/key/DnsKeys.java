@@ -11,11 +11,12 @@ import java.util.Map;
 /** Settings for the DNS interface. */
 public final class DnsKeys {
 
-    static final KeyGroup KEYS = new KeyGroup("DNS");
+    static final KeyGroup KEYS = new KeyGroup("DNS", Scope.LOCAL);
     private static final KeyGroup RELOADABLE = KEYS.reloadable();
 
-    public static final Key<String> DOMAIN =
-            KEYS.text("domain", "consul.", "DNSDomain", "TLS.Domain").doc("Domain that the agent serves.");
+    public static final Key<String> DOMAIN = KEYS.text("domain", "consul.", "DNSDomain", "TLS.Domain")
+            .scope(Scope.AGREE)
+            .doc("Domain that the agent serves.");
     public static final Key<String> ALT_DOMAIN =
             KEYS.text("alt_domain", "", "DNSAltDomain").doc("A second domain with the same records.");
     public static final Key<List<String>> RECURSORS =

@@ -10,13 +10,14 @@ import java.util.Map;
 /** Settings for issuing credentials to agents. */
 public final class EnrollmentKeys {
 
-    static final KeyGroup KEYS = new KeyGroup("Enrollment");
+    static final KeyGroup KEYS = new KeyGroup("Enrollment", Scope.AGREE);
     private static final KeyGroup RELOADABLE = KEYS.reloadable();
     private static final String STATIC = "auto_config.authorization.static.";
     private static final String METHOD = "AutoConfig.Authorizer.AuthMethod.Config.";
 
-    public static final Key<String> DIRECTORY =
-            KEYS.text("enrollment.directory", "").doc("Directory of the agent's keys. Written by `init` and `join`.");
+    public static final Key<String> DIRECTORY = KEYS.text("enrollment.directory", "")
+            .scope(Scope.LOCAL)
+            .doc("Directory of the agent's keys. Written by `init` and `join`.");
     public static final Key<Duration> CERT_TTL = RELOADABLE
             .duration("enrollment.cert_ttl", ClusterAuthority.DEFAULT_CERT_TTL)
             .doc("Lifetime of certificates from `init` and `join`. At least 30s. The leader's value applies.");
@@ -24,26 +25,34 @@ public final class EnrollmentKeys {
                     "auto_encrypt.allow_tls", false, "AutoEncryptAllowTLS")
             .doc("Lets this server issue certificates to client agents.");
     public static final Key<Boolean> AUTO_ENCRYPT_TLS = KEYS.flag("auto_encrypt.tls", false, "AutoEncryptTLS")
+            .scope(Scope.LOCAL)
             .doc("Makes this client agent request its certificate from the servers.");
     public static final Key<List<String>> AUTO_ENCRYPT_DNS_SAN = KEYS.strings(
                     "auto_encrypt.dns_san", List.of(), "AutoEncryptDNSSAN")
+            .scope(Scope.LOCAL)
             .doc("Additional DNS names for the requested certificate.");
     public static final Key<List<String>> AUTO_ENCRYPT_IP_SAN = KEYS.strings("auto_encrypt.ip_san", List.of())
+            .scope(Scope.LOCAL)
             .doc("Additional IP addresses for the requested certificate.");
     public static final Key<Boolean> AUTO_CONFIG_ENABLED = KEYS.flag("auto_config.enabled", false, "AutoConfig.Enabled")
+            .scope(Scope.LOCAL)
             .doc("Makes this client agent request its credentials and settings from the servers.");
     public static final Key<List<String>> SERVER_ADDRESSES = KEYS.strings(
                     "auto_config.server_addresses", List.of(), "AutoConfig.ServerAddresses")
+            .scope(Scope.LOCAL)
             .doc("Servers to send the request to.");
     public static final Key<String> INTRO_TOKEN =
-            KEYS.text("auto_config.intro_token", "").doc("JWT that authorizes the request.");
+            KEYS.text("auto_config.intro_token", "").scope(Scope.LOCAL).doc("JWT that authorizes the request.");
     public static final Key<String> INTRO_TOKEN_FILE = KEYS.text(
                     "auto_config.intro_token_file", "", "AutoConfig.IntroTokenFile")
+            .scope(Scope.LOCAL)
             .doc("File that contains the intro token.");
     public static final Key<List<String>> AUTO_CONFIG_DNS_SANS = KEYS.strings(
                     "auto_config.dns_sans", List.of(), "AutoConfig.DNSSANs")
+            .scope(Scope.LOCAL)
             .doc("Additional DNS names for the requested certificate.");
     public static final Key<List<String>> AUTO_CONFIG_IP_SANS = KEYS.strings("auto_config.ip_sans", List.of())
+            .scope(Scope.LOCAL)
             .doc("Additional IP addresses for the requested certificate.");
     public static final Key<Boolean> AUTHORIZATION_ENABLED = KEYS.flag(
                     "auto_config.authorization.enabled", false, "AutoConfig.Authorizer.Enabled")

@@ -10,7 +10,7 @@ import java.util.List;
 /** Settings for joining and running the gossip pools. */
 public final class GossipKeys {
 
-    static final KeyGroup KEYS = new KeyGroup("Gossip");
+    static final KeyGroup KEYS = new KeyGroup("Gossip", Scope.LOCAL);
 
     public static final Key<List<String>> RETRY_JOIN =
             KEYS.strings("retry_join", List.of()).doc("Addresses or cloud auto-join entries for joining the LAN pool.");
@@ -30,26 +30,32 @@ public final class GossipKeys {
             .doc("Rejoins known members at startup after a leave. Defaults to true after `init` or `join`.");
     public static final Key<Duration> RECONNECT_TIMEOUT = KEYS.duration(
                     "reconnect_timeout", ZERO, "ReconnectTimeoutLAN")
+            .scope(Scope.AGREE)
             .doc("Time until a failed LAN member is removed. 0 means 72h.");
     public static final Key<Duration> RECONNECT_TIMEOUT_WAN = KEYS.duration(
                     "reconnect_timeout_wan", ZERO, "ReconnectTimeoutWAN")
+            .scope(Scope.AGREE)
             .doc("Time until a failed WAN member is removed. 0 means 72h.");
     public static final Key<Duration> ADVERTISE_RECONNECT_TIMEOUT = KEYS.duration(
                     "advertise_reconnect_timeout", ZERO, "AdvertiseReconnectTimeout")
             .doc("The `reconnect_timeout` that other members apply to this client agent.");
     public static final Key<List<String>> SERF_LAN_ALLOWED_CIDRS = KEYS.strings(
                     "serf_lan_allowed_cidrs", List.of(), "SerfAllowedCIDRsLAN")
+            .scope(Scope.AGREE)
             .doc("Networks that may join the LAN pool. Empty allows all.");
     public static final Key<List<String>> SERF_WAN_ALLOWED_CIDRS = KEYS.strings(
                     "serf_wan_allowed_cidrs", List.of(), "SerfAllowedCIDRsWAN")
+            .scope(Scope.AGREE)
             .doc("Networks that may join the WAN pool. Empty allows all.");
     public static final Key<String> ENCRYPT =
-            KEYS.text("encrypt", "").doc("Initial gossip key, from `praetor keygen`.");
+            KEYS.text("encrypt", "").seed("run praetor keyring").doc("Initial gossip key, from `praetor keygen`.");
     public static final Key<Boolean> ENCRYPT_VERIFY_INCOMING = KEYS.flag(
                     "encrypt_verify_incoming", true, "StaticRuntimeConfig.EncryptVerifyIncoming")
+            .scope(Scope.AGREE)
             .doc("Rejects plaintext gossip if a key is set.");
     public static final Key<Boolean> ENCRYPT_VERIFY_OUTGOING = KEYS.flag(
                     "encrypt_verify_outgoing", true, "StaticRuntimeConfig.EncryptVerifyOutgoing")
+            .scope(Scope.AGREE)
             .doc("Encrypts outgoing gossip if a key is set.");
     public static final Key<Boolean> DISABLE_KEYRING_FILE = KEYS.flag(
                     "disable_keyring_file", false, "DisableKeyringFile")

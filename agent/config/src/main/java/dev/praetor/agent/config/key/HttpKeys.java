@@ -11,7 +11,7 @@ import java.util.Map;
 /** Settings for the HTTP API. */
 public final class HttpKeys {
 
-    static final KeyGroup KEYS = new KeyGroup("HTTP API");
+    static final KeyGroup KEYS = new KeyGroup("HTTP API", Scope.LOCAL);
     private static final KeyGroup RELOADABLE = KEYS.reloadable();
 
     public static final Key<Map<String, String>> RESPONSE_HEADERS = RELOADABLE
@@ -48,15 +48,19 @@ public final class HttpKeys {
             .doc("Timeout for the TLS handshake.");
     public static final Key<Long> KV_MAX_VALUE_SIZE = RELOADABLE
             .unsigned("limits.kv_max_value_size", 524_288, "KVMaxValueSize")
+            .scope(Scope.AGREE)
             .doc("Size limit of a KV value, in bytes.");
     public static final Key<Long> TXN_MAX_REQ_LEN = RELOADABLE
             .unsigned("limits.txn_max_req_len", 524_288, "TxnMaxReqLen")
+            .scope(Scope.AGREE)
             .doc("Size limit of a transaction request, in bytes.");
     public static final Key<Duration> DEFAULT_QUERY_TIME = KEYS.duration(
                     "default_query_time", QueryTimes.DEFAULT.defaultWait(), "DefaultQueryTime")
+            .scope(Scope.AGREE)
             .doc("Wait time of a blocking query without `wait`.");
     public static final Key<Duration> MAX_QUERY_TIME = KEYS.duration(
                     "max_query_time", QueryTimes.DEFAULT.max(), "MaxQueryTime")
+            .scope(Scope.AGREE)
             .doc("Longest wait time of a blocking query.");
     public static final Key<Duration> DISCOVERY_MAX_STALE = RELOADABLE
             .duration("discovery_max_stale", ZERO, "DiscoveryMaxStale")

@@ -9,14 +9,15 @@ import java.util.Map;
 /** Consul's settings that have no effect in Praetor. Warnings follow the order of the declarations. */
 public final class IgnoredKeys {
 
-    public static final KeyGroup ENTERPRISE = new KeyGroup("Consul Enterprise only; ignored with a warning");
+    public static final KeyGroup ENTERPRISE =
+            new KeyGroup("Consul Enterprise only; ignored with a warning", Scope.LOCAL);
 
     /** The description is the reason to log. An unimplemented security setting must be rejected instead. */
-    public static final KeyGroup UNIMPLEMENTED = new KeyGroup("Ignored with a warning");
+    public static final KeyGroup UNIMPLEMENTED = new KeyGroup("Ignored with a warning", Scope.LOCAL);
 
-    public static final KeyGroup INTERNAL = new KeyGroup("Internal to Consul; ignored");
-    static final KeyGroup UNUSED = new KeyGroup("Ignored");
-    static final KeyGroup REJECTED = new KeyGroup("Rejected");
+    public static final KeyGroup INTERNAL = new KeyGroup("Internal to Consul; ignored", Scope.LOCAL);
+    static final KeyGroup UNUSED = new KeyGroup("Ignored", Scope.LOCAL);
+    static final KeyGroup REJECTED = new KeyGroup("Rejected", Scope.LOCAL);
 
     private static final String NO_HCP = "HCP integration is not supported";
     private static final String NO_PROXIES =

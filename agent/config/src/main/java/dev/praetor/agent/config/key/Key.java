@@ -16,6 +16,9 @@ public final class Key<T> {
     private final T defaultValue;
     private final boolean reloadable;
     private final List<String> debugFields;
+    private Scope scope;
+    private String seedAdvice = "";
+    private boolean secret;
     private String description = "";
     private @Nullable T devDefault;
     private @Nullable T serverDefault;
@@ -23,7 +26,8 @@ public final class Key<T> {
     private @Nullable String singular;
     private @Nullable Key<T> replacement;
 
-    Key(String name, Kind kind, T defaultValue, boolean reloadable, List<String> debugFields) {
+    Key(String name, Kind kind, T defaultValue, boolean reloadable, Scope scope, List<String> debugFields) {
+        this.scope = scope;
         this.name = name;
         this.kind = kind;
         this.defaultValue = defaultValue;
@@ -70,6 +74,36 @@ public final class Key<T> {
 
     public boolean reloadable() {
         return reloadable;
+    }
+
+    public Scope scope() {
+        return scope;
+    }
+
+    /** Overrides the scope of the key's group. */
+    Key<T> scope(Scope value) {
+        scope = value;
+        return this;
+    }
+
+    /** For {@link Scope#SEED}, how to change a running cluster, such as {@code run praetor keyring}. */
+    public String seedAdvice() {
+        return seedAdvice;
+    }
+
+    Key<T> seed(String advice) {
+        seedAdvice = advice;
+        return scope(Scope.SEED);
+    }
+
+    /** Whether a value that servers share may hold credentials, so that reports and snapshots must omit it. */
+    public boolean isSecret() {
+        return secret;
+    }
+
+    Key<T> secret() {
+        secret = true;
+        return this;
     }
 
     /** The fields of {@code DebugConfig} in {@code agent/self} that show the value unchanged. */

@@ -13,23 +13,30 @@ import java.util.Map;
 public final class KeyGroup {
 
     private final String title;
+    private final Scope scope;
     private final List<Key<?>> keys;
     private final boolean reloadable;
 
-    /** Creates a group whose settings need a restart. The title appears in the reference. */
-    KeyGroup(String title) {
-        this(title, new ArrayList<>(), false);
+    /**
+     * Creates a group whose settings need a restart.
+     *
+     * @param title appears in the reference
+     * @param scope applies to the settings that declare no other
+     */
+    KeyGroup(String title, Scope scope) {
+        this(title, scope, new ArrayList<>(), false);
     }
 
-    private KeyGroup(String title, List<Key<?>> keys, boolean reloadable) {
+    private KeyGroup(String title, Scope scope, List<Key<?>> keys, boolean reloadable) {
         this.title = title;
+        this.scope = scope;
         this.keys = keys;
         this.reloadable = reloadable;
     }
 
     /** Returns a view of this group for declaring settings that a reload applies. */
     KeyGroup reloadable() {
-        return new KeyGroup(title, keys, true);
+        return new KeyGroup(title, scope, keys, true);
     }
 
     String title() {
@@ -89,7 +96,7 @@ public final class KeyGroup {
     }
 
     private <T> Key<T> add(String name, Kind kind, T defaultValue, String... debugFields) {
-        Key<T> key = new Key<>(name, kind, defaultValue, reloadable, List.of(debugFields));
+        Key<T> key = new Key<>(name, kind, defaultValue, reloadable, scope, List.of(debugFields));
         keys.add(key);
         return key;
     }

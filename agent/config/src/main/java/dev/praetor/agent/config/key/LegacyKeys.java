@@ -3,9 +3,9 @@ package dev.praetor.agent.config.key;
 /** Deprecated settings. Warnings follow the order of the declarations. */
 public final class LegacyKeys {
 
-    public static final KeyGroup RENAMED = new KeyGroup("Deprecated names");
-    public static final KeyGroup RENAMED_UI = new KeyGroup("Deprecated web UI names");
-    static final KeyGroup OBSOLETE = new KeyGroup("Deprecated; ignored with a warning");
+    public static final KeyGroup RENAMED = new KeyGroup("Deprecated names", Scope.LOCAL);
+    public static final KeyGroup RENAMED_UI = new KeyGroup("Deprecated web UI names", Scope.LOCAL);
+    static final KeyGroup OBSOLETE = new KeyGroup("Deprecated; ignored with a warning", Scope.LOCAL);
 
     public static final Key<Boolean> ACL_ENFORCE_VERSION_8 = OBSOLETE.flag("acl_enforce_version_8", false);
     public static final Key<String> AUDIT_SINK_NAME = OBSOLETE.text("audit.sink[].name", "");

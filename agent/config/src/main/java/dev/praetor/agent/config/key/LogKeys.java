@@ -7,7 +7,7 @@ import java.time.Duration;
 /** Settings for the agent's log. */
 public final class LogKeys {
 
-    static final KeyGroup KEYS = new KeyGroup("Logging");
+    static final KeyGroup KEYS = new KeyGroup("Logging", Scope.LOCAL);
     private static final KeyGroup RELOADABLE = KEYS.reloadable();
 
     public static final Key<String> LEVEL = RELOADABLE

@@ -5,7 +5,7 @@ import java.util.Map;
 /** The addresses and ports of an agent. */
 public final class NetworkKeys {
 
-    static final KeyGroup KEYS = new KeyGroup("Addresses and ports");
+    static final KeyGroup KEYS = new KeyGroup("Addresses and ports", Scope.LOCAL);
     private static final KeyGroup RELOADABLE = KEYS.reloadable();
 
     public static final Key<String> BIND_ADDR =

@@ -5,7 +5,7 @@ import java.util.Map;
 /** The identity, role and lifecycle of an agent. */
 public final class NodeKeys {
 
-    static final KeyGroup KEYS = new KeyGroup("Node");
+    static final KeyGroup KEYS = new KeyGroup("Node", Scope.LOCAL);
     private static final KeyGroup RELOADABLE = KEYS.reloadable();
 
     public static final Key<String> NODE_NAME =
@@ -16,8 +16,10 @@ public final class NodeKeys {
             .doc("Generates a random node ID instead of deriving it from the host.");
     public static final Key<Map<String, String>> NODE_META =
             RELOADABLE.pairs("node_meta", "NodeMeta").doc("Metadata for the node's catalog entry.");
-    public static final Key<String> DATACENTER = KEYS.text("datacenter", "dc1").doc("Name of the agent's datacenter.");
+    public static final Key<String> DATACENTER =
+            KEYS.text("datacenter", "dc1").scope(Scope.AGREE).doc("Name of the agent's datacenter.");
     public static final Key<String> PRIMARY_DATACENTER = KEYS.text("primary_datacenter", "")
+            .scope(Scope.AGREE)
             .doc("Datacenter that owns ACLs and the mesh root CA. Defaults to `datacenter`.");
     public static final Key<String> LOCALITY_REGION =
             KEYS.text("locality.region", "").doc("Region in which the node runs.");

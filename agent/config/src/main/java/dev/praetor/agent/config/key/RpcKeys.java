@@ -7,7 +7,7 @@ import java.time.Duration;
 /** Settings for RPC, gRPC, rate limits and the agent cache. */
 public final class RpcKeys {
 
-    static final KeyGroup KEYS = new KeyGroup("RPC and caching");
+    static final KeyGroup KEYS = new KeyGroup("RPC and caching", Scope.LOCAL);
     private static final KeyGroup RELOADABLE = KEYS.reloadable();
 
     public static final Key<Double> RATE = RELOADABLE
@@ -26,12 +26,15 @@ public final class RpcKeys {
             .doc("Connections to the server port per address. 0 means no limit.");
     public static final Key<String> REQUEST_LIMITS_MODE = RELOADABLE
             .text("limits.request_limits.mode", "disabled")
+            .scope(Scope.AGREE)
             .doc("Server rate limiting: `disabled`, `permissive` (reports only) or `enforcing`.");
     public static final Key<Double> READ_RATE = RELOADABLE
             .decimal("limits.request_limits.read_rate", -1, "RequestLimitsReadRate")
+            .scope(Scope.AGREE)
             .doc("Reads per second per server. A negative rate means no limit.");
     public static final Key<Double> WRITE_RATE = RELOADABLE
             .decimal("limits.request_limits.write_rate", -1, "RequestLimitsWriteRate")
+            .scope(Scope.AGREE)
             .doc("Writes per second per server. A negative rate means no limit.");
     public static final Key<Duration> HOLD_TIMEOUT = KEYS.duration(
                     "performance.rpc_hold_timeout", ofSeconds(7), "RPCHoldTimeout")
@@ -42,8 +45,9 @@ public final class RpcKeys {
     public static final Key<Duration> GRPC_KEEPALIVE_TIMEOUT = KEYS.duration(
                     "performance.grpc_keepalive_timeout", ofSeconds(20), "GRPCKeepaliveTimeout")
             .doc("Time to wait for the response to a ping. At least 1s.");
-    public static final Key<Boolean> ENABLE_STREAMING =
-            KEYS.flag("rpc.enable_streaming", true).doc("Lets client agents stream service health from this server.");
+    public static final Key<Boolean> ENABLE_STREAMING = KEYS.flag("rpc.enable_streaming", true)
+            .scope(Scope.AGREE)
+            .doc("Lets client agents stream service health from this server.");
     public static final Key<Boolean> USE_STREAMING_BACKEND = KEYS.flag(
                     "use_streaming_backend", true, "UseStreamingBackend")
             .doc("Serves blocking health queries from streams.");

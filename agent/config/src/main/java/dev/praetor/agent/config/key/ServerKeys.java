@@ -13,22 +13,28 @@ import java.util.Map;
 /** Settings for Raft, autopilot, history and scheduled snapshots. */
 public final class ServerKeys {
 
-    static final KeyGroup KEYS = new KeyGroup("Servers");
+    static final KeyGroup KEYS = new KeyGroup("Servers", Scope.AGREE);
     private static final KeyGroup RELOADABLE = KEYS.reloadable();
+    private static final String SET_AUTOPILOT = "run praetor operator autopilot set-config";
+    private static final String RESIZE = "join or remove servers";
     private static final AutopilotConfig AUTOPILOT = AutopilotConfig.DEFAULT;
     private static final HistorySettings HISTORY = HistorySettings.DEFAULT;
 
     public static final Key<Boolean> BOOTSTRAP =
-            KEYS.flag("bootstrap", false).doc("Lets this server start a cluster by itself.");
-    public static final Key<Integer> BOOTSTRAP_EXPECT =
-            KEYS.integer("bootstrap_expect", 0).doc("Number of servers to wait for before the first leader election.");
+            KEYS.flag("bootstrap", false).seed(RESIZE).doc("Lets this server start a cluster by itself.");
+    public static final Key<Integer> BOOTSTRAP_EXPECT = KEYS.integer("bootstrap_expect", 0)
+            .seed(RESIZE)
+            .doc("Number of servers to wait for before the first leader election.");
     public static final Key<Boolean> READ_REPLICA = KEYS.flag("read_replica", false, "ReadReplica")
             .alias("non_voting_server")
+            .scope(Scope.LOCAL)
             .doc("Runs the server as a [read replica](../redundancy.md), which never votes.");
     public static final Key<Boolean> MIGRATE_FROM_CONSUL = KEYS.flag("migration.from_consul", false)
+            .scope(Scope.LOCAL)
             .doc("Starts a new server as a standby that can [take over](../moving.md) from Consul's servers.");
     public static final Key<Duration> SERVER_REJOIN_AGE_MAX = KEYS.duration(
                     "server_rejoin_age_max", ofDays(7), "ServerRejoinAgeMax")
+            .scope(Scope.LOCAL)
             .doc("Longest downtime after which a server may rejoin. At least 6h.");
     public static final Key<Duration> SESSION_TTL_MIN = KEYS.duration("session_ttl_min", ofSeconds(10), "SessionTTLMin")
             .doc("Shortest TTL that a session may have.");
@@ -38,39 +44,49 @@ public final class ServerKeys {
             .doc("Scales the Raft timeouts, from 1 (fastest failover) to 10.");
     public static final Key<Duration> LEAVE_DRAIN_TIME = KEYS.duration(
                     "performance.leave_drain_time", ofSeconds(5), "LeaveDrainTime")
+            .scope(Scope.LOCAL)
             .doc("Time for which a leaving server keeps serving requests.");
     public static final Key<Integer> RAFT_PROTOCOL =
             KEYS.integer("raft_protocol", 3, "RaftProtocol").doc("Must be 3.");
     public static final Key<Duration> RAFT_SNAPSHOT_INTERVAL = RELOADABLE
             .duration("raft_snapshot_interval", ofSeconds(30), "RaftSnapshotInterval")
+            .scope(Scope.LOCAL)
             .doc("Interval between checks of `raft_snapshot_threshold`.");
     public static final Key<Long> RAFT_SNAPSHOT_THRESHOLD = RELOADABLE
             .number("raft_snapshot_threshold", 16_384, "RaftSnapshotThreshold")
+            .scope(Scope.LOCAL)
             .doc("Number of new log entries that triggers a Raft snapshot.");
     public static final Key<Long> RAFT_TRAILING_LOGS = RELOADABLE
             .number("raft_trailing_logs", 0, "RaftTrailingLogs")
+            .scope(Scope.LOCAL)
             .doc("Minimum number of log entries to [retain](#raft-log-retention).");
     public static final Key<Boolean> CLEANUP_DEAD_SERVERS = KEYS.flag(
                     "autopilot.cleanup_dead_servers", AUTOPILOT.cleanupDeadServers(), "AutopilotCleanupDeadServers")
-            .doc("Removes failed servers. Like all `autopilot` settings, applies only to a new cluster.");
+            .seed(SET_AUTOPILOT)
+            .doc("Removes failed servers.");
     public static final Key<Duration> LAST_CONTACT_THRESHOLD = KEYS.duration(
                     "autopilot.last_contact_threshold",
                     AUTOPILOT.lastContactThreshold(),
                     "AutopilotLastContactThreshold")
+            .seed(SET_AUTOPILOT)
             .doc("Time without leader contact after which a server is unhealthy.");
     public static final Key<Long> MAX_TRAILING_LOGS = KEYS.number(
                     "autopilot.max_trailing_logs", AUTOPILOT.maxTrailingLogs(), "AutopilotMaxTrailingLogs")
+            .seed(SET_AUTOPILOT)
             .doc("Number of log entries by which a healthy server may lag.");
     public static final Key<Long> MIN_QUORUM = KEYS.unsigned(
                     "autopilot.min_quorum", AUTOPILOT.minQuorum(), "AutopilotMinQuorum")
+            .seed(SET_AUTOPILOT)
             .doc("Number of voters that dead server cleanup must leave.");
     public static final Key<Duration> SERVER_STABILIZATION_TIME = KEYS.duration(
                     "autopilot.server_stabilization_time",
                     AUTOPILOT.serverStabilizationTime(),
                     "AutopilotServerStabilizationTime")
+            .seed(SET_AUTOPILOT)
             .doc("Time for which a new server must be healthy before it votes.");
     public static final Key<String> REDUNDANCY_ZONE_TAG = KEYS.text(
                     "autopilot.redundancy_zone_tag", "", "AutopilotRedundancyZoneTag")
+            .seed(SET_AUTOPILOT)
             .doc("The `node_meta` key that names a server's [redundancy zone](../redundancy.md).");
     public static final Key<Duration> FAILED_NODE_AFTER = RELOADABLE
             .duration("cleanup.failed_node_after", CleanupSettings.DEFAULT.failedNodeAfter())
@@ -85,12 +101,13 @@ public final class ServerKeys {
             KEYS.duration("history.max_age", HISTORY.maxAge()).doc("Retention time of the journal. At least 1s.");
     public static final Key<Long> HISTORY_MAX_BYTES = KEYS.number("history.max_bytes", HISTORY.maxBytes())
             .inDev(HistorySettings.IN_MEMORY.maxBytes())
+            .scope(Scope.LOCAL)
             .doc("Size limit for each of the journal's [three groups](../history.md#retention). At least 64 KiB.");
     public static final Key<List<String>> HISTORY_EXCLUDE_PREFIXES = KEYS.strings(
                     "history.exclude_prefixes", HISTORY.excludePrefixes())
             .doc("KV prefixes to exclude from the journal. Replaces the default list.");
     public static final Key<Map<String, Object>> SNAPSHOT_AGENT =
-            KEYS.object("snapshot_agent", Kind.ANY).doc("Configures [scheduled snapshots](../backups.md).");
+            KEYS.object("snapshot_agent", Kind.ANY).secret().doc("Configures [scheduled snapshots](../backups.md).");
 
     private ServerKeys() {}
 }

@@ -9,7 +9,7 @@ import java.util.Map;
 /** Settings for services, health checks and watches. */
 public final class ServiceKeys {
 
-    static final KeyGroup KEYS = new KeyGroup("Services and checks");
+    static final KeyGroup KEYS = new KeyGroup("Services and checks", Scope.LOCAL);
     private static final KeyGroup RELOADABLE = KEYS.reloadable();
 
     public static final Key<List<Map<String, Object>>> SERVICES = RELOADABLE
@@ -24,11 +24,15 @@ public final class ServiceKeys {
             RELOADABLE.objects("watches", Kind.ANYTHINGS).doc("Watches to run, each with a `type` and a handler.");
     public static final Key<Duration> CHECK_UPDATE_INTERVAL = KEYS.duration(
                     "check_update_interval", ofMinutes(5), "CheckUpdateInterval")
+            .scope(Scope.AGREE)
             .doc("Delay before syncing a check when only its output has changed.");
-    public static final Key<Integer> CHECK_OUTPUT_MAX_SIZE =
-            KEYS.integer("check_output_max_size", 4096, "CheckOutputMaxSize").doc("Bytes of output to keep per check.");
+    public static final Key<Integer> CHECK_OUTPUT_MAX_SIZE = KEYS.integer(
+                    "check_output_max_size", 4096, "CheckOutputMaxSize")
+            .scope(Scope.AGREE)
+            .doc("Bytes of output to keep per check.");
     public static final Key<Boolean> DISCARD_CHECK_OUTPUT = RELOADABLE
             .flag("discard_check_output", false, "DiscardCheckOutput")
+            .scope(Scope.AGREE)
             .doc("Stores check results without their output.");
     public static final Key<Boolean> ENABLE_SCRIPT_CHECKS = RELOADABLE
             .flag("enable_script_checks", false, "EnableRemoteScriptChecks")

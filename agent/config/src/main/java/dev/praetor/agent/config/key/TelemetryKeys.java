@@ -8,7 +8,7 @@ import java.util.List;
 /** Settings for metrics. */
 public final class TelemetryKeys {
 
-    static final KeyGroup KEYS = new KeyGroup("Telemetry");
+    static final KeyGroup KEYS = new KeyGroup("Telemetry", Scope.LOCAL);
     private static final KeyGroup RELOADABLE = KEYS.reloadable();
 
     public static final Key<String> METRICS_PREFIX = KEYS.text(

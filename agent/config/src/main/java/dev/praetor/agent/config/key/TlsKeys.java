@@ -3,7 +3,7 @@ package dev.praetor.agent.config.key;
 /** Settings for TLS. */
 public final class TlsKeys {
 
-    static final KeyGroup KEYS = new KeyGroup("TLS");
+    static final KeyGroup KEYS = new KeyGroup("TLS", Scope.LOCAL);
     private static final KeyGroup RELOADABLE = KEYS.reloadable();
 
     public static final Key<String> SERVER_NAME = RELOADABLE

@@ -6,7 +6,7 @@ import java.util.Map;
 /** Settings for the web UI. */
 public final class UiKeys {
 
-    static final KeyGroup KEYS = new KeyGroup("Web UI");
+    static final KeyGroup KEYS = new KeyGroup("Web UI", Scope.LOCAL);
     private static final KeyGroup RELOADABLE = KEYS.reloadable();
 
     public static final Key<Boolean> ENABLED = KEYS.flag("ui_config.enabled", false, "UIConfig.Enabled")

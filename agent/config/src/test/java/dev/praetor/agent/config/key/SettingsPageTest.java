@@ -8,6 +8,7 @@ import dev.praetor.build.GeneratedFile;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ class SettingsPageTest {
         StringBuilder page = new StringBuilder();
         for (KeyGroup group : AllKeys.SUPPORTED) {
             page.append("## " + group.title() + "\n\n");
-            page.append("| setting | type | default | reload | description |\n|---|---|---|---|---|\n");
+            page.append("| setting | type | default | reload | scope | description |\n|---|---|---|---|---|---|\n");
             group.keys().stream().map(SettingsPageTest::row).distinct().forEach(page::append);
             page.append('\n');
         }
@@ -58,7 +59,16 @@ class SettingsPageTest {
                 type(key.kind()),
                 defaults(key),
                 key.reloadable() ? "yes" : "",
-                key.description() + (key.alias() == null ? "" : " Alias: " + code(key.alias()) + "."));
+                key.scope().name().toLowerCase(Locale.ROOT),
+                key.description()
+                        + seedAdvice(key)
+                        + (key.alias() == null ? "" : " Alias: " + code(key.alias()) + "."));
+    }
+
+    private static String seedAdvice(Key<?> key) {
+        return key.scope() == Scope.SEED
+                ? " In a running cluster, " + key.seedAdvice().replaceFirst("praetor .*", "`$0`") + "."
+                : "";
     }
 
     private static String outermostNames(List<Key<?>> keys) {

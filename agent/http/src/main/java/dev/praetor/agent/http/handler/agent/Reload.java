@@ -22,8 +22,8 @@ public final class Reload implements Handler {
          */
         void reload();
 
-        /** The keys of the changed settings that the last reload could not apply. */
-        default List<String> awaitingRestart() {
+        /** Describes the changed settings that the last reload could not apply, and how to apply them. */
+        default List<String> warnings() {
             return List.of();
         }
     }
@@ -44,14 +44,10 @@ public final class Reload implements Handler {
         return Reply.by(executor, () -> {
             try {
                 action.reload();
-                List<String> keys = action.awaitingRestart();
-                return keys.isEmpty()
+                List<String> warnings = action.warnings();
+                return warnings.isEmpty()
                         ? Response.empty()
-                        : Response.empty()
-                                .with(
-                                        "X-Praetor-Warning",
-                                        "these changed settings take effect only after a restart: "
-                                                + String.join(", ", keys));
+                        : Response.empty().with("X-Praetor-Warning", String.join("; ", warnings));
             } catch (RuntimeException cause) {
                 throw new HttpError(500, String.valueOf(cause.getMessage()));
             }
