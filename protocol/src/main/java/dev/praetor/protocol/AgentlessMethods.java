@@ -2,6 +2,7 @@ package dev.praetor.protocol;
 
 import static dev.praetor.model.acl.rule.Access.READ;
 import static dev.praetor.model.acl.rule.Access.WRITE;
+import static dev.praetor.model.acl.rule.Resource.MESH;
 import static dev.praetor.model.acl.rule.Resource.NODE;
 import static dev.praetor.model.acl.rule.Resource.SERVICE;
 import static dev.praetor.protocol.PermissionRule.check;
@@ -32,7 +33,7 @@ public final class AgentlessMethods {
     public static final Method<ClusterRegistration, Boolean> REGISTER = new Method<>(
             "Agentless.Register",
             Feature.AGENTLESS,
-            PermissionRules.of(check(SERVICE, WRITE)),
+            PermissionRules.of(check(SERVICE, WRITE), check(MESH, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE,
             Routing.write(),

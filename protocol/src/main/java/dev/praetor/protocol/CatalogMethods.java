@@ -1,6 +1,7 @@
 package dev.praetor.protocol;
 
 import static dev.praetor.model.acl.rule.Access.WRITE;
+import static dev.praetor.model.acl.rule.Resource.MESH;
 import static dev.praetor.model.acl.rule.Resource.NODE;
 import static dev.praetor.model.acl.rule.Resource.SERVICE;
 import static dev.praetor.protocol.PermissionRule.check;
@@ -45,7 +46,7 @@ public final class CatalogMethods {
     public static final Method<RegisterRequest, Nothing> REGISTER = new Method<>(
             "Catalog.Register",
             Feature.BASELINE,
-            PermissionRules.of(check(NODE, WRITE), check(SERVICE, WRITE)),
+            PermissionRules.of(check(NODE, WRITE), check(SERVICE, WRITE), check(MESH, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("catalog.register").withClientCounter("catalog_register"),
             Routing.write(),

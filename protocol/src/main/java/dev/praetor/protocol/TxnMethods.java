@@ -1,6 +1,7 @@
 package dev.praetor.protocol;
 
 import static dev.praetor.model.acl.rule.Resource.KEY;
+import static dev.praetor.model.acl.rule.Resource.MESH;
 import static dev.praetor.model.acl.rule.Resource.NODE;
 import static dev.praetor.model.acl.rule.Resource.SERVICE;
 import static dev.praetor.model.acl.rule.Resource.SESSION;
@@ -31,6 +32,7 @@ public final class TxnMethods {
                     check(NODE, Access.WRITE),
                     check(SERVICE, Access.WRITE),
                     check(SESSION, Access.WRITE),
+                    check(MESH, Access.WRITE),
                     filter(KEY),
                     filter(NODE),
                     filter(SERVICE)),

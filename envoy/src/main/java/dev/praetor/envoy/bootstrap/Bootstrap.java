@@ -6,6 +6,7 @@ import dev.praetor.envoy.common.ListenerOptions;
 import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.EnvoyJson;
 import dev.praetor.envoy.type.Message;
+import dev.praetor.model.central.EscapeHatch;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,7 @@ public final class Bootstrap {
                 .with("node", node(options))
                 .with("layered_runtime.layers", List.of(RUNTIME_LAYER))
                 .with("static_resources", resources.build(agentCluster(options.agent())))
-                .with("tracing", config.object("envoy_tracing_json"))
+                .with("tracing", config.object(EscapeHatch.TRACING))
                 .with("dynamic_resources", dynamicResources(options.agent().token()));
     }
 

@@ -3,18 +3,18 @@ package dev.praetor.envoy.bootstrap;
 import dev.praetor.envoy.common.Authority;
 import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.UserJson;
+import dev.praetor.model.central.EscapeHatch;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the keys of a proxy's {@code Config} that affect its bootstrap. Keys match in any case. */
 final class BootstrapConfig {
-    private final Map<String, Object> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, Object> values;
 
     BootstrapConfig(Map<String, ?> config) {
-        values.putAll(config);
+        values = EscapeHatch.index(config);
     }
 
     /** Returns the empty string for an absent key. */
@@ -36,13 +36,14 @@ final class BootstrapConfig {
 
     /** Reads a JSON object. It is not checked against a type, so that it can configure any build of Envoy. */
     @Nullable
-    Map<?, ?> object(String key) {
+    Map<?, ?> object(EscapeHatch hatch) {
+        String key = hatch.key();
         return string(key).isEmpty() ? null : UserJson.parseObject(key, string(key));
     }
 
     /** Reads JSON objects that are separated by commas. */
-    List<Object> objects(String key) {
-        return List.copyOf(UserJson.parseObjects(key, string(key)));
+    List<Object> objects(EscapeHatch hatch) {
+        return List.copyOf(UserJson.parseObjects(hatch.key(), string(hatch.key())));
     }
 
     private static String text(String key, @Nullable Object value) {

@@ -3,6 +3,7 @@ package dev.praetor.envoy.bootstrap;
 import dev.praetor.envoy.common.AccessLogs;
 import dev.praetor.envoy.type.EnvoyJson;
 import dev.praetor.envoy.type.Message;
+import dev.praetor.model.central.EscapeHatch;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param fields the template's data under Consul's names, which includes the ACL token
  */
 public record BootstrapTemplate(String text, Map<String, Object> fields) {
-    public static final String KEY = "envoy_bootstrap_json_tpl";
+    public static final String KEY = EscapeHatch.BOOTSTRAP_TEMPLATE.key();
 
     /** Returns the proxy's template, if it has one. The parameters and errors are those of {@link Bootstrap#json}. */
     public static Optional<BootstrapTemplate> find(
@@ -34,10 +35,10 @@ public record BootstrapTemplate(String text, Map<String, Object> fields) {
     }
 
     private static void addProxy(Map<String, Object> fields, BootstrapOptions options) {
-        fields.put("ProxyCluster", options.cluster());
-        fields.put("ProxySourceService", options.service());
-        fields.put("ProxyID", options.proxyId());
-        fields.put("NodeName", options.nodeName());
+        fields.put("ProxyCluster", escaped(options.cluster()));
+        fields.put("ProxySourceService", escaped(options.service()));
+        fields.put("ProxyID", escaped(options.proxyId()));
+        fields.put("NodeName", escaped(options.nodeName()));
         fields.put("Datacenter", options.datacenter());
         fields.put("Namespace", "");
         fields.put("Partition", "");
@@ -77,8 +78,17 @@ public record BootstrapTemplate(String text, Map<String, Object> fields) {
         fields.put("StaticSecretsJSON", ""); // The listeners contain their certificates.
         fields.put("StatsSinksJSON", elements(bootstrap.get("stats_sinks"), 0));
         fields.put("StatsConfigJSON", object(bootstrap.get("stats_config")));
-        fields.put("StatsFlushInterval", bootstrap.string("stats_flush_interval"));
+        fields.put("StatsFlushInterval", escaped(bootstrap.string("stats_flush_interval")));
         fields.put("TracingConfigJSON", object(bootstrap.get("tracing")));
+    }
+
+    /**
+     * Templates place these values inside JSON strings. They can be registered without {@code mesh:write}, so a quote
+     * in one must not add raw configuration.
+     */
+    private static String escaped(String text) {
+        String quoted = EnvoyJson.write(text).strip();
+        return quoted.substring(1, quoted.length() - 1);
     }
 
     private static String elements(@Nullable Object value, int skip) {

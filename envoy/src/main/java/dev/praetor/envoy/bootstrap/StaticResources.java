@@ -5,6 +5,7 @@ import dev.praetor.envoy.common.Authority;
 import dev.praetor.envoy.common.ListenerOptions;
 import dev.praetor.envoy.common.Routes;
 import dev.praetor.envoy.type.Message;
+import dev.praetor.model.central.EscapeHatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,7 +25,7 @@ final class StaticResources {
 
     StaticResources(BootstrapConfig config) {
         this.config = config;
-        listeners.addAll(config.objects("envoy_extra_static_listeners_json"));
+        listeners.addAll(config.objects(EscapeHatch.STATIC_LISTENERS));
     }
 
     static Message cluster(String name, Message address) {
@@ -67,7 +68,7 @@ final class StaticResources {
 
     Message build(Message agentCluster) {
         List<Object> all = new ArrayList<>(List.of(agentCluster));
-        all.addAll(config.objects("envoy_extra_static_clusters_json"));
+        all.addAll(config.objects(EscapeHatch.STATIC_CLUSTERS));
         all.addAll(clusters.values());
         return Message.of("clusters", all).withIf(!listeners.isEmpty(), "listeners", List.copyOf(listeners));
     }

@@ -7,6 +7,7 @@ import dev.praetor.envoy.common.ListenerOptions;
 import dev.praetor.envoy.outbound.TelemetryCollector;
 import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.Message;
+import dev.praetor.model.central.EscapeHatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,7 @@ final class Stats {
                 .ifPresent(to -> sinks.add(sink("statsd", "StatsdSink", to)));
         sinkAddress("envoy_dogstatsd_url", config, environment)
                 .ifPresent(to -> sinks.add(sink("dog_statsd", "DogStatsdSink", to)));
-        sinks.addAll(config.objects("envoy_extra_stats_sinks_json"));
+        sinks.addAll(config.objects(EscapeHatch.STATS_SINKS));
         String flushInterval = config.string("envoy_stats_flush_interval");
         String collectorDirectory = config.string("envoy_telemetry_collector_bind_socket_dir");
         if (!collectorDirectory.isEmpty()) {
@@ -43,7 +44,7 @@ final class Stats {
             resources.addCluster(HttpProtocols.useHttp2(StaticResources.cluster(COLLECTOR_CLUSTER, socket)));
             sinks.add(collectorSink());
         }
-        Object tagging = config.object("envoy_stats_config_json");
+        Object tagging = config.object(EscapeHatch.STATS_CONFIG);
         if (tagging == null) {
             tagging = Message.of("stats_tags", StatsTags.of(options, config.strings("envoy_stats_tags")))
                     .with("use_all_default_tags", true);

@@ -1,5 +1,6 @@
 package dev.praetor.envoy.common;
 
+import dev.praetor.model.central.EscapeHatch;
 import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonException;
@@ -19,13 +20,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConfigValues {
 
-    private final Map<String, Object> config = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, Object> config;
     private final List<String> warnings = new ArrayList<>();
 
     public ConfigValues(@Nullable Map<String, Object> config) {
-        if (config != null) {
-            this.config.putAll(config);
-        }
+        this.config = EscapeHatch.index(config);
     }
 
     public String string(String key) {

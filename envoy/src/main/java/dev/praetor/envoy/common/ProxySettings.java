@@ -1,6 +1,7 @@
 package dev.praetor.envoy.common;
 
 import dev.praetor.envoy.input.Proxy;
+import dev.praetor.model.central.EscapeHatch;
 import dev.praetor.model.wire.Codecs;
 import java.time.Duration;
 import java.util.List;
@@ -48,9 +49,9 @@ public record ProxySettings(
                 values.milliseconds("local_idle_timeout_ms"),
                 values.read("max_inbound_connections", Codecs.INT),
                 values.string("balance_inbound_connections"),
-                values.string("envoy_public_listener_json"),
-                values.string("envoy_local_cluster_json"),
-                values.string("envoy_listener_tracing_json"),
+                values.string(EscapeHatch.PUBLIC_LISTENER.key()),
+                values.string(EscapeHatch.LOCAL_CLUSTER.key()),
+                values.string(EscapeHatch.LISTENER_TRACING.key()),
                 values.milliseconds("xds_fetch_timeout_ms"),
                 values.string("envoy_telemetry_collector_bind_socket_dir"),
                 values.read("praetor_sds", Codecs.BOOL),

@@ -1,13 +1,12 @@
 package dev.praetor.envoy.outbound;
 
 import dev.praetor.model.catalog.Upstream;
+import dev.praetor.model.central.EscapeHatch;
 import dev.praetor.model.config.entry.PassiveHealthCheck;
 import dev.praetor.model.config.entry.UpstreamConfig;
-import dev.praetor.model.config.entry.UpstreamConfigCodec;
 import dev.praetor.model.config.entry.UpstreamLimits;
 import dev.praetor.model.config.entry.UpstreamLimitsCodec;
 import dev.praetor.model.wire.JsonException;
-import dev.praetor.model.wire.LooseReader;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -42,13 +41,13 @@ public record UpstreamSettings(
         Map<String, Object> valid = new HashMap<>();
         Objects.requireNonNullElse(upstream.config(), Map.<String, Object>of()).forEach((key, value) -> {
             try {
-                requireNonNegative(read(Collections.singletonMap(key, value)));
+                requireNonNegative(EscapeHatch.decodeUpstream(Collections.singletonMap(key, value)));
                 valid.put(key, value);
             } catch (JsonException | IllegalArgumentException e) {
                 warnings.accept("ignoring the config key " + key + ": " + reason(key, e));
             }
         });
-        UpstreamConfig config = read(valid);
+        UpstreamConfig config = EscapeHatch.decodeUpstream(valid);
         return new UpstreamSettings(
                 config.protocol().toLowerCase(Locale.ROOT),
                 Duration.ofMillis(config.connectTimeoutMs()),
@@ -65,10 +64,6 @@ public record UpstreamSettings(
         return key.toLowerCase(Locale.ROOT).endsWith("json")
                 ? "expected a string"
                 : String.valueOf(e.getMessage()).replaceAll("\\s*\n\\* ", " ");
-    }
-
-    private static UpstreamConfig read(Map<String, Object> config) {
-        return LooseReader.read(config, UpstreamConfigCodec.INSTANCE).value();
     }
 
     private static void requireNonNegative(UpstreamConfig config) {

@@ -56,6 +56,17 @@ class BootstrapTest {
     }
 
     @Test
+    void registeredValuesCannotAddJsonToATemplate() {
+        BootstrapOptions options = options(new AccessLogsConfig(false, false, "", "", "", ""), false);
+        Map<String, String> config = Map.of(BootstrapTemplate.KEY, "{}", "envoy_stats_flush_interval", "1s\", \"a");
+
+        assertThat(BootstrapTemplate.find(options, config, Map.of())
+                        .orElseThrow()
+                        .fields())
+                .containsEntry("StatsFlushInterval", "1s\\\", \\\"a");
+    }
+
+    @Test
     void expandsVariablesInSinkUrls() {
         Map<String, String> config =
                 Map.of("envoy_statsd_url", "udp://${HOST_IP}:8125", "envoy_dogstatsd_url", "$SINK");

@@ -126,6 +126,11 @@ public record Permissions(
         return denial(resource, access, name.isEmpty() ? "" : " on \"" + name + "\"");
     }
 
+    /** The error for a resource without names, if the request does not make it obvious why it is needed. */
+    public RpcException deniedBecause(Resource resource, Access access, String reason) {
+        return denial(resource, access, ", which is required because " + reason);
+    }
+
     /** The error for a stored object whose name the token may not read. */
     public RpcException deniedOnHidden(Resource resource, Access access) {
         return denial(resource, access, " on the existing " + resource.text() + " that the request refers to");

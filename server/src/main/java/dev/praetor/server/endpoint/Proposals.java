@@ -69,7 +69,8 @@ public final class Proposals {
         // A denied request must not delay other writes.
         StateSnapshot checked = state();
         check.accept(checked);
-        if (StoredPermissions.coverWholeCatalog(caller)) {
+        if (StoredPermissions.coverWholeCatalog(caller)
+                && !StoredPermissions.dependsOnStoredCode(caller, command.request())) {
             return by(caller).propose(command, "");
         }
         requireWithinLimits(command);

@@ -5,10 +5,20 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
+import dev.praetor.model.catalog.RegisterRequest;
+import dev.praetor.model.central.CentralConfig;
+import dev.praetor.model.central.ProxyCode;
 import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.protocol.auth.ProxyCodePermission;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;
+import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.table.StateReader;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks permissions on the stored catalog rows that a request refers to. The catalog finds rows by ID and in any
@@ -59,6 +69,44 @@ public record StoredPermissions(Permissions permissions, StateReader state) {
         if (service.kind().equals(CONNECT_PROXY)) {
             requireServiceName(service.proxy().destinationServiceName());
         }
+    }
+
+    /**
+     * Allows the code in a proxy's settings. Agents merge central configuration into the proxies that they sync, and
+     * use the service's token. So code that the config entries give this service anyway needs no permission.
+     *
+     * @param replaced the stored instance, if the write may keep its code; otherwise {@code null}
+     */
+    public void requireProxyCode(NodeService service, @Nullable NodeService replaced) {
+        ProxyCodePermission.require(permissions, () -> {
+            List<ProxyCode> code = ProxyCode.in(service.proxy()).toList();
+            if (code.isEmpty()) {
+                return Stream.empty();
+            }
+            Set<ProxyCode> approved = new HashSet<>();
+            if (CentralConfig.appliesTo(service.kind())) {
+                ProxyCode.in(CentralConfig.resolve(ConfigTables.lookup(state), CentralConfig.request(service)))
+                        .forEach(approved::add);
+            }
+            if (replaced != null && hasSameIdentity(service, replaced)) {
+                ProxyCode.in(replaced.proxy()).forEach(approved::add);
+            }
+            return code.stream().filter(each -> !approved.contains(each));
+        });
+    }
+
+    private static boolean hasSameIdentity(NodeService one, NodeService other) {
+        return one.kind().equals(other.kind())
+                && one.service().equals(other.service())
+                && one.proxy().destinationServiceName().equals(other.proxy().destinationServiceName());
+    }
+
+    /** Whether a request's permission depends on the code that is stored, even if it covers the whole catalog. */
+    static boolean dependsOnStoredCode(Permissions permissions, Object request) {
+        return request instanceof RegisterRequest registration
+                && registration.service() != null
+                && !ProxyCodePermission.isGranted(permissions)
+                && ProxyCode.in(registration.service().proxy()).findAny().isPresent();
     }
 
     /** An instance of {@code DB} is returned to clients that look up {@code db}. */

@@ -316,6 +316,9 @@ class PermissionsTableTest {
         if (row.ifDenied().equals("stored") && !level.equals("read")) {
             target = " on the existing " + row.resource() + " that the request refers to";
         }
+        if (row.ifDenied().equals("code")) {
+            target = ", which is required because \"envoy_tracing_json\" can run code in Envoy";
+        }
         return switch (row.ifDenied()) {
             case "hidden", "nothing", "redacted" -> row.ifDenied();
             case "bare" -> "Permission denied";

@@ -343,8 +343,11 @@ class PermissionsTest {
             return "hidden";
         }
         String name = row.whenDenied().contains(": ") ? row.whenDenied().split(": ", -1)[1] : row.name();
+        String reason = row.whenDenied().equals("code")
+                ? ", which is required because \"envoy_tracing_json\" can run code in Envoy"
+                : "";
         return "Permission denied: token with AccessorID 'a' lacks permission '" + row.resource() + ":" + row.access()
-                + "'" + (name.isEmpty() ? "" : " on \"" + name + "\"");
+                + "'" + (name.isEmpty() ? "" : " on \"" + name + "\"") + reason;
     }
 
     /** Returns an empty string if the request is allowed, otherwise the error or a note that results were filtered. */

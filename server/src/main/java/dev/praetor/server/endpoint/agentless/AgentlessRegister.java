@@ -122,6 +122,7 @@ record AgentlessRegister(String datacenter, Proposals proposals, CheckTracker tr
         StoredPermissions stored = new StoredPermissions(permissions, state);
         if (command.service() != null) {
             stored.requireServiceNames(command.service());
+            stored.requireProxyCode(command.service(), null);
         }
         OwnedPermissions.requireInstance(permissions, state, command.serviceId());
         for (OwnedCheck owned : command.checksOrEmpty()) {

@@ -45,6 +45,9 @@ final class CatalogPermissions {
                             Resource.SERVICE, Access.WRITE, replaced.service().service())) {
                 throw new RpcException("Permission denied");
             }
+            // Consul's agents repeat the service with every check update. Denying code that is already stored would
+            // freeze the health of a proxy that was registered before the permission was required.
+            stored.requireProxyCode(service, replaced == null ? null : replaced.service());
         }
         if (request.checks() != null) {
             for (HealthCheck check : request.checks()) {

@@ -26,7 +26,7 @@ public final class ConfigEntryDelete implements ServiceMethod<ConfigEntryRequest
         if (entry == null) {
             throw new RpcException("config entry is nil");
         }
-        EntryPermissions.requireWrite(permissions, entry);
+        EntryPermissions.requireDelete(permissions, entry);
         boolean cas = request.op().equals(ConfigEntryRequest.DELETE_CAS);
         return new CheckedWrites(proposals.by(permissions))
                 .delete(request.datacenter(), entry, cas, permissions)

@@ -3,11 +3,13 @@ package dev.praetor.server.endpoint.config;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.central.ProxyCode;
 import dev.praetor.model.config.EntryKind;
 import dev.praetor.model.config.ServiceLinks;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.protocol.auth.ProxyCodePermission;
 import dev.praetor.server.endpoint.Filters;
 import dev.praetor.server.watch.AclFilter;
 import dev.praetor.state.StateSnapshot;
@@ -79,9 +81,17 @@ public final class EntryPermissions {
     }
 
     /**
-     * @throws RpcException if the token cannot write or delete the entry
+     * @throws RpcException if the token cannot write the entry with these contents
      */
     static void requireWrite(Permissions permissions, ConfigEntry entry) {
+        requireDelete(permissions, entry);
+        ProxyCodePermission.require(permissions, () -> ProxyCode.in(entry));
+    }
+
+    /**
+     * @throws RpcException if the token cannot delete the entry
+     */
+    static void requireDelete(Permissions permissions, ConfigEntry entry) {
         EntryKind kind = EntryKind.of(entry);
         if (kind == EntryKind.BOUND_API_GATEWAY) {
             throw new RpcException("Permission denied: only writeable by controller");

@@ -38,7 +38,11 @@ public final class EntryRevisions {
         if (entry == null || (stored != null && earlier != null && CheckedWrites.isSame(earlier, stored))) {
             return null;
         }
-        EntryPermissions.requireWrite(permissions, entry);
+        if (earlier == null) {
+            EntryPermissions.requireDelete(permissions, entry);
+        } else {
+            EntryPermissions.requireWrite(permissions, entry);
+        }
         EntryPermissions.requireWriteStored(permissions, entry, stored, state);
         RaftIndex expected =
                 new RaftIndex(0, stored == null ? 0 : stored.raftIndex().modifyIndex());

@@ -155,6 +155,9 @@ final class TransactionRules {
         CatalogRegister.requireLocal(service.peerName());
         stored.requireServiceNames(service);
         stored.requireInstance(operation.node(), service.id());
+        if (SETTING_VERBS.contains(operation.verb())) {
+            stored.requireProxyCode(service, null);
+        }
         return new TxnServiceOp(operation.verb(), operation.node(), service);
     }
 

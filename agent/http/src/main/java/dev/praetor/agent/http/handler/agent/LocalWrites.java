@@ -8,7 +8,10 @@ import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.central.ProxyCode;
 import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.protocol.auth.ProxyCodePermission;
+import java.util.stream.Stream;
 
 /**
  * The permissions required to change local services and checks (http-api.md rows 55 to 63). Each method throws Consul's
@@ -27,7 +30,7 @@ final class LocalWrites {
 
     /**
      * Registering a service also needs permission on the service and the checks that it replaces, and on a proxy's
-     * destination.
+     * destination. Code for Envoy needs {@code mesh:write}.
      */
     static void requireRegistrationWrite(
             Permissions permissions, LocalSnapshot snapshot, ServiceDefinition definition) {
@@ -39,6 +42,8 @@ final class LocalWrites {
         if (definition.kind().equals(PROXY) && definition.proxy() != null) {
             requireServiceWrite(permissions, definition.proxy().destinationServiceName());
         }
+        ProxyCodePermission.require(
+                permissions, () -> Stream.ofNullable(definition.proxy()).flatMap(ProxyCode::in));
         for (String checkId : Conversions.serviceCheckIds(definition)) {
             LocalCheck existing = snapshot.check(checkId);
             if (existing != null) {
