@@ -69,13 +69,22 @@ public final class TestServer implements AutoCloseable {
         this(cluster, id, cluster.acl);
     }
 
+    /** Starts a standalone leader with its own mesh settings. */
+    public TestServer(ConnectSettings connect) {
+        this(new TestCluster(1), ID, settings(connect));
+    }
+
     private TestServer(TestCluster cluster, String id, AclSettings acl) {
+        this(cluster, id, settings(id, acl));
+    }
+
+    private TestServer(TestCluster cluster, String id, ServerSettings settings) {
         clock = cluster.clock;
         timers = cluster.timers;
         executor = cluster.executor;
         port = TestCluster.port(id);
         node = ServerNode.start(
-                settings(id, acl),
+                settings,
                 new ServerTools(
                         clock,
                         timers,

@@ -28,7 +28,7 @@ public final class IntentionCheck implements ServiceMethod<IntentionQueryRequest
     private final boolean allowByDefault;
 
     /**
-     * @param allowByDefault whether to allow a connection that matches no intention; this is the ACL default policy
+     * @param allowByDefault whether to allow a connection that matches no intention
      */
     public IntentionCheck(Consensus consensus, boolean allowByDefault) {
         this.consensus = consensus;

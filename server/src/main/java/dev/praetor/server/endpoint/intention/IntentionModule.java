@@ -29,6 +29,7 @@ public final class IntentionModule implements ServerModule {
         registry.method(IntentionMethods.MATCH, new IntentionMatch(watches));
         registry.method(
                 IntentionMethods.CHECK,
-                new IntentionCheck(context.consensus(), !acl.enabled() || acl.allowByDefault()));
+                new IntentionCheck(
+                        context.consensus(), context.settings().connect().allowsByDefault(acl)));
     }
 }

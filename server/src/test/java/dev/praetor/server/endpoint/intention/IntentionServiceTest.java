@@ -19,6 +19,8 @@ import dev.praetor.model.intention.IntentionQueryRequest;
 import dev.praetor.model.intention.IntentionRequest;
 import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.IntentionMethods;
+import dev.praetor.protocol.settings.ConnectSettings;
+import dev.praetor.protocol.settings.Enrollment;
 import dev.praetor.server.TestServer;
 import java.time.Duration;
 import java.time.Instant;
@@ -223,6 +225,10 @@ class IntentionServiceTest {
     }
 
     private boolean check(String source, String destination) {
+        return check(server, source, destination);
+    }
+
+    private static boolean check(TestServer server, String source, String destination) {
         return server.call(
                         IntentionMethods.CHECK,
                         new IntentionQueryRequest(
@@ -233,6 +239,14 @@ class IntentionServiceTest {
                                 null,
                                 TestServer.DEFAULT))
                 .allowed();
+    }
+
+    @Test
+    void checkFollowsTheDefaultIntentionPolicy() {
+        try (TestServer denying = new TestServer(
+                new ConnectSettings(true, "", Map.of(), List.of(), "consul", false, "deny", Enrollment.NONE))) {
+            assertThat(check(denying, "web", "db")).isFalse();
+        }
     }
 
     @Test
