@@ -4,6 +4,7 @@ import dev.praetor.base.file.FileModes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,8 @@ public final class RotatingFile implements LogSink, AutoCloseable {
             Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND);
 
     private final Path file;
+    private final String stem;
+    private final String extension;
     private final long maximumBytes;
     private final Duration maximumAge;
     private final int maximumFiles;
@@ -45,6 +49,10 @@ public final class RotatingFile implements LogSink, AutoCloseable {
 
     private RotatingFile(Path file, long maximumBytes, Duration maximumAge, int maximumFiles, LongSupplier nanoTime) {
         this.file = file;
+        String name = String.valueOf(file.getFileName());
+        int dot = name.lastIndexOf('.');
+        this.stem = dot <= 0 ? name : name.substring(0, dot);
+        this.extension = dot <= 0 ? "" : name.substring(dot);
         this.maximumBytes = maximumBytes;
         this.maximumAge = maximumAge;
         this.maximumFiles = maximumFiles;
@@ -52,7 +60,7 @@ public final class RotatingFile implements LogSink, AutoCloseable {
     }
 
     /**
-     * Opens the file.
+     * Opens the file, and deletes the rotated files that exceed the limit.
      *
      * @param path a file, or a directory with a trailing slash to use {@code consul.log} in it
      * @param maximumBytes 0 for no limit
@@ -73,6 +81,8 @@ public final class RotatingFile implements LogSink, AutoCloseable {
         } catch (NoSuchFileException e) {
             throw new IOException("open " + file + ": no such file or directory", e);
         }
+        // An agent that restarts before each rotation would otherwise never prune.
+        log.prune();
         return log;
     }
 
@@ -142,37 +152,32 @@ public final class RotatingFile implements LogSink, AutoCloseable {
 
     private void rotate() throws IOException {
         close();
-        String name = String.valueOf(file.getFileName());
-        int dot = name.lastIndexOf('.');
-        String stem = dot <= 0 ? name : name.substring(0, dot);
-        String extension = dot <= 0 ? "" : name.substring(dot);
-        long now = System.currentTimeMillis() * 1_000_000 + System.nanoTime() % 1_000_000;
+        long now = System.currentTimeMillis() * 1_000_000 + Math.floorMod(System.nanoTime(), 1_000_000);
         Files.move(file, file.resolveSibling(stem + "-" + now + extension));
-        prune(stem + "-", extension);
+        prune();
         reopen();
     }
 
-    private void prune(String prefix, String extension) throws IOException {
-        if (maximumFiles == 0) {
-            return;
-        }
+    /** Deletes the oldest rotated files. Other files, such as {@code consul-audit.log}, are not this log's. */
+    private void prune() {
         Path directory = file.toAbsolutePath().getParent();
-        if (directory == null) {
+        if (maximumFiles == 0 || directory == null) {
             return;
         }
+        Pattern rotated = Pattern.compile(Pattern.quote(stem) + "-[0-9]{19}" + Pattern.quote(extension));
         List<Path> old = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
             for (Path each : files) {
-                String name = String.valueOf(each.getFileName());
-                if (name.startsWith(prefix) && name.endsWith(extension)) {
+                if (rotated.matcher(String.valueOf(each.getFileName())).matches()) {
                     old.add(each);
                 }
             }
-        }
-        old.sort(null);
-        int retained = Math.max(0, maximumFiles);
-        for (int i = 0; i < old.size() - retained; i++) {
-            Files.deleteIfExists(old.get(i));
+            old.sort(null);
+            for (int i = 0; i < old.size() - Math.max(0, maximumFiles); i++) {
+                Files.deleteIfExists(old.get(i));
+            }
+        } catch (IOException | DirectoryIteratorException ignored) {
+            // Leftover files must not stop logging. The next rotation tries again.
         }
     }
 

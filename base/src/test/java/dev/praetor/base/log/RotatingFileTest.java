@@ -64,6 +64,21 @@ class RotatingFileTest {
     }
 
     @Test
+    void prunesOnlyItsOwnRotatedFilesWhenOpened() throws IOException {
+        for (int i = 0; i < 4; i++) {
+            Files.createFile(directory.resolve("x-160000000000000000" + i + ".log"));
+        }
+        Files.createFile(directory.resolve("x-1.log"));
+        Files.createFile(directory.resolve("x-audit.log"));
+
+        RotatingFile.open(directory.resolve("x.log").toString(), 0, DAY, 2).close();
+
+        assertThat(names())
+                .containsExactly(
+                        "x-1.log", "x-1600000000000000002.log", "x-1600000000000000003.log", "x-audit.log", "x.log");
+    }
+
+    @Test
     void rejectsAMissingDirectory() {
         Path path = directory.resolve("none/x.log");
         assertThatThrownBy(() -> RotatingFile.open(path.toString(), 0, DAY, 0))
