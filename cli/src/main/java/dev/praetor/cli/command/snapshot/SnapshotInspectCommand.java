@@ -7,6 +7,7 @@ import dev.praetor.cli.format.Help;
 import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.List;
 
 /** {@code snapshot inspect}: shows the number and size of a snapshot's records. */
@@ -29,8 +30,13 @@ public final class SnapshotInspectCommand implements Command {
         }
         SnapshotReadResult<SnapshotStats> read =
                 new SnapshotReadResult<>(new SnapshotStats(details.get(), depth.get(), filter.get()));
-        try (InputStream archive = SnapshotInputFile.open(file)) {
-            read.read(archive, SnapshotStats::read);
+        try (InputStream input = SnapshotInputFile.open(file)) {
+            Path path = Path.of(file);
+            if (String.valueOf(path.getFileName()).equalsIgnoreCase("state.bin")) {
+                read.readUnpacked(input, path.resolveSibling("meta.json"), SnapshotStats::read);
+            } else {
+                read.read(input, SnapshotStats::read);
+            }
         } catch (IOException missing) {
             return terminal.fail("Error opening snapshot file: " + missing.getMessage());
         }
@@ -55,7 +61,10 @@ public final class SnapshotInspectCommand implements Command {
 
               Shows a snapshot's metadata, and the number and size of its records by type.
 
-                  $ praetor snapshot inspect backup.snap\
+                  $ praetor snapshot inspect backup.snap
+
+              FILE can also be the state.bin of an unpacked snapshot, or of a snapshot in
+              Consul's data directory. Its meta.json must be in the same directory.\
             """, new FlagSet(), flags);
     }
 }

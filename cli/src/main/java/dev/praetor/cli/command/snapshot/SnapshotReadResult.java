@@ -7,6 +7,7 @@ import dev.praetor.state.snapshot.archive.ArchiveException;
 import dev.praetor.state.snapshot.archive.ArchiveReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.Locale;
 
 /**
@@ -55,6 +56,24 @@ final class SnapshotReadResult<T> {
                         + System.lineSeparator()
                         + error;
             }
+        }
+    }
+
+    /** Reads a state that is not in an archive, so no checksum is verified. Errors are available from {@link #error}. */
+    void readUnpacked(InputStream state, Path metaFile, StateReader<T> reader) {
+        try (InputStream text = SnapshotInputFile.open(metaFile.toString())) {
+            meta = ArchiveReader.readUnpackedMeta(text);
+        } catch (ArchiveException malformed) {
+            error = "Error parsing meta.json from internal snapshot dir: " + malformed.getMessage();
+            return;
+        } catch (IOException missing) {
+            error = "Error reading meta.json from internal snapshot dir: " + missing.getMessage();
+            return;
+        }
+        try {
+            reader.read(result, state);
+        } catch (IOException unreadable) {
+            error = "Error extracting snapshot data: " + unreadable.getMessage();
         }
     }
 

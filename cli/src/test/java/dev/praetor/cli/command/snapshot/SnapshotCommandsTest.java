@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.cli.command.Command;
 import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.model.snapshot.SnapshotMeta;
+import dev.praetor.state.snapshot.archive.ArchiveReader;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -71,6 +74,26 @@ class SnapshotCommandsTest {
                 .isEqualTo(new Result(0, text("inspect-keys.json"), ""));
         assertThat(inspect("-kvdetails", "-kvdepth", "1", "-kvfilter", "a", archive))
                 .isEqualTo(new Result(0, text("inspect-a.txt"), ""));
+    }
+
+    @Test
+    void inspectReadsAnUnpackedStateWithTheMetadataBesideIt() throws IOException {
+        Path state = directory.resolve("state.bin");
+        Path meta = directory.resolve("meta.json");
+        ArchiveReader.Contents contents = ArchiveReader.read(
+                new ByteArrayInputStream(resource("full-1.21.4.snap")), in -> Files.write(state, in.readAllBytes()));
+        assertThat(inspect(state.toString()).error())
+                .isEqualTo("Error reading meta.json from internal snapshot dir: open " + meta
+                        + ": no such file or directory\n");
+        Files.writeString(meta, "{");
+        assertThat(inspect(state.toString()).error()).startsWith("Error parsing meta.json from internal snapshot dir");
+
+        // Consul adds a CRC to the metadata in its data directory.
+        SnapshotMeta known = contents.meta();
+        Files.writeString(meta, """
+            {"Version": 1, "ID": "%s", "Index": %d, "Term": %d, "Size": %d, "CRC": "AAAAAAAAAAA="}
+            """.formatted(known.id(), known.index(), known.term(), known.size()));
+        assertThat(inspect(state.toString())).isEqualTo(new Result(0, text("inspect.txt"), ""));
     }
 
     @Test

@@ -30,7 +30,6 @@ public final class ArchiveReader {
 
     private final StateConsumer consumer;
     private final Checksums sums = new Checksums(List.of(META, STATE));
-    private final ByteArrayOutputStream metaText = new ByteArrayOutputStream();
     private final ByteArrayOutputStream checksumList = new ByteArrayOutputStream();
     private SnapshotMeta meta = NO_META;
     private long stateSize = -1;
@@ -126,10 +125,19 @@ public final class ArchiveReader {
     }
 
     private void readMeta(InputStream content) throws IOException {
-        metaText.reset();
-        copy(new DigestInputStream(content, sums.of(META)), metaText, "metadata");
+        meta = readUnpackedMeta(new DigestInputStream(content, sums.of(META)));
+    }
+
+    /**
+     * Reads the contents of a {@code meta.json}.
+     *
+     * @throws ArchiveException if it is malformed or too large
+     */
+    public static SnapshotMeta readUnpackedMeta(InputStream content) throws IOException {
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        copy(content, text, "metadata");
         try {
-            meta = JsonReader.decodeWhole(metaText.toByteArray(), SnapshotMetaCodec.INSTANCE, JsonMode.LENIENT);
+            return JsonReader.decodeWhole(text.toByteArray(), SnapshotMetaCodec.INSTANCE, JsonMode.LENIENT);
         } catch (JsonException malformed) {
             throw new ArchiveException("failed to decode snapshot metadata: " + malformed.getMessage());
         }
