@@ -21,7 +21,6 @@ import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.HistoryMethods;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,10 +45,10 @@ public final class EventStreams {
         this.tools = new StreamTools(api.praetorRouter(), timers, executor);
     }
 
-    /** Returns whether a request asks for a stream. */
+    /** Returns whether a request prefers a stream to a plain response. */
     public static boolean isRequested(Request request) {
         String accept = request.header("Accept");
-        return accept != null && accept.toLowerCase(Locale.ROOT).contains(CONTENT_TYPE);
+        return accept != null && AcceptHeader.prefersStream(accept);
     }
 
     /** Streams keys or service instances: a snapshot, then deltas. */
