@@ -32,6 +32,9 @@ public interface Parameters {
 
     boolean isEmpty();
 
+    /** Returns a copy that lacks every value of a parameter. */
+    Parameters without(String name);
+
     /** Encodes all parameters like Go's {@code url.Values.Encode}: escaped and sorted by key. */
     String encode();
 }

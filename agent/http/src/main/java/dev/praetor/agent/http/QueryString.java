@@ -124,6 +124,12 @@ final class QueryString implements Parameters {
     }
 
     @Override
+    public Parameters without(String name) {
+        return new QueryString(
+                parameters.stream().filter(each -> !each.name().equals(name)).toList());
+    }
+
+    @Override
     public String encode() {
         List<Parameter> sorted = new ArrayList<>(parameters);
         sorted.sort(Comparator.comparing(Parameter::name));

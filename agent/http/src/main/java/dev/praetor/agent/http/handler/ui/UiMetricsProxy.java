@@ -3,6 +3,7 @@ package dev.praetor.agent.http.handler.ui;
 import dev.praetor.agent.config.UiConfig;
 import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.LocalHandler;
+import dev.praetor.agent.http.Parameters;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.http.Connector;
@@ -128,9 +129,8 @@ final class UiMetricsProxy implements LocalHandler {
     private URI target(String path, Request request) {
         try {
             String escaped = new URI(null, null, path, null).toASCIIString();
-            String query = request.parameters().isEmpty()
-                    ? ""
-                    : "?" + request.parameters().encode();
+            Parameters forwarded = request.parameters().without("token");
+            String query = forwarded.isEmpty() ? "" : "?" + forwarded.encode();
             return URI.create(base.getScheme() + "://" + base.getRawAuthority() + escaped + query);
         } catch (URISyntaxException | IllegalArgumentException unusable) {
             throw new HttpError(400, "Invalid path.");

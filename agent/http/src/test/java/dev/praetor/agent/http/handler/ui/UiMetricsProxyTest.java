@@ -106,6 +106,15 @@ class UiMetricsProxyTest {
     }
 
     @Test
+    void removesTheTokenFromTheQuery() {
+        InternalCalls.Parameter token = new InternalCalls.Parameter("token", "secret");
+
+        assertThat(body(call("query", token))).isEqualTo("/base/query yes null");
+        assertThat(body(call("query", token, new InternalCalls.Parameter("query", "up"), token)))
+                .isEqualTo("/base/query?query=up yes null");
+    }
+
+    @Test
     void forwardsAnErrorResponse() {
         assertThat(call("fail").status()).isEqualTo(503);
     }
