@@ -147,4 +147,29 @@ class ThirdPartyClientsTest {
         assertThat(ExternalProgram.run(directory, agent.environment(), "venv/bin/python", "service.py"))
                 .endsWith("found\nvanished\n");
     }
+
+    @Test
+    void generatedClientHasEveryOperationAndUsesKeysAndServices() throws IOException {
+        ExternalProgram.require("python3");
+        ExternalProgram.copy("openapi", directory);
+        Files.writeString(
+                directory.resolve("openapi.json"),
+                agent.get("/v1/praetor/openapi.json").body());
+        ExternalProgram.run(directory, Map.of(), "python3", "-m", "venv", "venv");
+        ExternalProgram.run(
+                directory, Map.of(), "venv/bin/pip", "install", "-q", "--no-compile", "-r", "requirements.txt");
+        ExternalProgram.run(
+                directory,
+                Map.of(),
+                "venv/bin/openapi-python-client",
+                "generate",
+                "--path=openapi.json",
+                "--config=generator.yml",
+                "--meta=none",
+                "--output-path=praetor_api",
+                "--fail-on-warning");
+
+        assertThat(ExternalProgram.run(directory, agent.environment(), "venv/bin/python", "client.py"))
+                .endsWith("complete\nkey\nservice\nsnapshot\n");
+    }
 }

@@ -14,6 +14,9 @@ import java.util.stream.Collectors;
 /** Generates the OpenAPI description from endpoint declarations. */
 public final class OpenApi {
     private static final String JSON = "application/json";
+    private static final String OCTETS = "application/octet-stream";
+    private static final Map<String, Object> BINARY = Map.of("schema", Map.of("type", "string", "format", "binary"));
+    private static final Map<String, Object> TEXT = Map.of("schema", Map.of("type", "string"));
     private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
 
     private final Map<String, Object> schemas = new TreeMap<>();
@@ -39,8 +42,8 @@ public final class OpenApi {
             paths.computeIfAbsent(endpoint.path(), _ -> new TreeMap<>())
                     .put(endpoint.method().toLowerCase(Locale.ROOT), operation(endpoint));
         }
-        Map<String, Object> error = Map.of(
-                "description", "An error message, which may be empty", "content", Map.of("text/plain", Map.of()));
+        Map<String, Object> error =
+                Map.of("description", "An error message, which may be empty", "content", Map.of("text/plain", TEXT));
         Map<String, Object> security = Map.of(
                 "token",
                 Map.of("type", "apiKey", "in", "header", "name", "X-Consul-Token"),
@@ -54,7 +57,7 @@ public final class OpenApi {
                 "components",
                         Map.of(
                                 "schemas",
-                                schemas,
+                                Schemas.withDistinctNames(schemas),
                                 "parameters",
                                 sharedParameters,
                                 "responses",
@@ -83,9 +86,8 @@ public final class OpenApi {
                 responses(endpoint)));
         Class<?> body = endpoint.body();
         if (body != null) {
-            Map<String, Object> content = body == byte[].class
-                    ? Map.of("application/octet-stream", Map.of())
-                    : Map.of(JSON, Map.of("schema", inputs.of(body)));
+            Map<String, Object> content =
+                    body == byte[].class ? Map.of(OCTETS, BINARY) : Map.of(JSON, Map.of("schema", inputs.of(body)));
             operation.put("requestBody", Map.of("required", endpoint.isBodyRequired(), "content", content));
         }
         return operation;
@@ -110,11 +112,15 @@ public final class OpenApi {
 
     private Map<String, Object> responses(Endpoint endpoint) {
         Map<String, Object> content = new TreeMap<>();
-        endpoint.mediaTypes().forEach(type -> content.put(type, Map.of()));
+        endpoint.mediaTypes().forEach(type -> content.put(type, type.startsWith("text/") ? TEXT : BINARY));
         List<Map<String, Object>> results =
                 endpoint.results().stream().map(outputs::of).toList();
         if (!results.isEmpty()) {
             content.put(JSON, Map.of("schema", results.size() == 1 ? results.getFirst() : Map.of("anyOf", results)));
+        }
+        if (!content.isEmpty() && content.values().stream().allMatch(BINARY::equals)) {
+            // Some generators know no other binary type, and would discard the response.
+            content.put(OCTETS, BINARY);
         }
         Map<String, Object> success = new TreeMap<>(Map.of("description", "Success"));
         if (!content.isEmpty()) {

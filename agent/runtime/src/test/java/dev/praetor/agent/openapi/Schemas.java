@@ -48,6 +48,32 @@ final class Schemas {
         this.components = components;
     }
 
+    /**
+     * Gives a title to each inline object whose generated name is taken. Generators name such an object by joining its
+     * parent's name and its own, so the map {@code Upstream.Config} would collide with the schema {@code UpstreamConfig}.
+     */
+    static Map<String, Object> withDistinctNames(Map<String, Object> components) {
+        Map<String, Object> result = new TreeMap<>(components);
+        components.forEach((name, component) -> {
+            if (component instanceof Map<?, ?> schema && schema.get("properties") instanceof Map<?, ?> fields) {
+                Map<Object, Object> titled = new TreeMap<>(fields);
+                titled.replaceAll((field, value) -> components.containsKey(name + field)
+                                && value instanceof Map<?, ?> inline
+                                && String.valueOf(inline.get("type")).contains("object")
+                        ? with(inline, "title", field + "Map")
+                        : value);
+                result.put(name, with(schema, "properties", titled));
+            }
+        });
+        return result;
+    }
+
+    private static Map<Object, Object> with(Map<?, ?> schema, String key, Object value) {
+        Map<Object, Object> copy = new TreeMap<>(schema);
+        copy.put(key, value);
+        return copy;
+    }
+
     Map<String, Object> of(Endpoint.Result result) {
         return switch (result) {
             case Endpoint.Result.Value(Class<?> type) -> of(type);

@@ -1,0 +1,2 @@
+# Skips formatting the generated code.
+post_hooks: []
