@@ -10,6 +10,7 @@ import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.migration.plan.Call;
 import dev.praetor.migration.plan.Migration;
 import dev.praetor.migration.plan.Order;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.migration.ConsulServerStatus;
 import dev.praetor.model.migration.MigrationStatus;
 import dev.praetor.protocol.RpcException;
@@ -163,6 +164,6 @@ final class MigrationDriver {
     }
 
     private static RpcException conflict(String reason) {
-        return new RpcException(MigrationStatus.CONFLICT + reason);
+        return new RpcException(ErrorCode.CONFLICT, MigrationStatus.CONFLICT + reason);
     }
 }

@@ -14,8 +14,12 @@ public final class TryAgainException extends RuntimeException implements CodedEr
     private final ErrorCode code;
 
     public TryAgainException(String message) {
+        this(ErrorCode.OTHER, message);
+    }
+
+    public TryAgainException(ErrorCode code, String message) {
         super(message, null, false, false);
-        this.code = ErrorCode.parse(message);
+        this.code = code;
     }
 
     @Override

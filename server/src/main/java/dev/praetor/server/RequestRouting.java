@@ -2,6 +2,7 @@ package dev.praetor.server;
 
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Leadership;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
@@ -162,7 +163,7 @@ final class RequestRouting implements AutoCloseable {
 
     private Permissions snapshotPermissions(String token) {
         if (!phase.isActive()) {
-            throw new RpcException(PhaseGate.INACTIVE);
+            throw new RpcException(ErrorCode.NO_LEADER, PhaseGate.INACTIVE);
         }
         return guard.initialPermissions(token);
     }

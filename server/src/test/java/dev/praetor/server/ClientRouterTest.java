@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.base.reply.Reply;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.IndexedDirEntries;
@@ -16,9 +17,12 @@ import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.KvMethods;
 import dev.praetor.protocol.StatusMethods;
 import dev.praetor.protocol.settings.QueryTimes;
+import dev.praetor.rpc.CallClient;
+import dev.praetor.rpc.RemoteException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.members.LanServers;
 import dev.praetor.server.members.ServerSelector;
+import dev.praetor.server.phase.PhaseGate;
 import dev.praetor.server.route.CallTimes;
 import dev.praetor.server.route.ClientRouter;
 import dev.praetor.server.route.FailFastRouter;
@@ -155,6 +159,36 @@ class ClientRouterTest {
                 new TestServer.Call<>(client.call(KvMethods.GET, unknownDatacenter, Caller.SELF));
         assertThat(read.error()).isEqualTo("rpc error making call: No path to datacenter");
         assertThat(selector.server()).isNotEqualTo(requested);
+    }
+
+    @Test
+    void writeThatAnInactiveServerRejectsGoesToAnotherServer() {
+        ServerAddress inactive = selector.server();
+        CallClient network = cluster.links().calls();
+        CallClient calls = new CallClient() {
+            @Override
+            public Reply<byte[]> call(ServerAddress server, String method, byte[] body, Duration timeout) {
+                return server.equals(inactive)
+                        ? Reply.failed(new RemoteException(PhaseGate.INACTIVE))
+                        : network.call(server, method, body, timeout);
+            }
+
+            @Override
+            public void close() {}
+        };
+        ClientRouter router = new ClientRouter(
+                new ServerClient(calls, selector),
+                hold,
+                new CallTimes(() -> Duration.ofSeconds(60), HOLD, QueryTimes.DEFAULT));
+        KVSRequest set = new KVSRequest(
+                "", "set", new DirEntryBuilder().key(Bytes.of("k")).build(), TestServer.NO_TOKEN);
+
+        TestServer.Call<Boolean> write = new TestServer.Call<>(router.call(KvMethods.APPLY, set, Caller.SELF));
+        assertThat(write.isDone()).isFalse();
+        cluster.timers.advance(HOLD.dividedBy(8));
+
+        assertThat(write.isDone()).isTrue();
+        assertThat(read().value().entries()).hasSize(1);
     }
 
     @Test

@@ -2,15 +2,20 @@ package dev.praetor.interop.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.interop.architecture.ThrownErrors.Thrown;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.error.ErrorMessages;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,6 +24,7 @@ import org.junit.jupiter.api.Test;
  */
 final class ErrorRulesTest {
 
+    private static final Set<String> SHARED_WITH_CLIENT = Set.of("NO_LEADER", "NO_PATH_TO_DATACENTER", "ACL_NOT_FOUND");
     private static final String MESSAGE = "(?:getMessage\\(\\)|ErrorMessages\\.original\\(\\w+\\))";
     private static final String SEARCH = "\\s*\\.(?:contains|startsWith|endsWith|indexOf|matches)\\(";
     private static final Pattern DIRECT_SEARCH = Pattern.compile(MESSAGE + "\\)?" + SEARCH);
@@ -57,6 +63,59 @@ final class ErrorRulesTest {
                 .containsExactlyInAnyOrder("BindErrors", "ErrorMessages");
     }
 
+    @Test
+    void onlyMessagesFromAnotherProcessAreParsed() throws IOException {
+        Pattern parsing = Pattern.compile(
+                "(ErrorCode|HistoryException)(\\.|::)parse\\b|RpcException(\\.|::)received\\b|new RemoteException\\(");
+
+        assertThat(classesThat(source -> parsing.matcher(source).find()))
+                .as("pass the code to the exception, or use RpcException.from")
+                .containsExactlyInAnyOrder(
+                        // The two exceptions for received messages.
+                        "RemoteException",
+                        "RpcException",
+                        // These read an HTTP response, a gRPC status or an RPC response.
+                        "AgentResponse",
+                        "CallStream",
+                        "ConsulPeering",
+                        "HealthView",
+                        "InsecureCall",
+                        "SnapshotMessages",
+                        // These simulate the network.
+                        "MemoryCalls",
+                        "MsgpackRouter");
+    }
+
+    /** Otherwise the outcome of a request would depend on which agent received it. */
+    @Test
+    void everyThrownMessageParsesBackToItsCode() throws IOException, ReflectiveOperationException {
+        List<Thrown> errors = ThrownErrors.in(sources());
+        Method clientTable =
+                Class.forName("dev.praetor.client.http.AgentError").getDeclaredMethod("parse", String.class);
+        clientTable.setAccessible(true);
+
+        SoftAssertions softly = new SoftAssertions();
+        for (Thrown error : errors) {
+            for (String message : List.of(error.message(), ErrorMessages.FORWARDED + error.message())) {
+                softly.assertThat(ErrorCode.parse(message)).as("%s", error).isEqualTo(error.code());
+                String inClient = clientTable.invoke(null, message).toString();
+                softly.assertThat(SHARED_WITH_CLIENT.contains(inClient) ? inClient : "")
+                        .as("%s in the Java client", error)
+                        .isEqualTo(nameInClient(error.code()));
+            }
+        }
+        softly.assertAll();
+        assertThat(errors)
+                .filteredOn(error -> error.message().startsWith("No cluster leader: "))
+                .extracting(Thrown::file)
+                .contains("ConsulLeader", "PhaseGate", "RequestSwitch", "SwitchedTokens", "WriteBarrier");
+    }
+
+    private static String nameInClient(ErrorCode code) {
+        String name = code.isAclNotFound() ? "ACL_NOT_FOUND" : code.name();
+        return SHARED_WITH_CLIENT.contains(name) ? name : "";
+    }
+
     private static boolean searchesMessage(String source) {
         return (source.contains("getMessage") || source.contains("ErrorMessages"))
                 && (DIRECT_SEARCH.matcher(source).find()
@@ -77,16 +136,22 @@ final class ErrorRulesTest {
 
     private static List<String> classesThat(Predicate<String> test) throws IOException {
         List<String> names = new ArrayList<>();
-        for (Path root : sourceRoots()) {
-            try (Stream<Path> files = Files.walk(root)) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    if (test.test(Files.readString(file))) {
-                        names.add(file.getFileName().toString().replace(".java", ""));
-                    }
-                }
+        for (Path file : sources()) {
+            if (test.test(Files.readString(file))) {
+                names.add(file.getFileName().toString().replace(".java", ""));
             }
         }
         return names;
+    }
+
+    private static List<Path> sources() throws IOException {
+        List<Path> sources = new ArrayList<>();
+        for (Path root : sourceRoots()) {
+            try (Stream<Path> files = Files.walk(root)) {
+                files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
+            }
+        }
+        return sources;
     }
 
     private static List<Path> sourceRoots() throws IOException {

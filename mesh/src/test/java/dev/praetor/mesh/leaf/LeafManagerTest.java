@@ -229,7 +229,7 @@ class LeafManagerTest {
         Instant now = Instant.ofEpochMilli(clock.wallMillis());
         requests.add(now);
         if (signError != null || !validTokens.contains(token)) {
-            return Reply.failed(new RpcException(signError == null ? "ACL not found" : signError));
+            return Reply.failed(RpcException.received(signError == null ? "ACL not found" : signError));
         }
         return Reply.of(new IssuedCertBuilder()
                 .serviceUri(key.id(trustDomain).uri())

@@ -29,6 +29,8 @@ record ConsulCalls(CallClient client, ConsulLeader leader, CallTimes times) {
                     ? new RpcException(ErrorMessages.FORWARDED + message)
                     : new TryAgainException(ErrorMessages.FORWARDED + message);
         }
-        return ErrorCode.of(cause) == ErrorCode.NO_LEADER ? new TryAgainException(message) : new RpcException(message);
+        return ErrorCode.of(cause) == ErrorCode.NO_LEADER
+                ? new TryAgainException(ErrorCode.NO_LEADER, message)
+                : RpcException.from(cause);
     }
 }

@@ -3,6 +3,7 @@ package dev.praetor.migration.standby;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.time.Clock;
 import dev.praetor.gossip.cluster.PraetorTag;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.protocol.StatusMethods;
 import dev.praetor.protocol.TryAgainException;
@@ -52,7 +53,8 @@ final class ConsulLeader {
         synchronized (this) {
             ServerAddress server = kind == CallKind.STALE_READ ? reachable : leader;
             if (server == null) {
-                throw new TryAgainException(LeaderHold.NO_LEADER + ": this standby has found no Consul leader");
+                throw new TryAgainException(
+                        ErrorCode.NO_LEADER, LeaderHold.NO_LEADER + ": this standby has found no Consul leader");
             }
             return server;
         }

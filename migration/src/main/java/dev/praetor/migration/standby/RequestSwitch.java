@@ -5,6 +5,7 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.server.route.CallTimes;
@@ -67,8 +68,10 @@ final class RequestSwitch {
         synchronized (this) {
             if (bytes + size > maxBytes) {
                 // Consul agents match the start of this message to decide to retry.
-                return Reply.failed(new RpcException("rate limit exceeded, try again later or against a different"
-                        + " server: relayed and held requests use the limit of " + maxBytes + " bytes"));
+                return Reply.failed(new RpcException(
+                        ErrorCode.RATE_LIMITED,
+                        "rate limit exceeded, try again later or against a different"
+                                + " server: relayed and held requests use the limit of " + maxBytes + " bytes"));
             }
             bytes += size;
             calls.add(call);
@@ -150,7 +153,7 @@ final class RequestSwitch {
                     call.timer = timers.schedule(RETRY_DELAY, () -> executor.execute(() -> start(call)));
                     return;
                 }
-                result = new Outcome.Failure<>(new RpcException(String.valueOf(again.getMessage())));
+                result = new Outcome.Failure<>(RpcException.from(again));
             }
             remove(call);
         }
@@ -163,7 +166,8 @@ final class RequestSwitch {
                 return;
             }
         }
-        call.result.fail(new RpcException(LeaderHold.NO_LEADER + ": the migration is still holding requests"));
+        call.result.fail(new RpcException(
+                ErrorCode.NO_LEADER, LeaderHold.NO_LEADER + ": the migration is still holding requests"));
     }
 
     private void cancel(Call<?> call) {

@@ -1,6 +1,7 @@
 package dev.praetor.migration.standby;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.protocol.auth.TokenResolver;
@@ -15,7 +16,7 @@ record SwitchedTokens(TokenResolver local, RemoteTokenResolver consul, RequestSw
     public Permissions of(String token) {
         if (requests.route().relayed()) {
             // The local state is empty or an old copy, in which a deleted token may still exist.
-            throw new RpcException(LeaderHold.NO_LEADER + ": a standby has no tokens of its own");
+            throw new RpcException(ErrorCode.NO_LEADER, LeaderHold.NO_LEADER + ": a standby has no tokens of its own");
         }
         return local.of(token);
     }

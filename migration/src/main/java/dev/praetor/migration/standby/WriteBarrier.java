@@ -5,6 +5,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.ForwardingConsensus;
 import dev.praetor.consensus.Submission;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.migration.MigrationUpdate;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.state.command.Command;
@@ -24,7 +25,8 @@ final class WriteBarrier extends ForwardingConsensus {
             return super.apply(command, expectedTerm);
         }
         if (!enter()) {
-            return Reply.of(new Submission.NotAccepted(LeaderHold.NO_LEADER + ": the migration has paused writes"));
+            return Reply.of(new Submission.NotAccepted(
+                    ErrorCode.NO_LEADER, LeaderHold.NO_LEADER + ": the migration has paused writes"));
         }
         PendingReply<Submission> reply = new PendingReply<>();
         Reply.done().then(_ -> super.apply(command, expectedTerm)).whenDone(outcome -> {

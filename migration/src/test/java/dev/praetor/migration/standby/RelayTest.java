@@ -19,6 +19,7 @@ import dev.praetor.build.Seed;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.ForwardingConsensus;
 import dev.praetor.consensus.Submission;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.IndexedDirEntries;
 import dev.praetor.model.kv.KVSRequest;
@@ -348,7 +349,7 @@ final class RelayTest {
     void admitsNoWriteUnlessActiveEvenWithoutTheSetting(String phase) throws IOException {
         copy();
         enter(phase);
-        assertThat(propose(1)).isEqualTo(new Submission.NotAccepted(PhaseGate.INACTIVE));
+        assertThat(propose(1)).isEqualTo(new Submission.NotAccepted(ErrorCode.NO_LEADER, PhaseGate.INACTIVE));
         clusters.restartAll(false);
         for (int port = 1; port <= 3; port++) {
             List<CompletableFuture<?>> requests = List.of(
@@ -357,7 +358,7 @@ final class RelayTest {
                     call(port, StatusMethods.RAFT_STATS, Nothing.INSTANCE));
             advance(30);
             assertThat(requests).allMatch(CompletableFuture::isCompletedExceptionally);
-            assertThat(propose(port)).isEqualTo(new Submission.NotAccepted(PhaseGate.INACTIVE));
+            assertThat(propose(port)).isEqualTo(new Submission.NotAccepted(ErrorCode.NO_LEADER, PhaseGate.INACTIVE));
         }
     }
 

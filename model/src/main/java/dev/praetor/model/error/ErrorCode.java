@@ -13,14 +13,15 @@ import org.jspecify.annotations.Nullable;
  * The errors that callers handle differently. Base every retry, routing and status decision on a code, because messages
  * quote user input.
  *
- * <p>Consul's protocols carry only a message, so each code lists its messages. A message has a code if it equals one of
- * them after the {@linkplain ErrorMessages fixed prefixes}; a final {@code *} stands for any details. An error therefore
- * has the same code on every agent that it passes, whether it comes from Consul or from any release of Praetor. Never
- * start an error message with unquoted input.
+ * <p>The code that throws an error names its code, and code that wraps an error passes the code on. Consul's protocols
+ * carry only a message, so each code also lists its messages, and the receiving process {@linkplain #parse parses} them.
+ * A message has a code if it equals one of them after the {@linkplain ErrorMessages fixed prefixes}; a final {@code *}
+ * stands for any details. An error therefore has the same code on every agent that it passes, whether it comes from
+ * Consul or from any release of Praetor. Never start an error message with unquoted input.
  */
 public enum ErrorCode {
     /** The request had no effect, so even a write can be retried. */
-    NO_LEADER("No cluster leader"),
+    NO_LEADER("No cluster leader", "No cluster leader: *"),
     NO_PATH_TO_DATACENTER("No path to datacenter"),
     INDEX_NOT_APPLIED("Timed out waiting for min-index *"),
     RATE_LIMITED(
@@ -66,9 +67,13 @@ public enum ErrorCode {
     CA_STATE_READ_ONLY(CaErrors.STATE_READ_ONLY),
     INVALID_CSR(
             "SPIFFE ID in CSR*",
-            "CSR *",
-            "unsupported *",
-            "RSA *",
+            "CSR has *",
+            "CSR SAN *",
+            "unsupported elliptic curve; *",
+            "unsupported key algorithm *",
+            "RSA key has *",
+            "RSA public exponent *",
+            "subject alternative name \"*",
             "malformed certificate signing request*",
             "the signature of the certificate signing request is invalid",
             "no PEM-encoded data found*",
@@ -79,6 +84,9 @@ public enum ErrorCode {
     PEERING_SECRET_INVALID(PeeringErrors.BAD_ESTABLISHMENT_SECRET + "*"),
     PEERING_TOKEN_REJECTED(PeeringErrors.NEW_TOKEN_NEEDED + "*"),
     PEER_UNREACHABLE(PeeringErrors.UNREACHABLE + "*"),
+
+    /** The message starts with an HTTP status, which {@code HistoryException} reads. */
+    HISTORY("history error *"),
 
     /** Any other error. */
     OTHER;
@@ -100,7 +108,7 @@ public enum ErrorCode {
         return OTHER;
     }
 
-    /** Returns the first code that matches a message. Call it only where a message becomes an exception or status. */
+    /** Returns the first code that matches a message. Call it only for a message from another process. */
     public static ErrorCode parse(String message) {
         if (ErrorMessages.startsWithInput(message)) {
             return OTHER;

@@ -35,6 +35,16 @@ public final class ErrorMessages {
         return message.substring(start);
     }
 
+    /** Returns whether a message keeps its code behind this prefix. */
+    public static boolean keepsCode(String prefix) {
+        return withoutPrefixes(prefix).isEmpty();
+    }
+
+    /** Returns whether a received message is {@code No cluster leader} without an explanation. */
+    public static boolean isPlainNoLeader(String message) {
+        return withoutPrefixes(message).equals("No cluster leader");
+    }
+
     static String withoutPrefixes(String message) {
         Matcher prefix = PREFIX.matcher(message);
         int start = 0;

@@ -1,14 +1,16 @@
 package dev.praetor.model.history;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.model.error.CodedError;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.error.ErrorMessages;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A history request failed with a specific HTTP status. RPC errors are strings, so the message starts with the status,
- * and {@link #parse} recovers it on the agent.
+ * and {@link #of} recovers it on the agent.
  */
-public final class HistoryException extends RuntimeException {
+public final class HistoryException extends RuntimeException implements CodedError {
 
     private static final long serialVersionUID = 1;
 
@@ -50,6 +52,11 @@ public final class HistoryException extends RuntimeException {
         return new HistoryException(503, 0, reason);
     }
 
+    /** Returns the exception that a failure is or stands for, or null if it has another code. */
+    public static @Nullable HistoryException of(Throwable failure) {
+        return ErrorCode.of(failure) == ErrorCode.HISTORY ? parse(String.valueOf(failure.getMessage())) : null;
+    }
+
     /** Returns the exception that an RPC error message stands for, or null if it is another error. */
     public static @Nullable HistoryException parse(String message) {
         int start = 0;
@@ -63,6 +70,11 @@ public final class HistoryException extends RuntimeException {
         return parts.length == 3 && parts[0].matches("[45]\\d\\d") && parts[1].matches("\\d{1,18}")
                 ? new HistoryException(Integer.parseInt(parts[0]), Long.parseLong(parts[1]), parts[2])
                 : null;
+    }
+
+    @Override
+    public ErrorCode code() {
+        return ErrorCode.HISTORY;
     }
 
     public int status() {

@@ -18,6 +18,8 @@ class ErrorCodeTest {
             delimiter = '|',
             value = {
                 "NO_LEADER | No cluster leader",
+                "NO_LEADER | No cluster leader: the migration has paused writes",
+                "INVALID_CSR | unsupported key algorithm 1.2.840.10040.4.1; use EC, RSA or Ed25519",
                 "NO_PATH_TO_DATACENTER | failed to get CA roots from primary DC: No path to datacenter",
                 "PERMISSION_DENIED | rpc error: code = Unknown desc = Permission denied: anonymous token lacks"
                         + " permission",
@@ -42,6 +44,13 @@ class ErrorCodeTest {
                         GoErrors.format(List.of(message)),
                         message + PeeringErrors.INVALID_NAME,
                         message + PeeringErrors.INVALID_ADDRESS))
+                .map(ErrorCode::parse)
+                .containsOnly(ErrorCode.OTHER);
+    }
+
+    @Test
+    void similarWordsAreNotAnInvalidCsr() {
+        assertThat(List.of("unsupported kind \"x\"", "RSA key length must be 2048 or 4096 bits"))
                 .map(ErrorCode::parse)
                 .containsOnly(ErrorCode.OTHER);
     }

@@ -4,6 +4,7 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.protocol.PermissionRule;
 import dev.praetor.protocol.PermissionRules;
@@ -98,7 +99,7 @@ public record Permissions(
         String name = rule.name().apply(request);
         if (!allows(rule.resource(), rule.access(), name)) {
             throw rule.plainError()
-                    ? new RpcException("Permission denied")
+                    ? new RpcException(ErrorCode.PERMISSION_DENIED, "Permission denied")
                     : denied(rule.resource(), rule.access(), name);
         }
     }
@@ -139,6 +140,7 @@ public record Permissions(
     private RpcException denial(Resource resource, Access access, String target) {
         String lacks = " lacks permission '" + resource.text() + ":" + access.text() + "'" + target;
         return new RpcException(
+                ErrorCode.PERMISSION_DENIED,
                 hasToken()
                         ? "Permission denied: token with AccessorID '" + accessorId + "'" + lacks
                         : "Permission denied: anonymous token" + lacks

@@ -1,6 +1,7 @@
 package dev.praetor.protocol.auth;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import org.jspecify.annotations.Nullable;
 
@@ -34,10 +35,9 @@ public interface TokenResolver {
      * @param token the secret; the three legacy root ACL names get a different message
      */
     static RpcException unknown(String token) {
-        return new RpcException(
-                switch (token) {
-                    case "allow", "deny", "manage" -> "Cannot resolve root ACL";
-                    default -> "ACL not found";
-                });
+        return switch (token) {
+            case "allow", "deny", "manage" -> new RpcException(ErrorCode.ROOT_TOKEN, "Cannot resolve root ACL");
+            default -> new RpcException(ErrorCode.TOKEN_NOT_FOUND, "ACL not found");
+        };
     }
 }

@@ -9,6 +9,7 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.model.txn.TxnCheckOp;
 import dev.praetor.model.txn.TxnOp;
@@ -178,6 +179,6 @@ public final class QuotaConsensus extends ForwardingConsensus {
     }
 
     private static Reply<Submission> reject(StoreUsage usage, String subject) {
-        return Reply.of(new Submission.NotAccepted(usage.error(subject)));
+        return Reply.of(new Submission.NotAccepted(ErrorCode.STORE_FULL, usage.error(subject)));
     }
 }

@@ -19,6 +19,7 @@ import dev.praetor.model.agentless.CheckHeartbeat;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.ServicePolicy;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.request.WriteRequest;
@@ -240,8 +241,10 @@ public final class CheckTracker implements LeaderTask {
                 .filter(key -> !checks.containsKey(key) && !reserved.contains(key))
                 .toList();
         if (added.size() - removed > Math.max(0, room())) {
-            throw new RpcException("Too many checks: agentless.max_checks is "
-                    + settings.get().maxChecks() + "; deregister unused services or raise the limit");
+            throw new RpcException(
+                    ErrorCode.TOO_MANY_CHECKS,
+                    "Too many checks: agentless.max_checks is " + settings.get().maxChecks()
+                            + "; deregister unused services or raise the limit");
         }
         reserved.addAll(added);
         keys.stream().map(checks::get).filter(Objects::nonNull).forEach(check -> check.renewTtl(time.now()));
@@ -285,7 +288,8 @@ public final class CheckTracker implements LeaderTask {
             throw new TryAgainException("Check " + GoQuote.quote(beat.checkId()) + " has not been loaded yet");
         }
         if (check == null || !check.rules().ttl().isPositive()) {
-            throw new RpcException("CheckID \"" + beat.checkId() + "\" does not have associated TTL");
+            throw new RpcException(
+                    ErrorCode.CHECK_WITHOUT_TTL, "CheckID \"" + beat.checkId() + "\" does not have associated TTL");
         }
         AgentlessSettings current = settings.get();
         int ownLimit = check.rules().outputMaxSize();
@@ -346,7 +350,7 @@ public final class CheckTracker implements LeaderTask {
     }
 
     private static TryAgainException notLeading() {
-        return new TryAgainException("No cluster leader");
+        return new TryAgainException(ErrorCode.NO_LEADER, "No cluster leader");
     }
 
     private void scheduleSweep() {
@@ -428,7 +432,9 @@ public final class CheckTracker implements LeaderTask {
             }
             failing = true;
             for (WriteQueue.Write write : batch.writes()) {
-                complete(List.copyOf(write.waiters()), new Outcome.Failure<>(new RpcException(error)));
+                complete(
+                        List.copyOf(write.waiters()),
+                        new Outcome.Failure<>(new RpcException(Submission.code(outcome), error)));
                 write.waiters().clear();
             }
         }

@@ -116,8 +116,8 @@ public final class StateTokenResolver implements TokenResolver {
         RpcException rejection = TokenResolver.unknown(token);
         return ApplyBootstrap.resetIndex(snapshot) != 0
                 ? rejection
-                : new RpcException(
-                        "ACL system must be bootstrapped before making any requests that require authorization: "
-                                + rejection.getMessage());
+                : RpcException.prefixed(
+                        "ACL system must be bootstrapped before making any requests that require authorization: ",
+                        rejection);
     }
 }

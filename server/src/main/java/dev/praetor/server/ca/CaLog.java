@@ -10,6 +10,7 @@ import dev.praetor.model.connect.CAConsulProviderState;
 import dev.praetor.model.connect.CALeafRequest;
 import dev.praetor.model.connect.CARequest;
 import dev.praetor.model.connect.CARoot;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
@@ -83,10 +84,13 @@ final class CaLog {
 
     private Reply<Submission.Applied> apply(CommandType type, Record request) {
         return consensus.apply(new Command(type, request), term).map(submission -> switch (submission) {
-            case Submission.Applied(long _, ApplyError(String message)) -> throw new RpcException(message);
+            case Submission.Applied(long _, ApplyError(ErrorCode code, String message)) ->
+                throw new RpcException(code, message);
             case Submission.Applied applied -> applied;
-            case Submission.NotAccepted(String reason) ->
-                throw consensus.leadership().leading() ? new RpcException(reason) : new NotLeaderException(reason);
+            case Submission.NotAccepted(ErrorCode code, String reason) ->
+                throw consensus.leadership().leading()
+                        ? new RpcException(code, reason)
+                        : new NotLeaderException(reason);
             case Submission.Unknown _ -> throw new RpcException("leadership lost while committing log");
         });
     }

@@ -13,6 +13,7 @@ import dev.praetor.model.connect.CAConfigurationBuilder;
 import dev.praetor.model.connect.CARoot;
 import dev.praetor.model.connect.CaErrors;
 import dev.praetor.model.connect.IndexedCARoots;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
@@ -158,7 +159,7 @@ final class CaManager {
         if (requested.state() != null
                 && !requested.state().isEmpty()
                 && !requested.state().equals(stored.state())) {
-            throw new RpcException(CaErrors.STATE_READ_ONLY);
+            throw new RpcException(ErrorCode.CA_STATE_READ_ONLY, CaErrors.STATE_READ_ONLY);
         }
         Authority previous = authority;
         if (previous != null && stored.hasSameSettings(requested)) {
@@ -364,7 +365,7 @@ final class CaManager {
     }
 
     private static TryAgainException stopped() {
-        return new TryAgainException(CaErrors.NOT_INITIALIZED);
+        return new TryAgainException(ErrorCode.CA_NOT_INITIALIZED, CaErrors.NOT_INITIALIZED);
     }
 
     void close() {

@@ -100,7 +100,7 @@ record CaSigning(CaTools tools, CaManager manager) {
 
     private Reply<SigningRequest> verified(SigningRequest request) {
         return Work.on(tools.executor(), () -> {
-            request.verify();
+            LeafCsr.verify(request);
             return request;
         });
     }
@@ -124,7 +124,7 @@ record CaSigning(CaTools tools, CaManager manager) {
         return manager.ready()
                 .otherwise(cause -> Reply.failed(
                         cause instanceof RpcException && ErrorCode.of(cause) != ErrorCode.FEATURE_UNAVAILABLE
-                                ? new RpcException(CaErrors.NOT_INITIALIZED)
+                                ? new RpcException(ErrorCode.CA_NOT_INITIALIZED, CaErrors.NOT_INITIALIZED)
                                 : cause));
     }
 }

@@ -2,6 +2,7 @@ package dev.praetor.server.ca;
 
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.pki.Certificate;
+import dev.praetor.base.pki.PkiException;
 import dev.praetor.base.pki.SigningRequest;
 import dev.praetor.base.pki.SubjectNames;
 import dev.praetor.model.acl.rule.Access;
@@ -11,6 +12,7 @@ import dev.praetor.model.connect.IssuedCert;
 import dev.praetor.model.connect.IssuedCertBuilder;
 import dev.praetor.model.connect.LeafRequest;
 import dev.praetor.model.connect.SpiffeId;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
@@ -30,17 +32,36 @@ record LeafCsr(SigningRequest request, SpiffeId id) {
     /** Parses any signing request, at bounded cost. */
     static SigningRequest parseRequest(String pem) {
         if (pem.length() > MAX_LENGTH) {
-            throw new RpcException("CSR has " + pem.length() + " characters; the limit is " + MAX_LENGTH);
+            throw new RpcException(
+                    ErrorCode.INVALID_CSR, "CSR has " + pem.length() + " characters; the limit is " + MAX_LENGTH);
         }
-        SigningRequest request = SigningRequest.parse(pem);
+        SigningRequest request;
+        try {
+            request = SigningRequest.parse(pem);
+        } catch (PkiException malformed) {
+            throw invalid(malformed);
+        }
         int uris = request.names().uris().size();
         if (uris != 1) {
-            throw new RpcException("CSR SAN contains an invalid number of URIs: " + uris);
+            throw new RpcException(ErrorCode.INVALID_CSR, "CSR SAN contains an invalid number of URIs: " + uris);
         }
         if (request.hasEmail()) {
-            throw new RpcException("CSR SAN does not allow specifying email addresses");
+            throw new RpcException(ErrorCode.INVALID_CSR, "CSR SAN does not allow specifying email addresses");
         }
         return request;
+    }
+
+    /** Checks the request's signature, which is too expensive to do before authorization. */
+    static void verify(SigningRequest request) {
+        try {
+            request.verify();
+        } catch (PkiException forged) {
+            throw invalid(forged);
+        }
+    }
+
+    private static RpcException invalid(PkiException cause) {
+        return new RpcException(ErrorCode.INVALID_CSR, String.valueOf(cause.getMessage()));
     }
 
     static LeafCsr parse(String pem) {
@@ -50,8 +71,10 @@ record LeafCsr(SigningRequest request, SpiffeId id) {
             SpiffeId id = SpiffeId.parse(uri);
             // Permissions apply to the parsed ID, but Vault signs the text and Envoy matches it.
             if (!id.uri().equals(uri)) {
-                throw new RpcException("SPIFFE ID in CSR is not in canonical form: " + GoQuote.quote(uri)
-                        + "; write it as " + GoQuote.quote(id.uri()));
+                throw new RpcException(
+                        ErrorCode.INVALID_CSR,
+                        "SPIFFE ID in CSR is not in canonical form: " + GoQuote.quote(uri) + "; write it as "
+                                + GoQuote.quote(id.uri()));
             }
             return new LeafCsr(request, id);
         } catch (IllegalArgumentException malformed) {
@@ -82,7 +105,8 @@ record LeafCsr(SigningRequest request, SpiffeId id) {
                 requireSame("datacenter", server.datacenter(), datacenter);
             }
             case SpiffeId.Signing _ ->
-                throw new RpcException("SPIFFE ID in CSR must be a service, mesh-gateway, or agent ID");
+                throw new RpcException(
+                        ErrorCode.INVALID_CSR, "SPIFFE ID in CSR must be a service, mesh-gateway, or agent ID");
         }
     }
 
@@ -93,11 +117,12 @@ record LeafCsr(SigningRequest request, SpiffeId id) {
      */
     void requireAgent(@Nullable String node) {
         if (!(id instanceof SpiffeId.Agent agent)) {
-            throw new RpcException("SPIFFE ID in CSR must be an agent ID: " + id.uri());
+            throw new RpcException(ErrorCode.INVALID_CSR, "SPIFFE ID in CSR must be an agent ID: " + id.uri());
         }
         requireDefault("partition", agent.partition());
         if (node != null && !agent.node().equals(node)) {
             throw new RpcException(
+                    ErrorCode.INVALID_CSR,
                     "SPIFFE ID in CSR is for the node " + GoQuote.quote(agent.node()) + ", not " + GoQuote.quote(node));
         }
     }
@@ -120,10 +145,12 @@ record LeafCsr(SigningRequest request, SpiffeId id) {
         String peering = ".peering." + trustDomain.toLowerCase(Locale.ROOT) + ".";
         for (String name : names.dnsNames()) {
             if (!LeafRequest.isHostName(name)) {
-                throw new RpcException("CSR SAN contains an invalid DNS name: " + GoQuote.quote(name));
+                throw new RpcException(
+                        ErrorCode.INVALID_CSR, "CSR SAN contains an invalid DNS name: " + GoQuote.quote(name));
             }
             if (!(id instanceof SpiffeId.Server) && (name.toLowerCase(Locale.ROOT) + ".").contains(peering)) {
-                throw new RpcException("CSR SAN does not allow the server name " + GoQuote.quote(name));
+                throw new RpcException(
+                        ErrorCode.INVALID_CSR, "CSR SAN does not allow the server name " + GoQuote.quote(name));
             }
         }
         rejectServerNames(names, domain);
@@ -152,7 +179,8 @@ record LeafCsr(SigningRequest request, SpiffeId id) {
                     && labels.get(labels.size() - 2).equals("server")
                     && !Set.of("ingress", "service", "virtual").contains(labels.getLast());
             if (wildcard || literal) {
-                throw new RpcException("CSR SAN does not allow the server name " + GoQuote.quote(name));
+                throw new RpcException(
+                        ErrorCode.INVALID_CSR, "CSR SAN does not allow the server name " + GoQuote.quote(name));
             }
         }
     }
@@ -181,14 +209,17 @@ record LeafCsr(SigningRequest request, SpiffeId id) {
     private static void requireSame(String what, String requested, String local) {
         if (!requested.equals(local)) {
             throw new RpcException(
+                    ErrorCode.INVALID_CSR,
                     "SPIFFE ID in CSR from a different " + what + ": " + requested + ", we are " + local);
         }
     }
 
     private static void requireDefault(String what, String value) {
         if (!value.equals(SpiffeId.DEFAULT)) {
-            throw new RpcException("SPIFFE ID in CSR has the " + what + " " + GoQuote.quote(value)
-                    + "; only \"default\" is supported");
+            throw new RpcException(
+                    ErrorCode.INVALID_CSR,
+                    "SPIFFE ID in CSR has the " + what + " " + GoQuote.quote(value)
+                            + "; only \"default\" is supported");
         }
     }
 }

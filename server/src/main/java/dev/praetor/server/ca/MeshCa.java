@@ -8,6 +8,7 @@ import dev.praetor.model.connect.CASignRequest;
 import dev.praetor.model.connect.CaErrors;
 import dev.praetor.model.connect.IndexedCARoots;
 import dev.praetor.model.connect.IssuedCert;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptionsCodec;
 import dev.praetor.model.request.QuerySourceCodec;
@@ -50,7 +51,7 @@ public final class MeshCa implements LeaderTask {
     /** Throws {@link RpcException} if {@code connect.enabled} is false. */
     public void requireEnabled() {
         if (!tools.settings().connect().enabled()) {
-            throw new RpcException(CaErrors.DISABLED);
+            throw new RpcException(ErrorCode.MESH_DISABLED, CaErrors.DISABLED);
         }
     }
 

@@ -6,6 +6,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.connect.CaErrors;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.ca.provider.CommonSettings;
 import java.time.Duration;
@@ -60,7 +61,7 @@ final class SignLimiter {
         long now = clock.nanoTime();
         long wait = perSecond == rate ? Math.max(0, nextTurnNanos - now) : 0;
         if (wait > MAX_WAIT.toNanos()) {
-            return Reply.failed(new RpcException(CaErrors.RATE_LIMITED));
+            return Reply.failed(new RpcException(ErrorCode.RATE_LIMITED, CaErrors.RATE_LIMITED));
         }
         rate = perSecond;
         nextTurnNanos = now + wait + (long) Math.min(1e9 / perSecond, 1e18);
@@ -81,7 +82,7 @@ final class SignLimiter {
         queue.add(slot);
         timers.schedule(MAX_WAIT, () -> {
             if (dequeue(slot)) {
-                slot.fail(new RpcException(CaErrors.RATE_LIMITED));
+                slot.fail(new RpcException(ErrorCode.RATE_LIMITED, CaErrors.RATE_LIMITED));
             }
         });
         return slot;

@@ -43,7 +43,9 @@ public final class GuardedCalls {
         try {
             return tokens.of(token);
         } catch (RpcException rejected) {
-            throw tokensReady.getAsBoolean() ? rejected : new TryAgainException(String.valueOf(rejected.getMessage()));
+            throw tokensReady.getAsBoolean()
+                    ? rejected
+                    : new TryAgainException(rejected.code(), String.valueOf(rejected.getMessage()));
         }
     }
 

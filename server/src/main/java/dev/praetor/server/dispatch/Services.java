@@ -1,5 +1,6 @@
 package dev.praetor.server.dispatch;
 
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.AllMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcException;
@@ -41,7 +42,8 @@ public final class Services {
         }
         String service = name.substring(0, dot + 1);
         boolean known = methods.keySet().stream().anyMatch(each -> each.startsWith(service));
-        throw new RpcException((known ? "rpc: can't find method " : "rpc: can't find service ") + name);
+        throw new RpcException(
+                ErrorCode.UNKNOWN_METHOD, (known ? "rpc: can't find method " : "rpc: can't find service ") + name);
     }
 
     public static Builder builder() {

@@ -4,6 +4,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.consensus.Submission;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.history.Author;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
@@ -86,7 +87,7 @@ public final class Proposals {
         try {
             CatalogLimits.check(command.request(), state());
         } catch (CommandRejectedException tooLarge) {
-            throw new RpcException(tooLarge.text());
+            throw RpcException.from(tooLarge);
         }
     }
 
@@ -112,7 +113,7 @@ public final class Proposals {
         try {
             CatalogLimits.check(command.request(), state());
         } catch (CommandRejectedException tooLarge) {
-            return Reply.failed(new RpcException(tooLarge.text()));
+            return Reply.failed(RpcException.from(tooLarge));
         }
         return proposer.propose(command.by(author)).map(submission -> switch (submission) {
             case Submission.Applied applied -> requireSuccess(applied, errorPrefix);
@@ -122,8 +123,8 @@ public final class Proposals {
     }
 
     private static Submission.Applied requireSuccess(Submission.Applied applied, String errorPrefix) {
-        if (applied.result() instanceof ApplyError(String message)) {
-            throw new RpcException(errorPrefix + message);
+        if (applied.result() instanceof ApplyError(ErrorCode code, String message)) {
+            throw RpcException.prefixed(errorPrefix, code, message);
         }
         return applied;
     }
@@ -131,7 +132,7 @@ public final class Proposals {
     /** A leader rejects proposals when it is overloaded, and a retry would add to the load. */
     private RuntimeException toException(Submission.NotAccepted notAccepted, String errorPrefix) {
         if (consensus.leadership().leading()) {
-            return new RpcException(errorPrefix + notAccepted.reason());
+            return RpcException.prefixed(errorPrefix, notAccepted.code(), notAccepted.reason());
         }
         return new NotLeaderException(notAccepted.reason());
     }

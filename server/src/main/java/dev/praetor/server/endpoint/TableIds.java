@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 /** Validates IDs as Consul's table indexes do, which allow hyphens anywhere. */
 public final class TableIds {
 
+    public static final String ODD_LENGTH = "index error: Input (without hyphens) must be even length";
+
     private static final int LENGTH = 36;
     private static final int HYPHENS = 4;
 
@@ -22,7 +24,7 @@ public final class TableIds {
             return "index error: UUID should have maximum of 4 \"-\"; got " + hyphens;
         }
         if (digits.length() % 2 != 0) {
-            return "index error: Input (without hyphens) must be even length";
+            return ODD_LENGTH;
         }
         for (int at = 0; at < digits.length(); at++) {
             char each = digits.charAt(at);

@@ -9,6 +9,7 @@ import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.Member;
 import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.consensus.Submission;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.feature.SupportedFeatures;
 import dev.praetor.protocol.RpcException;
@@ -115,7 +116,8 @@ public final class FeatureGate {
         return surveyor.statsPoller()
                 .then(survey -> survey.lists(feature.name()) || isOpen(feature)
                         ? Reply.done()
-                        : Reply.failed(new RpcException(survey.error(feature, nodeNames))));
+                        : Reply.failed(
+                                new RpcException(ErrorCode.FEATURE_UNAVAILABLE, survey.error(feature, nodeNames))));
     }
 
     /**
@@ -189,15 +191,17 @@ public final class FeatureGate {
         return surveyor.statsPoller()
                 .then(survey -> survey.confirms(feature.name()) || isOpen(feature)
                         ? Reply.done()
-                        : Reply.failed(new RpcException(survey.error(feature, nodeNames))));
+                        : Reply.failed(
+                                new RpcException(ErrorCode.FEATURE_UNAVAILABLE, survey.error(feature, nodeNames))));
     }
 
     private Reply<Void> record(Feature feature, long term) {
         Command command = new Command(SystemStateModule.SYSTEM_METADATA, UsedFeatures.firstUse(feature));
         return raft.apply(command, term).then(submission -> {
-            String error = Submission.error(new Outcome.Success<>(submission));
+            Outcome<Submission> outcome = new Outcome.Success<>(submission);
+            String error = Submission.error(outcome);
             if (!error.isEmpty()) {
-                return Reply.failed(new RpcException(error));
+                return Reply.failed(new RpcException(Submission.code(outcome), error));
             }
             LOG.atInfo()
                     .addKeyValue("feature", feature.name())

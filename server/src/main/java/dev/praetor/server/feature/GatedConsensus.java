@@ -7,6 +7,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.ForwardingConsensus;
 import dev.praetor.consensus.Member;
 import dev.praetor.consensus.Submission;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.state.command.Command;
 
@@ -33,7 +34,7 @@ final class GatedConsensus extends ForwardingConsensus {
         PendingReply<Submission> reply = new PendingReply<>();
         gate.open(feature, expectedTerm).whenDone(outcome -> {
             if (outcome instanceof Outcome.Failure<Void>(Throwable cause)) {
-                reply.succeed(new Submission.NotAccepted(String.valueOf(cause.getMessage())));
+                reply.succeed(new Submission.NotAccepted(ErrorCode.of(cause), String.valueOf(cause.getMessage())));
             } else {
                 Reply.done().then(_ -> apply(command, expectedTerm)).whenDone(reply::complete);
             }

@@ -12,6 +12,7 @@ import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.state.Applied;
 import dev.praetor.state.StateSnapshot;
@@ -108,7 +109,8 @@ public final class FlapDamper extends ForwardingConsensus {
         // A deposed leader must not accept the report, because its successor would never see it.
         return readIndex()
                 .<Submission>map(_ -> new Submission.Applied(state.index(), tried.result()))
-                .otherwise(cause -> Reply.of(new Submission.NotAccepted(String.valueOf(cause.getMessage()))));
+                .otherwise(cause ->
+                        Reply.of(new Submission.NotAccepted(ErrorCode.of(cause), String.valueOf(cause.getMessage()))));
     }
 
     private static boolean succeeded(Submission submission) {

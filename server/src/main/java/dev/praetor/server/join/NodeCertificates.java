@@ -11,6 +11,7 @@ import dev.praetor.base.pki.SigningKey;
 import dev.praetor.base.pki.SubjectKey;
 import dev.praetor.base.pki.SubjectNames;
 import dev.praetor.base.tls.CertificateAuthority;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.join.CaRotation;
 import dev.praetor.model.join.ClusterAuthority;
 import dev.praetor.model.join.EnrolledNode;
@@ -117,7 +118,7 @@ public final class NodeCertificates {
     public static ClusterAuthority authority(StateReader state) {
         ClusterAuthority authority = JoinTables.authority(state);
         if (authority == null) {
-            throw new RpcException(JoinErrors.NO_AUTHORITY);
+            throw new RpcException(ErrorCode.CONFLICT, JoinErrors.NO_AUTHORITY);
         }
         return authority;
     }
@@ -164,12 +165,12 @@ public final class NodeCertificates {
         }
         EnrolledNode node = JoinTables.node(state, claim.name());
         if (node == null || !node.id().equals(claim.id())) {
-            throw new RpcException(JoinErrors.notEnrolled(claim.name()));
+            throw new RpcException(ErrorCode.PERMISSION_DENIED, JoinErrors.notEnrolled(claim.name()));
         }
         return node;
     }
 
     private static RpcException denied(String reason) {
-        return new RpcException("Permission denied: " + reason);
+        return new RpcException(ErrorCode.PERMISSION_DENIED, "Permission denied: " + reason);
     }
 }

@@ -13,6 +13,7 @@ import dev.praetor.base.tls.CertificateAuthority;
 import dev.praetor.base.tls.ClientTrust;
 import dev.praetor.base.tls.ServerTrust;
 import dev.praetor.base.tls.TlsException;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.join.CaRotation;
 import dev.praetor.model.join.CaRotationOptions;
 import dev.praetor.model.join.ClusterAuthority;
@@ -68,8 +69,11 @@ public final class RotationPlanner {
                 return null;
             }
             if (RotationTables.inProgress(state)) {
-                throw new RpcException(JoinErrors.CONFLICT
-                        + "a rotation to another CA is in progress; finish it first with: praetor tls ca rotate");
+                throw new RpcException(
+                        ErrorCode.CONFLICT,
+                        JoinErrors.CONFLICT
+                                + "a rotation to another CA is in progress; finish it first with: praetor tls ca"
+                                + " rotate");
             }
             validate(ca, Certificate.parse(current.certificate()), now);
             CaRotation rotation = rotation(state, next, options.crossSign());
@@ -80,7 +84,8 @@ public final class RotationPlanner {
                     now);
             return rotation;
         } catch (PkiException | TlsException | CertificateException e) {
-            throw new RpcException(JoinErrors.INVALID + "cannot use the new CA: " + e.getMessage());
+            throw new RpcException(
+                    ErrorCode.INVALID_REQUEST, JoinErrors.INVALID + "cannot use the new CA: " + e.getMessage());
         }
     }
 

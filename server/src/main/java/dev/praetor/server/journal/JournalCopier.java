@@ -4,6 +4,7 @@ import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.history.JournalCopy;
 import dev.praetor.model.history.JournalCopyRequest;
 import dev.praetor.protocol.HistoryMethods;
@@ -73,8 +74,9 @@ public final class JournalCopier {
                 .otherwise(_ -> Reply.of(false))
                 .then(confirmed -> confirmed
                         ? Reply.by(executor, () -> page(request))
-                        : Reply.failed(
-                                new RpcException("Permission denied: only Raft peers may copy the history journal")));
+                        : Reply.failed(new RpcException(
+                                ErrorCode.PERMISSION_DENIED,
+                                "Permission denied: only Raft peers may copy the history journal")));
     }
 
     private JournalCopy page(JournalCopyRequest request) {

@@ -14,6 +14,7 @@ import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.model.connect.IndexedCARoots;
 import dev.praetor.model.connect.SpiffeId;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.peering.PeeringCertificate;
 import dev.praetor.model.peering.PeeringErrors;
 import dev.praetor.model.peering.PeeringSync;
@@ -89,7 +90,7 @@ public final class PeeringLeader implements LeaderTask {
         }
         PeerStreams.Factory source = factory.get();
         if (source == null) {
-            throw new RpcException(PeeringErrors.DISABLED);
+            throw new RpcException(ErrorCode.PEERING_DISABLED, PeeringErrors.DISABLED);
         }
         PeerStreams running = streams;
         if (running == null || streamsTerm != leadership.term()) {

@@ -4,6 +4,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.ForwardingConsensus;
 import dev.praetor.consensus.Submission;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.MigrationUpdate;
@@ -21,7 +22,7 @@ import dev.praetor.state.migration.MigrationStateModule;
  * its {@code migration} setting. Thread-safe.
  */
 public final class PhaseGate extends ForwardingConsensus {
-    /** Agents match the start of this message, and try another server. */
+    /** Has the code {@link ErrorCode#NO_LEADER}, so agents try another server. */
     public static final String INACTIVE = "No cluster leader: this cluster is not active; until it takes over from"
             + " Consul, its servers need migration.from_consul = true";
 
@@ -63,7 +64,9 @@ public final class PhaseGate extends ForwardingConsensus {
 
     @Override
     public Reply<Submission> apply(Command command, long expectedTerm) {
-        return admits(command) ? super.apply(command, expectedTerm) : Reply.of(new Submission.NotAccepted(INACTIVE));
+        return admits(command)
+                ? super.apply(command, expectedTerm)
+                : Reply.of(new Submission.NotAccepted(ErrorCode.NO_LEADER, INACTIVE));
     }
 
     private boolean admits(Command command) {

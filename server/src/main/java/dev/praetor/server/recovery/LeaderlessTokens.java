@@ -54,7 +54,7 @@ record LeaderlessTokens(ServerContext context, boolean migrating) {
             Reply<Permissions> pending = context.tokens().resolveAsync(token);
             return pending == null ? Reply.of(context.tokens().of(token)) : pending;
         } catch (RpcException | TryAgainException rejected) {
-            return Reply.failed(new RpcException(String.valueOf(rejected.getMessage())));
+            return Reply.failed(RpcException.from(rejected));
         }
     }
 }

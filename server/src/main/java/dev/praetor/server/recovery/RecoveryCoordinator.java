@@ -98,11 +98,11 @@ final class RecoveryCoordinator {
         RecoveryRequest forwarded =
                 new RecoveryRequest(request.datacenter(), request.lost(), true, request.writeRequest());
         return servers.call(leader.id(), RecoveryMethods.RECOVER, forwarded, FORWARD_TIMEOUT)
-                .otherwise(cause -> Reply.failed(new RpcException(
+                .otherwise(cause -> Reply.failed(
                         cause instanceof RemoteException
-                                ? String.valueOf(cause.getMessage())
-                                : "the recovery may have started, but server " + leader.node() + " did not confirm it: "
-                                        + cause.getMessage())));
+                                ? RpcException.from(cause)
+                                : new RpcException("the recovery may have started, but server " + leader.node()
+                                        + " did not confirm it: " + cause.getMessage())));
     }
 
     private Reply<RecoveryResult> lead(RecoveryRequest request) throws InterruptedException {

@@ -1,5 +1,6 @@
 package dev.praetor.server.recovery;
 
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.recovery.ClusterIds;
 import dev.praetor.model.recovery.LostServer;
 import dev.praetor.model.recovery.RaftPosition;
@@ -115,6 +116,6 @@ final class RecoveryPlanner {
     }
 
     static RpcException conflict(String reason) {
-        return new RpcException(RecoveryPlan.CONFLICT + reason);
+        return new RpcException(ErrorCode.CONFLICT, RecoveryPlan.CONFLICT + reason);
     }
 }

@@ -68,7 +68,7 @@ final class CommandQueue {
             if (error.isEmpty()) {
                 applied.complete(Outcome.done());
             } else {
-                applied.fail(new RpcException(error));
+                applied.fail(new RpcException(Submission.code(outcome), error));
             }
         });
         return applied;

@@ -1,6 +1,7 @@
 package dev.praetor.server.replication;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
@@ -47,7 +48,7 @@ final class RoutedPrimary implements Primary, Router {
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         Router current = router;
         return current == null
-                ? Reply.failed(new RpcException(DatacenterCalls.NO_PATH))
+                ? Reply.failed(new RpcException(ErrorCode.NO_PATH_TO_DATACENTER, DatacenterCalls.NO_PATH))
                 : current.call(method, request, caller);
     }
 

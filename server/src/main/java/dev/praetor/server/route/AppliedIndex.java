@@ -4,6 +4,7 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.RpcException;
 import java.time.Duration;
@@ -83,8 +84,10 @@ public final class AppliedIndex {
             if (hasReached(index)) {
                 reply.complete(Outcome.done());
             } else {
-                reply.fail(new RpcException(NOT_APPLIED + Long.toUnsignedString(index) + ": after "
-                        + TIMEOUT.toSeconds() + "s the server has applied only index " + Long.toUnsignedString(get())));
+                reply.fail(new RpcException(
+                        ErrorCode.INDEX_NOT_APPLIED,
+                        NOT_APPLIED + Long.toUnsignedString(index) + ": after " + TIMEOUT.toSeconds()
+                                + "s the server has applied only index " + Long.toUnsignedString(get())));
             }
         }
 

@@ -42,7 +42,7 @@ public final class FailFastRouter implements Router {
             }
             return attemptsLeft > 1
                     ? attempt(method, request, attemptsLeft - 1)
-                    : Reply.failed(new RpcException(String.valueOf(cause.getMessage())));
+                    : Reply.failed(RpcException.from(cause));
         });
     }
 }

@@ -5,6 +5,7 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.NotLeaderException;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
 import java.util.function.Supplier;
@@ -29,7 +30,7 @@ final class HeldCall<T> {
     private final PendingReply<T> result = new PendingReply<>(this::abandon);
     private Phase phase = Phase.WAITING;
     private boolean deadlinePassed;
-    private String reason = LeaderHold.NO_LEADER;
+    private @Nullable RpcException reason;
     private int attempts;
     private @Nullable Reply<T> running;
     private Timers.@Nullable Timeout deadline;
@@ -83,7 +84,7 @@ final class HeldCall<T> {
     }
 
     private void onOutcome(Outcome<T> outcome) {
-        String retryError = errorIfRetryable(outcome);
+        RpcException retryError = errorIfRetryable(outcome);
         if (retryError == null) {
             end();
             result.complete(outcome);
@@ -115,13 +116,13 @@ final class HeldCall<T> {
     }
 
     /** Returns the error to report if a retryable failure runs out of time, or {@code null} for any other outcome. */
-    private static @Nullable String errorIfRetryable(Outcome<?> outcome) {
+    private static @Nullable RpcException errorIfRetryable(Outcome<?> outcome) {
         if (!(outcome instanceof Outcome.Failure<?>(Throwable cause))) {
             return null;
         }
         return switch (cause) {
-            case NotLeaderException notLeader -> LeaderHold.NO_LEADER;
-            case TryAgainException again -> again.getMessage();
+            case NotLeaderException notLeader -> noLeader();
+            case TryAgainException again -> RpcException.from(again);
             default -> null;
         };
     }
@@ -158,11 +159,15 @@ final class HeldCall<T> {
     private void fail() {
         end();
         hold.forget(this);
-        result.fail(new RpcException(lastReason()));
+        result.fail(lastReason());
     }
 
-    private synchronized String lastReason() {
-        return reason;
+    private synchronized RpcException lastReason() {
+        return reason == null ? noLeader() : reason;
+    }
+
+    private static RpcException noLeader() {
+        return new RpcException(ErrorCode.NO_LEADER, LeaderHold.NO_LEADER);
     }
 
     private void abandon() {

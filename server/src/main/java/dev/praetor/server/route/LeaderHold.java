@@ -3,6 +3,7 @@ package dev.praetor.server.route;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Leadership;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,7 +82,7 @@ public final class LeaderHold {
      */
     public <T> Reply<T> call(boolean stale, Supplier<Reply<T>> call) {
         if (closed) {
-            return Reply.failed(new RpcException(NO_LEADER));
+            return Reply.failed(new RpcException(ErrorCode.NO_LEADER, NO_LEADER));
         }
         return new HeldCall<>(this, stale, call).start();
     }

@@ -44,7 +44,7 @@ public final class MsgpackRouter implements Router {
                         response.writeIndex()));
             case Outcome.Failure<RpcResponse<R>>(Throwable cause) -> {
                 String message = cause.getMessage();
-                yield new Outcome.Failure<>(new RpcException(message == null ? cause.toString() : message));
+                yield new Outcome.Failure<>(RpcException.received(message == null ? cause.toString() : message));
             }
         };
     }

@@ -55,7 +55,7 @@ public record Placement(String datacenter, LeaderHold hold) {
         try {
             return handler.get();
         } catch (TryAgainException tooEarly) {
-            return Reply.failed(new RpcException(String.valueOf(tooEarly.getMessage())));
+            return Reply.failed(RpcException.from(tooEarly));
         } catch (RuntimeException failure) {
             return Reply.failed(failure);
         }

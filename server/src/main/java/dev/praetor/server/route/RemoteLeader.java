@@ -1,6 +1,7 @@
 package dev.praetor.server.route;
 
 import dev.praetor.consensus.Consensus;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.cluster.ServerLinks;
@@ -18,7 +19,7 @@ public record RemoteLeader(Consensus consensus, String self, ServerLinks.Directo
         String id = consensus.leadership().leaderId();
         ServerAddress leader = id.isEmpty() || id.equals(self) ? null : servers.server(id);
         if (leader == null) {
-            throw new TryAgainException(LeaderHold.NO_LEADER);
+            throw new TryAgainException(ErrorCode.NO_LEADER, LeaderHold.NO_LEADER);
         }
         return leader;
     }

@@ -116,11 +116,15 @@ public final class ServerClient {
 
     /** A "no leader" error is retryable, because the server did nothing. */
     private static RuntimeException remoteError(Method<?, ?> method, RemoteException error) {
-        if (error.code() == ErrorCode.NO_LEADER) {
-            return new TryAgainException(LeaderHold.NO_LEADER);
-        }
         String message = String.valueOf(error.getMessage());
+        if (error.code() == ErrorCode.NO_LEADER) {
+            // As in Consul, the plain error reads the same on every agent.
+            return ErrorMessages.isPlainNoLeader(message)
+                    ? new TryAgainException(ErrorCode.NO_LEADER, LeaderHold.NO_LEADER)
+                    : new TryAgainException(error.code(), CALL_ERROR_PREFIX + message);
+        }
         // Consul sends this request over gRPC, which adds no error prefix.
-        return new RpcException(method.equals(OperatorMethods.TRANSFER_LEADER) ? message : CALL_ERROR_PREFIX + message);
+        return new RpcException(
+                error.code(), method.equals(OperatorMethods.TRANSFER_LEADER) ? message : CALL_ERROR_PREFIX + message);
     }
 }

@@ -1,6 +1,7 @@
 package dev.praetor.server.route;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.model.request.MinIndex;
 import dev.praetor.model.request.QueryOptions;
@@ -77,7 +78,7 @@ public final class ServerRouter implements Router {
                         : (write, permissions) -> registered.service().call(write, permissions.from(caller.client()));
         Supplier<Reply<RpcResponse<R>>> local = () -> {
             if (!phase.serves(method, request)) {
-                throw new TryAgainException(PhaseGate.INACTIVE);
+                throw new TryAgainException(ErrorCode.NO_LEADER, PhaseGate.INACTIVE);
             }
             QueryOptions options = method.routing().optionsOf(request);
             MinIndex minIndex = options == null ? null : options.minAppliedIndex();

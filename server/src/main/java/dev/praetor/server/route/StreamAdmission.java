@@ -1,6 +1,7 @@
 package dev.praetor.server.route;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
@@ -50,7 +51,7 @@ public final class StreamAdmission {
     public Reply<HeldPermissions> admit(String datacenter, String token, HeldPermissions.EndListener endListener) {
         Supplier<Reply<HeldPermissions>> local = () -> {
             if (!active.getAsBoolean()) {
-                throw new TryAgainException(PhaseGate.INACTIVE);
+                throw new TryAgainException(ErrorCode.NO_LEADER, PhaseGate.INACTIVE);
             }
             return tokens.hold(guard, token, endListener);
         };
@@ -59,7 +60,7 @@ public final class StreamAdmission {
                 ROUTING,
                 request,
                 local,
-                () -> Reply.failed(new TryAgainException(LeaderHold.NO_LEADER)),
-                other -> Reply.failed(new RpcException(DatacenterCalls.NO_PATH)));
+                () -> Reply.failed(new TryAgainException(ErrorCode.NO_LEADER, LeaderHold.NO_LEADER)),
+                other -> Reply.failed(new RpcException(ErrorCode.NO_PATH_TO_DATACENTER, DatacenterCalls.NO_PATH)));
     }
 }

@@ -6,6 +6,7 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.NotLeaderException;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.snapshot.SnapshotRequest;
 import dev.praetor.protocol.RpcException;
@@ -95,6 +96,7 @@ public final class LocalSnapshots implements SnapshotService {
     private Reply<SavedSnapshot> prepare(StateSnapshot state) {
         if (!saves.tryAcquire()) {
             return Reply.failed(new RpcException(
+                    ErrorCode.RATE_LIMITED,
                     "rate limit exceeded, try again later or against a different server: too many snapshots"
                             + " in progress"));
         }
@@ -137,7 +139,9 @@ public final class LocalSnapshots implements SnapshotService {
             }
         } catch (IOException | RuntimeException rejected) {
             LOG.atError().addKeyValue("error", rejected.getMessage()).log("snapshot was not restored");
-            reply.fail(new RpcException(String.valueOf(rejected.getMessage())));
+            // The prefix of a Raft error hides every other code from clients.
+            boolean coded = !(rejected instanceof IOException) || ErrorCode.of(rejected) == ErrorCode.STORE_FULL;
+            reply.fail(coded ? RpcException.from(rejected) : new RpcException(String.valueOf(rejected.getMessage())));
             return;
         }
         LOG.info("restored snapshot");

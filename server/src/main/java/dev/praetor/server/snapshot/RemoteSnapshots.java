@@ -100,8 +100,6 @@ record RemoteSnapshots(ServerLinks.SnapshotDialer dialer, Executor threads) {
     }
 
     private static RpcException rejection(Exception failure) {
-        return failure instanceof RpcException rpcError
-                ? rpcError
-                : new RpcException(String.valueOf(failure.getMessage()));
+        return failure instanceof RpcException rpcError ? rpcError : RpcException.from(failure);
     }
 }

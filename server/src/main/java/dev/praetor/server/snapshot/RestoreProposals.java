@@ -2,10 +2,12 @@ package dev.praetor.server.snapshot;
 
 import dev.praetor.base.memory.Headroom;
 import dev.praetor.base.memory.MemoryLimitException;
+import dev.praetor.base.reply.Outcome;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.request.RestoreRequest;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.snapshot.RestoreSteps;
@@ -30,7 +32,7 @@ public final class RestoreProposals {
     private final Consensus consensus;
     private final long term;
     private final Author author;
-    private final ArrayDeque<CompletableFuture<String>> inFlight = new ArrayDeque<>();
+    private final ArrayDeque<CompletableFuture<Outcome<Submission>>> inFlight = new ArrayDeque<>();
 
     /**
      * @param consensus the leader's Raft node
@@ -93,27 +95,26 @@ public final class RestoreProposals {
     }
 
     private void propose(RestoreRequest step) {
-        CompletableFuture<String> error = new CompletableFuture<>();
-        inFlight.add(error);
-        consensus
-                .apply(new Command(MessageType.RESTORE, step).by(author), term)
-                .whenDone(outcome -> error.complete(Submission.error(outcome)));
+        CompletableFuture<Outcome<Submission>> outcome = new CompletableFuture<>();
+        inFlight.add(outcome);
+        consensus.apply(new Command(MessageType.RESTORE, step).by(author), term).whenDone(outcome::complete);
     }
 
     /** Waits until no more than the given number of steps are in flight. */
     private void await(int limit) throws IOException {
         while (inFlight.size() > limit) {
-            String error;
+            Outcome<Submission> outcome;
             try {
-                error = inFlight.remove().get();
+                outcome = inFlight.remove().get();
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
                 throw new IOException("the server is shutting down", stopped);
             } catch (ExecutionException impossible) {
                 throw new IllegalStateException(impossible);
             }
+            String error = Submission.error(outcome);
             if (!error.isEmpty()) {
-                throw new IOException(error);
+                throw new IOException(error, new RpcException(Submission.code(outcome), error));
             }
         }
     }

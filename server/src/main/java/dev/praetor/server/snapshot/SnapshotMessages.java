@@ -53,7 +53,7 @@ public final class SnapshotMessages {
             throw new IOException("failed to decode response: " + malformed.getMessage(), malformed);
         }
         if (!response.error().isEmpty()) {
-            throw new RpcException(response.error());
+            throw RpcException.received(response.error());
         }
         return response.meta();
     }

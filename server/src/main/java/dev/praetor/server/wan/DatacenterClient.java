@@ -69,7 +69,7 @@ public final class DatacenterClient implements DatacenterCalls {
             if (ErrorCode.of(cause) == ErrorCode.NO_LEADER) {
                 datacenters.failed(server);
             }
-            return Reply.failed(new RpcException(ErrorMessages.FORWARDED + cause.getMessage()));
+            return Reply.failed(RpcException.prefixed(ErrorMessages.FORWARDED, cause));
         });
     }
 }

@@ -1,6 +1,7 @@
 package dev.praetor.server.wan;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.snapshot.SnapshotRequest;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
@@ -40,7 +41,7 @@ final class DatacenterSnapshots implements SnapshotService {
         List<ServerAddress> servers =
                 datacenters.isUnresponsive(datacenter) ? List.of() : datacenters.servers(datacenter);
         if (servers.isEmpty()) {
-            throw new RpcException(DatacenterCalls.NO_PATH);
+            throw new RpcException(ErrorCode.NO_PATH_TO_DATACENTER, DatacenterCalls.NO_PATH);
         }
         return servers.getFirst();
     }
@@ -60,6 +61,7 @@ final class DatacenterSnapshots implements SnapshotService {
         return Reply.failed(
                 cause instanceof TryAgainException
                         ? new RpcException(
+                                ErrorCode.of(cause),
                                 message.startsWith(CONNECT_ERROR_PREFIX)
                                         ? message.substring(CONNECT_ERROR_PREFIX.length())
                                         : message)

@@ -5,6 +5,7 @@ import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.UserEvent;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.members.ServerMember;
@@ -65,7 +66,7 @@ public final class Datacenters implements PoolListener {
     synchronized ServerAddress server(String name) {
         ServerRing ring = others.get(name);
         if (ring == null) {
-            throw new RpcException(DatacenterCalls.NO_PATH);
+            throw new RpcException(ErrorCode.NO_PATH_TO_DATACENTER, DatacenterCalls.NO_PATH);
         }
         if (ring.isUnresponsive()) {
             throw new RpcException("Remote DC has no server currently reachable");

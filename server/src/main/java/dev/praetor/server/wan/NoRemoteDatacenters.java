@@ -1,6 +1,7 @@
 package dev.praetor.server.wan;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
@@ -17,6 +18,6 @@ record NoRemoteDatacenters() implements DatacenterCalls {
 
     @Override
     public <Q, R> Reply<RpcResponse<R>> call(String datacenter, Method<Q, R> method, Q request) {
-        return Reply.failed(new RpcException(NO_PATH));
+        return Reply.failed(new RpcException(ErrorCode.NO_PATH_TO_DATACENTER, NO_PATH));
     }
 }

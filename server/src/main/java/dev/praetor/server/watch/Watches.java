@@ -8,6 +8,7 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.CommitListener;
 import dev.praetor.consensus.Consensus;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.Unsigned;
@@ -148,7 +149,7 @@ public final class Watches implements CommitListener {
      * full.
      */
     public Reply<Boolean> onReadExecutor() {
-        return new HandOff(readExecutor, () -> new RpcException(OVERLOADED));
+        return new HandOff(readExecutor, () -> new RpcException(ErrorCode.RATE_LIMITED, OVERLOADED));
     }
 
     /**

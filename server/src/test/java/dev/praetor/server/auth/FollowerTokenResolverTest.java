@@ -6,6 +6,7 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.state.StateSnapshot;
@@ -41,7 +42,7 @@ class FollowerTokenResolverTest {
                 public Reply<?> find(String secret) {
                     return StateTokenResolver.has(acl.state(), secret)
                             ? Reply.done()
-                            : Reply.failed(new RpcException("ACL not found"));
+                            : Reply.failed(new RpcException(ErrorCode.TOKEN_NOT_FOUND, "ACL not found"));
                 }
             },
             acl.server.timers);

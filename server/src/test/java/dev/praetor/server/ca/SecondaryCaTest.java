@@ -15,6 +15,7 @@ import dev.praetor.model.connect.CARoot;
 import dev.praetor.model.connect.CASignRequest;
 import dev.praetor.model.connect.IssuedCert;
 import dev.praetor.model.connect.SpiffeId;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcException;
@@ -86,7 +87,7 @@ class SecondaryCaTest {
         }
         return primaryIsUp
                 ? primary.node.router().call(method, request, Caller.SELF).map(RpcResponse::value)
-                : Reply.failed(new RpcException("No path to datacenter"));
+                : Reply.failed(new RpcException(ErrorCode.NO_PATH_TO_DATACENTER, "No path to datacenter"));
     }
 
     @AfterEach

@@ -17,6 +17,7 @@ import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.acl.ACLTokenDeleteRequest;
 import dev.praetor.model.acl.ACLTokenSetRequest;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.Caller;
@@ -70,7 +71,8 @@ class AclReplicationTest {
                                             .router()
                                             .call(method, request, Caller.SELF)
                                             .map(RpcResponse::value)
-                                    : Reply.failed(new RpcException("No path to datacenter"));
+                                    : Reply.failed(
+                                            new RpcException(ErrorCode.NO_PATH_TO_DATACENTER, "No path to datacenter"));
                         }
 
                         @Override

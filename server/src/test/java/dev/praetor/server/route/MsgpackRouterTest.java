@@ -6,6 +6,7 @@ import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.IndexedDirEntries;
 import dev.praetor.model.kv.KVSRequestCodec;
@@ -65,7 +66,8 @@ class MsgpackRouterTest {
 
     @Test
     void passesFailureAsMessage() {
-        Router router = new MsgpackRouter(respondingWith(Reply.failed(new RpcException("No cluster leader"))));
+        Router router = new MsgpackRouter(
+                respondingWith(Reply.failed(new RpcException(ErrorCode.NO_LEADER, "No cluster leader"))));
         assertThat(failure(router.call(KvMethods.APPLY, KVSRequestCodec.ZERO, CALLER)))
                 .isInstanceOf(RpcException.class)
                 .hasMessage("No cluster leader");

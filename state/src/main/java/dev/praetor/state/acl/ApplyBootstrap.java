@@ -1,6 +1,7 @@
 package dev.praetor.state.acl;
 
 import dev.praetor.model.acl.ACLTokenBootstrapRequest;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.command.CommandHandler;
 import dev.praetor.state.command.CommandRejectedException;
@@ -20,8 +21,9 @@ public final class ApplyBootstrap implements CommandHandler<ACLTokenBootstrapReq
     public @Nullable Object apply(ACLTokenBootstrapRequest command, Transaction transaction) {
         @Unsigned long expectedResetIndex = resetIndex(transaction);
         if (expectedResetIndex != 0 && command.resetIndex() != expectedResetIndex) {
-            throw new CommandRejectedException(
-                    command.resetIndex() == 0 ? NOT_ALLOWED : "Invalid ACL bootstrap reset index");
+            throw command.resetIndex() == 0
+                    ? new CommandRejectedException(ErrorCode.ALREADY_BOOTSTRAPPED, NOT_ALLOWED)
+                    : new CommandRejectedException("Invalid ACL bootstrap reset index");
         }
         transaction.protect();
         ApplyTokens.write(command.token(), null, transaction);

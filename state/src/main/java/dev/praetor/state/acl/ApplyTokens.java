@@ -3,6 +3,7 @@ package dev.praetor.state.acl;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBatchSetRequest;
 import dev.praetor.model.acl.ACLTokenBuilder;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.state.command.CommandHandler;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.table.StateReader;
@@ -57,7 +58,7 @@ public final class ApplyTokens implements CommandHandler<ACLTokenBatchSetRequest
             throw new CommandRejectedException("No such auth method with Name: " + token.authMethod());
         }
         if (command.prohibitUnprivileged() && !hasPrivileges(Links.resolve(transaction, token))) {
-            throw new CommandRejectedException(NO_PRIVILEGES);
+            throw new CommandRejectedException(ErrorCode.TOKEN_WITHOUT_PRIVILEGES, NO_PRIVILEGES);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.praetor.state.join;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.join.CaRotation;
 import dev.praetor.model.join.CaRotationBuilder;
 import dev.praetor.model.join.CaRotationCommand;
@@ -21,12 +22,12 @@ final class ApplyCaRotation implements CommandHandler<CaRotationCommand> {
     public @Nullable Object apply(CaRotationCommand command, Transaction transaction) {
         ClusterAuthority authority = JoinTables.authority(transaction);
         if (authority == null) {
-            throw new CommandRejectedException(JoinErrors.NO_AUTHORITY);
+            throw new CommandRejectedException(ErrorCode.CONFLICT, JoinErrors.NO_AUTHORITY);
         }
         boolean starts = command.op().equals(CaRotationCommand.START);
         if (!command.step().equals(RotationTables.step(transaction))
                 || starts == RotationTables.inProgress(transaction)) {
-            throw new CommandRejectedException(JoinErrors.OTHER_PHASE);
+            throw new CommandRejectedException(ErrorCode.CONFLICT, JoinErrors.OTHER_PHASE);
         }
         switch (command.op()) {
             case CaRotationCommand.START ->

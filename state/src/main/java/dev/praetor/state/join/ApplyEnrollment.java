@@ -3,6 +3,7 @@ package dev.praetor.state.join;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBatchSetRequest;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.join.ClusterAuthority;
 import dev.praetor.model.join.ClusterAuthorityBuilder;
 import dev.praetor.model.join.EnrolledNode;
@@ -49,7 +50,7 @@ final class ApplyEnrollment implements CommandHandler<EnrollmentCommand> {
     private static void configure(ClusterAuthority settings, Transaction transaction) {
         ClusterAuthority authority = JoinTables.authority(transaction);
         if (authority == null) {
-            throw new CommandRejectedException(JoinErrors.NO_AUTHORITY);
+            throw new CommandRejectedException(ErrorCode.CONFLICT, JoinErrors.NO_AUTHORITY);
         }
         write(authority, settings.certTtl(), transaction);
     }
@@ -69,12 +70,14 @@ final class ApplyEnrollment implements CommandHandler<EnrollmentCommand> {
         ACLToken token = required(command.token());
         StoredJoinToken joinToken = JoinTables.token(transaction, command.joinTokenId());
         if (joinToken == null || joinToken.server() != node.server()) {
-            throw new CommandRejectedException(JoinErrors.BAD_TOKEN);
+            throw new CommandRejectedException(ErrorCode.PERMISSION_DENIED, JoinErrors.BAD_TOKEN);
         }
         EnrolledNode previous = JoinTables.node(transaction, node.name());
         if (previous != null && previous.server() && !node.server()) {
-            throw new CommandRejectedException(JoinErrors.CONFLICT + "node name " + GoQuote.quote(node.name())
-                    + " belongs to a server; choose another name, or remove that node first");
+            throw new CommandRejectedException(
+                    ErrorCode.CONFLICT,
+                    JoinErrors.CONFLICT + "node name " + GoQuote.quote(node.name())
+                            + " belongs to a server; choose another name, or remove that node first");
         }
         enroll(node, token, transaction);
         if (previous != null) {
@@ -93,7 +96,7 @@ final class ApplyEnrollment implements CommandHandler<EnrollmentCommand> {
     private static String replaceToken(EnrolledNode node, ACLToken token, Transaction transaction) {
         EnrolledNode stored = JoinTables.node(transaction, node.name());
         if (stored == null || !stored.id().equals(node.id())) {
-            throw new CommandRejectedException(JoinErrors.notEnrolled(node.name()));
+            throw new CommandRejectedException(ErrorCode.PERMISSION_DENIED, JoinErrors.notEnrolled(node.name()));
         }
         ACLToken existing = JoinTables.aclToken(transaction, stored);
         if (existing != null) {

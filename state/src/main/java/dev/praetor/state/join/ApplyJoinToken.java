@@ -1,5 +1,6 @@
 package dev.praetor.state.join;
 
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.join.JoinErrors;
 import dev.praetor.model.join.JoinTokenCommand;
 import dev.praetor.model.join.StoredJoinToken;
@@ -25,8 +26,10 @@ final class ApplyJoinToken implements CommandHandler<JoinTokenCommand> {
         switch (command.op()) {
             case JoinTokenCommand.CREATE -> {
                 if (all.size() - expired.size() >= MAX_TOKENS) {
-                    throw new CommandRejectedException(JoinErrors.CONFLICT + "the limit of " + MAX_TOKENS
-                            + " join tokens is reached; delete some, or create one with several uses");
+                    throw new CommandRejectedException(
+                            ErrorCode.CONFLICT,
+                            JoinErrors.CONFLICT + "the limit of " + MAX_TOKENS
+                                    + " join tokens is reached; delete some, or create one with several uses");
                 }
                 expired.forEach(each -> remove(each, transaction));
                 write(token, token.uses(), transaction);

@@ -173,7 +173,7 @@ public final class StateMachine {
             return new Applied(result, ChangeSet.of(index, command, transaction.takeChanges()));
         } catch (CommandRejectedException rejection) {
             transaction.rollback();
-            return new Applied(new ApplyError(rejection.text()), ChangeSet.EMPTY);
+            return new Applied(new ApplyError(rejection.code(), rejection.text()), ChangeSet.EMPTY);
         }
     }
 
@@ -189,7 +189,7 @@ public final class StateMachine {
             return new Applied(null, ChangeSet.EMPTY, DeepStack.call(() -> step(raftIndex, request)));
         } catch (CommandRejectedException rejection) {
             abandon(request);
-            return new Applied(new ApplyError(rejection.text()), ChangeSet.EMPTY);
+            return new Applied(new ApplyError(rejection.code(), rejection.text()), ChangeSet.EMPTY);
         } catch (RuntimeException | StackOverflowError failure) {
             abandon(request);
             return failed(raftIndex, SystemStateModule.RESTORE, failure);

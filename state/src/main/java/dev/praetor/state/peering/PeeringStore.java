@@ -3,6 +3,7 @@ package dev.praetor.state.peering;
 import static dev.praetor.state.peering.PeeringTables.key;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.peering.Peering;
 import dev.praetor.model.peering.PeeringBuilder;
 import dev.praetor.model.peering.PeeringErrors;
@@ -164,7 +165,8 @@ final class PeeringStore {
         PeeringSecrets secrets = PeeringTables.secrets(transaction, peering.id());
         if (!command.issued().isEmpty()) {
             if (!PeeringSecrets.matches(secrets.establishment(), command.presented())) {
-                throw new CommandRejectedException(PeeringErrors.BAD_ESTABLISHMENT_SECRET);
+                throw new CommandRejectedException(
+                        ErrorCode.PEERING_SECRET_INVALID, PeeringErrors.BAD_ESTABLISHMENT_SECRET);
             }
             transaction.put(
                     PeeringTables.SECRETS, new PeeringSecrets(peering.id(), "", secrets.active(), command.issued()));

@@ -20,7 +20,7 @@ public final class StatusMapping {
     public static Response response(Throwable cause) {
         return switch (cause) {
             case HttpError error -> Response.text(error.status(), message(error));
-            case RpcException error -> rpcError(error.code(), message(error));
+            case RpcException error -> rpcError(error);
             case MemoryLimitException error -> Response.text(error.isTemporary() ? 503 : 413, message(error));
             default -> {
                 LOG.error("request failed unexpectedly", cause);
@@ -29,12 +29,12 @@ public final class StatusMapping {
         };
     }
 
-    private static Response rpcError(ErrorCode code, String message) {
-        HistoryException history = HistoryException.parse(message);
+    private static Response rpcError(RpcException error) {
+        HistoryException history = HistoryException.of(error);
         if (history == null) {
-            return Response.text(status(code), message);
+            return Response.text(status(error.code()), message(error));
         }
-        Response response = Response.text(history.status(), history.reason());
+        Response response = Response.text(history.status(), Excerpt.of(history.reason(), MAX_MESSAGE));
         return history.status() == 410 ? response.with("X-Praetor-Oldest", Long.toString(history.oldest())) : response;
     }
 

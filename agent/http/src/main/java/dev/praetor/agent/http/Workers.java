@@ -2,6 +2,7 @@ package dev.praetor.agent.http;
 
 import dev.praetor.base.reply.HandOff;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -34,7 +35,7 @@ final class Workers implements AutoCloseable {
 
     /** Returns a reply that completes on a worker, or fails immediately if the queue is full. */
     Reply<Boolean> switchToWorker() {
-        return new HandOff(threads, () -> new RpcException(OVERLOADED));
+        return new HandOff(threads, () -> new RpcException(ErrorCode.RATE_LIMITED, OVERLOADED));
     }
 
     /** Runs a task on a worker, or on the calling thread if the queue is full. */

@@ -7,6 +7,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.model.acl.rule.Authorizer;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.protocol.auth.Permissions;
@@ -63,7 +64,7 @@ class GuardedStreamTest {
         timers.advance(Duration.ofSeconds(5));
         assertThat(ended).isFalse();
 
-        resolver = () -> Reply.failed(new RpcException("ACL not found"));
+        resolver = () -> Reply.failed(new RpcException(ErrorCode.TOKEN_NOT_FOUND, "ACL not found"));
         timers.advance(Duration.ofSeconds(1));
         assertThat(ended).isTrue();
     }

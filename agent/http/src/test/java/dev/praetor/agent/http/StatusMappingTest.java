@@ -12,7 +12,7 @@ class StatusMappingTest {
     @Test
     void unavailableFeatureIs501AfterForwarding() {
         String error = FeatureErrors.unavailable(new Feature("history"), "requires an upgrade of s2");
-        RpcException forwarded = new RpcException("rpc error making call: raft apply failed: " + error);
+        RpcException forwarded = RpcException.received("rpc error making call: raft apply failed: " + error);
         assertThat(StatusMapping.response(forwarded).status()).isEqualTo(501);
     }
 }

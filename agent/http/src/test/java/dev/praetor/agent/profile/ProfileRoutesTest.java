@@ -16,6 +16,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.model.acl.rule.Authorizer;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
 import java.net.InetSocketAddress;
@@ -223,7 +224,7 @@ class ProfileRoutesTest {
         LocalPermissions permissions = token -> switch (token) {
             case "operator" -> Reply.of(operator);
             case "" -> Reply.of(new Permissions(Authorizer.nothing(), ""));
-            default -> Reply.failed(new RpcException("ACL not found"));
+            default -> Reply.failed(new RpcException(ErrorCode.TOKEN_NOT_FOUND, "ACL not found"));
         };
         Routes routes = new Routes();
         ProfileRoutes.register(

@@ -14,7 +14,7 @@ public record LimitedCalls(CallHandler handler, RpcRateLimiter limiter) implemen
     public Reply<byte[]> call(String method, byte[] body, CallOrigin origin) {
         // The handler rejects unknown methods without decoding anything.
         Method<?, ?> declared = AllMethods.find(method);
-        String error = declared == null ? null : limiter.check(method, declared.rateClass(), origin.from());
-        return error == null ? handler.call(method, body, origin) : Reply.failed(new RpcException(error));
+        RpcException error = declared == null ? null : limiter.check(method, declared.rateClass(), origin.from());
+        return error == null ? handler.call(method, body, origin) : Reply.failed(error);
     }
 }

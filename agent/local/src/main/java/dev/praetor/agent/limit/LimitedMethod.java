@@ -5,7 +5,9 @@ import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Responder;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RateClass;
+import dev.praetor.protocol.RpcException;
 
 /**
  * Rate limits a gRPC method. Thread-safe.
@@ -16,12 +18,12 @@ public record LimitedMethod(Method method, String name, RateClass rateClass, Rpc
 
     @Override
     public void call(Request request, Responder responder) {
-        String error = limiter.check(name, rateClass, request.origin().from());
+        RpcException error = limiter.check(name, rateClass, request.origin().from());
         if (error == null) {
             method.call(request, responder);
         } else {
-            Code code = error.equals(RpcRateLimiter.RETRY_LATER) ? Code.UNAVAILABLE : Code.RESOURCE_EXHAUSTED;
-            responder.end(new Status(code, error));
+            Code code = error.code() == ErrorCode.LEADER_RATE_LIMITED ? Code.UNAVAILABLE : Code.RESOURCE_EXHAUSTED;
+            responder.end(new Status(code, String.valueOf(error.getMessage())));
         }
     }
 }

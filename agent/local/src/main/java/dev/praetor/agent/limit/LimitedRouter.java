@@ -12,7 +12,7 @@ public record LimitedRouter(Router router, RpcRateLimiter limiter) implements Ro
 
     @Override
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-        String error = limiter.check(method.name(), method.rateClass(), caller.source());
-        return error == null ? router.call(method, request, caller) : Reply.failed(new RpcException(error));
+        RpcException error = limiter.check(method.name(), method.rateClass(), caller.source());
+        return error == null ? router.call(method, request, caller) : Reply.failed(error);
     }
 }

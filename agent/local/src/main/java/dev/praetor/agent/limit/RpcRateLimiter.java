@@ -4,7 +4,9 @@ import dev.praetor.agent.config.RequestLimits;
 import dev.praetor.base.metrics.Label;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.time.Clock;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RateClass;
+import dev.praetor.protocol.RpcException;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -23,7 +25,7 @@ public final class RpcRateLimiter {
     private static final int BURST_SECONDS = 10;
 
     private static final String RETRY_ELSEWHERE = "rate limit exceeded, try again later or against a different server";
-    static final String RETRY_LATER =
+    private static final String RETRY_LATER =
             "rate limit exceeded for operation that can only be performed by the leader, try again later";
 
     private final Supplier<RequestLimits> configured;
@@ -56,10 +58,10 @@ public final class RpcRateLimiter {
      *
      * @param method the method name, such as {@code KVS.Apply}
      * @param source the client's address
-     * @return the error message if the call is rejected, or {@code null} if it is allowed
+     * @return the error if the call is rejected, or {@code null} if it is allowed
      */
     @Nullable
-    String check(String method, RateClass rateClass, String source) {
+    RpcException check(String method, RateClass rateClass, String source) {
         RequestLimits limits = configured.get();
         if (limits.mode() == RequestLimits.Mode.DISABLED || rateClass == RateClass.EXEMPT) {
             return null;
@@ -77,7 +79,9 @@ public final class RpcRateLimiter {
         if (!enforced) {
             return null;
         }
-        return writes && leading.getAsBoolean() ? RETRY_LATER : RETRY_ELSEWHERE;
+        return writes && leading.getAsBoolean()
+                ? new RpcException(ErrorCode.LEADER_RATE_LIMITED, RETRY_LATER)
+                : new RpcException(ErrorCode.RATE_LIMITED, RETRY_ELSEWHERE);
     }
 
     private Buckets current(RequestLimits limits) {

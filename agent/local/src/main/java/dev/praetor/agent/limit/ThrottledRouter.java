@@ -3,6 +3,7 @@ package dev.praetor.agent.limit;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
@@ -34,6 +35,6 @@ public final class ThrottledRouter implements Router {
             return router.call(method, request, caller);
         }
         metrics.counter("client.rpc.exceeded").increment();
-        return Reply.failed(new RpcException("RPC rate limit exceeded"));
+        return Reply.failed(new RpcException(ErrorCode.RATE_LIMITED, "RPC rate limit exceeded"));
     }
 }

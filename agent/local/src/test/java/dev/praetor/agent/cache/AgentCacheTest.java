@@ -52,7 +52,7 @@ class AgentCacheTest {
         }
 
         private void fail(String message) {
-            reply.fail(new RpcException(message));
+            reply.fail(RpcException.received(message));
         }
     }
 

@@ -8,6 +8,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.model.acl.rule.Authorizer;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.DatacentersRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
@@ -65,7 +66,7 @@ class CacheLimitsTest {
             }
             return error.isEmpty()
                     ? Reply.of(new RpcResponse<>((R) List.of(value), Encodings.NONE))
-                    : Reply.failed(new RpcException(error));
+                    : Reply.failed(RpcException.received(error));
         }
     }
 
@@ -109,7 +110,7 @@ class CacheLimitsTest {
         read(kind);
         timers.advance(Duration.ofSeconds(1));
 
-        permissions = Reply.failed(new RpcException("ACL not found"));
+        permissions = Reply.failed(new RpcException(ErrorCode.TOKEN_NOT_FOUND, "ACL not found"));
         server.error = "rpc error making call: ACL not found";
 
         assertThat(read(kind)).isEqualTo(server.error);
@@ -148,7 +149,7 @@ class CacheLimitsTest {
         assertThat(waiting).hasValue("hit wide");
         assertThat(read(kind)).isEqualTo("hit wide");
 
-        slow.fail(new RpcException("ACL not found"));
+        slow.fail(new RpcException(ErrorCode.TOKEN_NOT_FOUND, "ACL not found"));
         assertThat(cache.size()).isZero();
     }
 

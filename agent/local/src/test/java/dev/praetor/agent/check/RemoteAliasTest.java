@@ -15,6 +15,7 @@ import dev.praetor.model.catalog.IndexedHealthChecks;
 import dev.praetor.model.catalog.IndexedNodeServices;
 import dev.praetor.model.catalog.NodeBuilder;
 import dev.praetor.model.catalog.NodeServices;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryMetaBuilder;
 import dev.praetor.protocol.Caller;
@@ -125,11 +126,11 @@ class RemoteAliasTest {
 
     @Test
     void backsOffAfterFailures() {
-        pending.fail(new RpcException("No cluster leader"));
+        pending.fail(new RpcException(ErrorCode.NO_LEADER, "No cluster leader"));
         assertThat(statusAndOutput()).startsWith("critical ").contains("No cluster leader");
         timers.advance(Duration.ofMillis(1_500));
         assertThat(indexes).hasSize(2);
-        pending.fail(new RpcException("No cluster leader"));
+        pending.fail(new RpcException(ErrorCode.NO_LEADER, "No cluster leader"));
         timers.advance(Duration.ofMillis(1_900));
         assertThat(indexes).hasSize(2);
         timers.advance(Duration.ofMillis(1_100));

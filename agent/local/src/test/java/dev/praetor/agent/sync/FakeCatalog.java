@@ -76,7 +76,7 @@ final class FakeCatalog implements Router {
 
     private Reply<? extends RpcResponse<?>> respond(Method<?, ?> method, Object request) {
         if (failure != null) {
-            return Reply.failed(new RpcException(failure));
+            return Reply.failed(RpcException.received(failure));
         }
         if (method.equals(CatalogMethods.NODE_SERVICE_LIST)) {
             reads++;

@@ -2,6 +2,7 @@ package dev.praetor.agent.autoconfig;
 
 import dev.praetor.agent.config.Settings;
 import dev.praetor.agent.config.key.EnrollmentKeys;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.auth.method.AuthMethod;
 import dev.praetor.server.auth.method.AuthMethods;
@@ -66,14 +67,15 @@ final class IntroTokens {
         try {
             identity = method.login(token);
         } catch (MethodException e) {
-            throw new RpcException("Permission denied: Failed JWT authorization: " + e.text());
+            throw new RpcException(
+                    ErrorCode.PERMISSION_DENIED, "Permission denied: Failed JWT authorization: " + e.text());
         }
         if (!NODE_NAME.matcher(node).matches()) {
             throw new RpcException("Invalid request field. node = `" + node + "`");
         }
         try {
             if (!ClaimAssertions.hold(assertions, variables(node), identity)) {
-                throw new RpcException("Permission denied: Failed JWT claim assertion");
+                throw new RpcException(ErrorCode.PERMISSION_DENIED, "Permission denied: Failed JWT claim assertion");
             }
         } catch (MethodException e) {
             throw new RpcException(e.text());

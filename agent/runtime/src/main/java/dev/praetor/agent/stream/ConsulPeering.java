@@ -9,6 +9,7 @@ import dev.praetor.grpc.ResponseListener;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.http2.ClientConnection;
 import dev.praetor.grpc.peering.PeeringCall;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Encodings;
@@ -64,7 +65,7 @@ public final class ConsulPeering implements Router, AutoCloseable {
     private <R> Reply<RpcResponse<R>> send(PeeringCall<R> call, Duration timeout) {
         // Anything else could not be sent as a header, and is no token.
         if (!call.metadata().values().stream().allMatch(ConsulPeering::isPrintableAscii)) {
-            return Reply.failed(new RpcException("ACL not found"));
+            return Reply.failed(new RpcException(ErrorCode.TOKEN_NOT_FOUND, "ACL not found"));
         }
         PendingReply<RpcResponse<R>> result = new PendingReply<>();
         ClientConnection.CallHandle handle =
@@ -120,9 +121,9 @@ public final class ConsulPeering implements Router, AutoCloseable {
         public void ended(Status status) {
             if (status.code() == Status.Code.UNIMPLEMENTED) {
                 // Callers recognize this error, and do without peering.
-                result.fail(new RpcException("rpc: can't find method " + call.method()));
+                result.fail(new RpcException(ErrorCode.UNKNOWN_METHOD, "rpc: can't find method " + call.method()));
             } else if (status.code() != Status.Code.OK) {
-                result.fail(new RpcException(status.message()));
+                result.fail(RpcException.received(status.message()));
             } else if (response == null) {
                 result.fail(new RpcException("the server sent no response to " + call.method()));
             } else {

@@ -287,7 +287,7 @@ final class HealthView {
         onEnd.accept(this, status);
         wake(remaining, reader -> {
             if (isTokenDenied(status)) {
-                reader.fail(new RpcException(status.message()));
+                reader.fail(RpcException.received(status.message()));
             } else if (outdated && reader.isCache()) {
                 reader.refresh();
             } else {

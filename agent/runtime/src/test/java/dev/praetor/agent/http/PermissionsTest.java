@@ -37,6 +37,7 @@ import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.RuleSet;
 import dev.praetor.model.acl.rule.RulesException;
 import dev.praetor.model.catalog.Coord;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.event.UserEvent;
 import dev.praetor.model.event.UserEventEncoding;
 import dev.praetor.protocol.Caller;
@@ -140,7 +141,7 @@ class PermissionsTest {
     private static final class NoLeader implements Router {
         @Override
         public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-            return Reply.failed(new RpcException("No cluster leader"));
+            return Reply.failed(new RpcException(ErrorCode.NO_LEADER, "No cluster leader"));
         }
     }
 

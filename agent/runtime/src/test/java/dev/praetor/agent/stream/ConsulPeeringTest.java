@@ -12,6 +12,7 @@ import dev.praetor.grpc.Methods;
 import dev.praetor.grpc.http2.GrpcLimits;
 import dev.praetor.grpc.http2.GrpcPort;
 import dev.praetor.grpc.peering.PeeringService;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.peering.IndexedTrustBundles;
 import dev.praetor.model.peering.PeeringErrors;
 import dev.praetor.model.peering.PeeringQuery;
@@ -134,7 +135,7 @@ final class ConsulPeeringTest {
         CompletableFuture<Object> result = call(PeeringMethods.ESTABLISH, request);
 
         Received rpc = next();
-        rpc.reply().fail(new RpcException(PeeringErrors.DISABLED));
+        rpc.reply().fail(new RpcException(ErrorCode.PEERING_DISABLED, PeeringErrors.DISABLED));
 
         assertThat(rpc.request()).isEqualTo(request);
         assertThat(result.join()).isEqualTo(PeeringErrors.DISABLED);

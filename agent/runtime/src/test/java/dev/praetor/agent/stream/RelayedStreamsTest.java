@@ -7,6 +7,7 @@ import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Responder;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.CallOrigin;
 import dev.praetor.rpc.Loops;
@@ -68,7 +69,7 @@ final class RelayedStreamsTest {
                     (_, local) -> local.end(Status.OK),
                     "dc1",
                     _ -> () -> {
-                        throw new RpcException("No path to datacenter");
+                        throw new RpcException(ErrorCode.NO_PATH_TO_DATACENTER, "No path to datacenter");
                     },
                     new Dialer(loops, TransportSecurity.PLAIN));
             relay.call(subscription("nowhere"), responder);

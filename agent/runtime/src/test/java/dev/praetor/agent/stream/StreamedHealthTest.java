@@ -16,6 +16,7 @@ import dev.praetor.grpc.http2.GrpcLimits;
 import dev.praetor.grpc.http2.GrpcPort;
 import dev.praetor.grpc.registry.ServerMethods;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
@@ -226,10 +227,10 @@ final class StreamedHealthTest {
     @Test
     void dropsTheLastKnownInstancesWhenAServerRejectsTheToken() {
         loseServers(subscribeToDb());
-        next(queries).reply().fail(new RpcException("ACL not found"));
+        next(queries).reply().fail(new RpcException(ErrorCode.TOKEN_NOT_FOUND, "ACL not found"));
         await().atMost(TIMEOUT).until(() -> memory.reserved() == 0);
         CompletableFuture<Object> blocking = read("db", 1, false);
-        next(queries).reply().fail(new RpcException("ACL not found"));
+        next(queries).reply().fail(new RpcException(ErrorCode.TOKEN_NOT_FOUND, "ACL not found"));
         assertThat(blocking.join()).isEqualTo("ACL not found");
     }
 

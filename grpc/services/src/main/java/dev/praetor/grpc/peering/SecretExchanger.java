@@ -10,6 +10,7 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.grpc.ResponseListener;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.peering.Peering;
 import dev.praetor.model.peering.PeeringErrors;
 import dev.praetor.model.peering.SecretExchange;
@@ -95,7 +96,9 @@ final class SecretExchanger {
                 connection.close();
                 result.fail(
                         status.code() == Code.PERMISSION_DENIED
-                                ? new RpcException(PeeringErrors.NEW_TOKEN_NEEDED + status.message())
+                                ? new RpcException(
+                                        ErrorCode.PEERING_TOKEN_REJECTED,
+                                        PeeringErrors.NEW_TOKEN_NEEDED + status.message())
                                 : new IOException(status.code() + ": " + status.message()));
             }
         });
@@ -112,7 +115,7 @@ final class SecretExchanger {
         if (elapsed.compareTo(promising ? MAX_DURATION : minDuration) < 0) {
             attempt();
         } else {
-            reply.fail(new RpcException(GoErrors.format(errors)));
+            reply.fail(new RpcException(ErrorCode.PEER_UNREACHABLE, GoErrors.format(errors)));
         }
     }
 }

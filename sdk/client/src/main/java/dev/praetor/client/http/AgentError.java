@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  */
 enum AgentError {
     /** The request had no effect. */
-    NO_LEADER("No cluster leader$"),
+    NO_LEADER("No cluster leader($|: )"),
     NO_PATH_TO_DATACENTER("No path to datacenter$"),
     ACL_NOT_FOUND("((Requested )?token (does not exist|has expired|not found in namespace [\\w-]+): )?ACL not found"),
     /** No server could resolve the token, so the agent applied its ACL down policy. The request had no effect. */

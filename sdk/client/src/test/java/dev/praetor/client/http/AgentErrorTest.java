@@ -35,6 +35,10 @@ class AgentErrorTest {
     void onlyAMissingLeaderProvesThatAWriteHadNoEffect() {
         assertThat(new ServerFailure(response(500, "No cluster leader")).hadNoEffect())
                 .isTrue();
+        assertThat(new ServerFailure(
+                                response(500, "rpc error making call: No cluster leader: this cluster is not active"))
+                        .hadNoEffect())
+                .isTrue();
         assertThat(new ServerFailure(response(500, "invalid session No cluster leader")).hadNoEffect())
                 .isFalse();
     }

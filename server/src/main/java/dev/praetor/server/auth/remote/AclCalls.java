@@ -87,7 +87,7 @@ public record AclCalls(Router router, String datacenter, String targetDatacenter
             return TokenResolver.unknown(secret);
         }
         return code == ErrorCode.PERMISSION_DENIED
-                ? new RpcException(DENIED)
+                ? new RpcException(ErrorCode.PERMISSION_DENIED, DENIED)
                 : new AclUnavailableException(code, String.valueOf(cause.getMessage()));
     }
 }

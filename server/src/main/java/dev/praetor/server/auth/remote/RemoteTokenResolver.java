@@ -118,6 +118,7 @@ public final class RemoteTokenResolver {
 
     static RpcException tooLong(String token) {
         return new RpcException(
+                ErrorCode.TOKEN_NOT_FOUND,
                 "ACL not found: the token has " + token.length() + " characters, the limit is " + MAX_TOKEN_LENGTH);
     }
 

@@ -86,8 +86,7 @@ public final class SecondaryTokenResolver implements TokenResolver {
         return switch (outcome) {
             case null -> throw new TryAgainException("the primary datacenter has not resolved this token yet");
             case Outcome.Success<Permissions>(Permissions permissions) -> permissions;
-            case Outcome.Failure<Permissions>(Throwable cause) ->
-                throw new RpcException(String.valueOf(cause.getMessage()));
+            case Outcome.Failure<Permissions>(Throwable cause) -> throw RpcException.from(cause);
         };
     }
 }

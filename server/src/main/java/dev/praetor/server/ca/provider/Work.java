@@ -3,6 +3,7 @@ package dev.praetor.server.ca.provider;
 import dev.praetor.base.pki.PkiException;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.connect.CaErrors;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -19,7 +20,7 @@ public final class Work {
         try {
             return Reply.by(executor, () -> call(task));
         } catch (RejectedExecutionException overloaded) {
-            return Reply.failed(new RpcException(CaErrors.RATE_LIMITED));
+            return Reply.failed(new RpcException(ErrorCode.RATE_LIMITED, CaErrors.RATE_LIMITED));
         }
     }
 
@@ -35,7 +36,7 @@ public final class Work {
 
     /** Adds a prefix to the message if the reply fails with an {@link RpcException}. */
     public static <T> Reply<T> prefixed(String prefix, Reply<T> reply) {
-        return reply.otherwise(cause ->
-                Reply.failed(cause instanceof RpcException ? new RpcException(prefix + cause.getMessage()) : cause));
+        return reply.otherwise(
+                cause -> Reply.failed(cause instanceof RpcException ? RpcException.prefixed(prefix, cause) : cause));
     }
 }

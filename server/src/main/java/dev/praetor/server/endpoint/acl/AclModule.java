@@ -6,6 +6,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.acl.ACLNodeIdentity;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBuilder;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.AllMethods;
 import dev.praetor.protocol.Method;
@@ -78,6 +79,7 @@ public final class AclModule implements ServerModule {
     }
 
     private static <Q, R> void disable(ModuleRegistry registry, Method<Q, R> method) {
-        registry.method(method, (_, _) -> Reply.failed(new RpcException("ACL support disabled")));
+        registry.method(
+                method, (_, _) -> Reply.failed(new RpcException(ErrorCode.ACL_DISABLED, "ACL support disabled")));
     }
 }

@@ -3,6 +3,7 @@ package dev.praetor.server.endpoint.acl;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.model.acl.ACLToken;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
@@ -117,7 +118,7 @@ public record AclTools(
     <R> R requireExisting(Table<R> table, String id, String kind) {
         R row = find(table, id);
         if (row == null) {
-            throw new RpcException(kind + " does not exist: ACL not found");
+            throw new RpcException(ErrorCode.ACL_OBJECT_NOT_FOUND, kind + " does not exist: ACL not found");
         }
         return row;
     }

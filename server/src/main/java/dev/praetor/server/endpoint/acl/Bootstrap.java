@@ -8,6 +8,7 @@ import dev.praetor.model.acl.ACLPolicyBatchSetRequest;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBootstrapRequest;
 import dev.praetor.model.acl.ACLTokenBuilder;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.TryAgainException;
@@ -42,7 +43,7 @@ final class Bootstrap {
     Reply<RpcResponse<ACLToken>> call(ACLInitialTokenBootstrapRequest request) {
         if (!tools.primary().isPrimary()) {
             // Consul's message. The real reason is that only the primary datacenter can bootstrap.
-            throw new RpcException("ACL support disabled");
+            throw new RpcException(ErrorCode.ACL_DISABLED, "ACL support disabled");
         }
         long resetIndex = ApplyBootstrap.resetIndex(tools.state());
         if (resetIndex == 0 && !tools.settings().seedToken().get().isEmpty()) {
@@ -51,7 +52,9 @@ final class Bootstrap {
         long specifiedIndex = resetIndex == 0 ? 0 : resetFile.index();
         String resetIndexText = Long.toUnsignedString(resetIndex);
         if (resetIndex != 0 && specifiedIndex == 0) {
-            throw new RpcException(ApplyBootstrap.NOT_ALLOWED + " (reset index: " + resetIndexText + ")");
+            throw new RpcException(
+                    ErrorCode.ALREADY_BOOTSTRAPPED,
+                    ApplyBootstrap.NOT_ALLOWED + " (reset index: " + resetIndexText + ")");
         }
         if (specifiedIndex != resetIndex) {
             throw new RpcException("Invalid bootstrap reset index (specified " + Long.toUnsignedString(specifiedIndex)

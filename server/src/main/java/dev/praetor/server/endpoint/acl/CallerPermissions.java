@@ -12,6 +12,7 @@ import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.RemoteACLAuthorizationRequest;
 import dev.praetor.model.acl.rule.ACLAuthorizationRequest;
 import dev.praetor.model.acl.rule.AccessCheck;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
@@ -68,7 +69,7 @@ final class CallerPermissions {
         ACLToken token = tools.find(
                 AclTables.TOKENS, AclTables.TOKENS_BY_SECRET, secret.isEmpty() ? Builtin.ANONYMOUS_SECRET : secret);
         if (token == null) {
-            throw new RpcException("ACL not found");
+            throw new RpcException(ErrorCode.TOKEN_NOT_FOUND, "ACL not found");
         }
         return token;
     }
@@ -85,7 +86,7 @@ final class CallerPermissions {
             if (row != null) {
                 selected.add(row);
             } else if (tools.find(AclTables.POLICIES, id) != null || tools.find(AclTables.ROLES, id) != null) {
-                throw new RpcException("Permission denied");
+                throw new RpcException(ErrorCode.PERMISSION_DENIED, "Permission denied");
             }
         }
         return selected;

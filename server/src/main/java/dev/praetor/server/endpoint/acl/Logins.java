@@ -88,6 +88,7 @@ final class Logins {
         ACLAuthMethod method = tools.find(AclTables.AUTH_METHODS, name);
         if (method == null) {
             throw new RpcException(
+                    ErrorCode.AUTH_METHOD_NOT_FOUND,
                     "ACL not found: auth method \"" + Excerpt.of(name, MAX_QUOTED_LENGTH) + "\" not found");
         }
         return method;
@@ -111,7 +112,8 @@ final class Logins {
         return tools.proposals().holding(new Precondition(_ -> method, List.of()), token, held -> {
             if (requireMethod(verifiedBy.name()).raftIndex().createIndex()
                     != verifiedBy.raftIndex().createIndex()) {
-                throw new RpcException(DENIED + ": the auth method was replaced during the login");
+                throw new RpcException(
+                        ErrorCode.PERMISSION_DENIED, DENIED + ": the auth method was replaced during the login");
             }
             return new TokenWriter(tools.with(held)).create(token, true);
         });
@@ -176,21 +178,23 @@ final class Logins {
     /** A login that grants nothing gets a plain permission error. */
     private static <T> Reply<T> toPermissionError(Throwable cause) {
         return Reply.failed(
-                ErrorCode.of(cause) == ErrorCode.TOKEN_WITHOUT_PRIVILEGES ? new RpcException(DENIED) : cause);
+                ErrorCode.of(cause) == ErrorCode.TOKEN_WITHOUT_PRIVILEGES
+                        ? new RpcException(ErrorCode.PERMISSION_DENIED, DENIED)
+                        : cause);
     }
 
     /** Deletes the request's token, which must have been created by a login. */
     Reply<RpcResponse<Boolean>> logout(ACLLogoutRequest request) {
         String secret = request.writeRequest().token();
         if (secret.isEmpty()) {
-            throw new RpcException("ACL not found");
+            throw new RpcException(ErrorCode.TOKEN_NOT_FOUND, "ACL not found");
         }
         ACLToken token = tools.find(AclTables.TOKENS, AclTables.TOKENS_BY_SECRET, secret);
         if (token == null) {
-            throw new RpcException("ACL not found");
+            throw new RpcException(ErrorCode.TOKEN_NOT_FOUND, "ACL not found");
         }
         if (token.authMethod().isEmpty()) {
-            throw new RpcException(DENIED + ": token wasn't created via login");
+            throw new RpcException(ErrorCode.PERMISSION_DENIED, DENIED + ": token wasn't created via login");
         }
         if (tools.isWrittenInPrimary(token)) {
             return tools.forwardToPrimary(

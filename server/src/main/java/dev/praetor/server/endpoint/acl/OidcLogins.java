@@ -9,6 +9,7 @@ import dev.praetor.model.acl.ACLOIDCAuthURLResponse;
 import dev.praetor.model.acl.ACLOIDCCallbackParams;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.OidcMethodName;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.OidcMethods;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
@@ -91,20 +92,27 @@ final class OidcLogins {
         ACLAuthMethod row = logins.requireMethod(params.authMethod());
         PendingLogins.Login login = pending.take(params.state());
         if (login == null) {
-            throw new RpcException(DENIED + "the OIDC state is unknown, expired or already used; sign in again");
+            throw new RpcException(
+                    ErrorCode.PERMISSION_DENIED,
+                    DENIED + "the OIDC state is unknown, expired or already used; sign in again");
         }
         if (!login.method().equals(row.name())) {
-            throw new RpcException(DENIED + "the login was started with another auth method");
+            throw new RpcException(
+                    ErrorCode.PERMISSION_DENIED, DENIED + "the login was started with another auth method");
         }
         if (login.methodIndex() != row.raftIndex().modifyIndex()) {
-            throw new RpcException(DENIED + "the auth method changed during the login; sign in again");
+            throw new RpcException(
+                    ErrorCode.PERMISSION_DENIED, DENIED + "the auth method changed during the login; sign in again");
         }
         if (!login.clientNonceHash().equals(OidcChallenge.hash(params.clientNonce()))) {
-            throw new RpcException(DENIED + "ClientNonce does not match the one that started the login");
+            throw new RpcException(
+                    ErrorCode.PERMISSION_DENIED, DENIED + "ClientNonce does not match the one that started the login");
         }
         if (params.code().isEmpty() || params.code().length() > MAX_CODE_LENGTH) {
-            throw new RpcException(DENIED + "Code must have 1 to " + MAX_CODE_LENGTH + " characters, got "
-                    + params.code().length());
+            throw new RpcException(
+                    ErrorCode.PERMISSION_DENIED,
+                    DENIED + "Code must have 1 to " + MAX_CODE_LENGTH + " characters, got "
+                            + params.code().length());
         }
         return logins.createToken(row, login.description(), () -> verify(row, login.challenge(), params.code()));
     }
@@ -114,14 +122,14 @@ final class OidcLogins {
         try {
             return method.complete(challenge, code);
         } catch (MethodException rejected) {
-            throw new MethodException(DENIED + rejected.text());
+            throw new RpcException(ErrorCode.PERMISSION_DENIED, DENIED + rejected.text());
         } catch (IOException failed) {
             throw new MethodException("error calling the OIDC provider: " + failed.getMessage());
         }
     }
 
     private static RpcException invalid(String reason) {
-        return new RpcException(OidcMethods.INVALID_REQUEST + reason);
+        return new RpcException(ErrorCode.INVALID_REQUEST, OidcMethods.INVALID_REQUEST + reason);
     }
 
     private static String quote(String text) {

@@ -18,6 +18,7 @@ import dev.praetor.model.acl.ExpandedTokenInfoCodec;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.PolicyTemplate;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
@@ -92,10 +93,10 @@ final class TokenReads {
 
     private ACLToken requireUnexpired(@Nullable ACLToken token) {
         if (token == null) {
-            throw new RpcException("token does not exist: ACL not found");
+            throw new RpcException(ErrorCode.ACL_OBJECT_NOT_FOUND, "token does not exist: ACL not found");
         }
         if (PermissionsFactory.isExpired(token, tools.now())) {
-            throw new RpcException("token has expired: ACL not found");
+            throw new RpcException(ErrorCode.TOKEN_NOT_FOUND, "token has expired: ACL not found");
         }
         return token;
     }

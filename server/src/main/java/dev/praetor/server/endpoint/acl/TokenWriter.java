@@ -8,6 +8,7 @@ import dev.praetor.model.acl.ACLTokenBatchSetRequest;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.acl.ACLTokenDeleteRequest;
 import dev.praetor.model.acl.ACLTokenSetRequest;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
@@ -170,7 +171,7 @@ final class TokenWriter {
     Reply<RpcResponse<ACLToken>> clone(ACLTokenSetRequest request, Permissions permissions) {
         ACLToken source = findUnexpired(request.aclToken().accessorId());
         if (source == null) {
-            throw new RpcException("token does not exist: ACL not found");
+            throw new RpcException(ErrorCode.ACL_OBJECT_NOT_FOUND, "token does not exist: ACL not found");
         }
         if (tools.isWrittenInPrimary(source)) {
             return tools.forwardToPrimary(

@@ -4,6 +4,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.connect.CAConfiguration;
 import dev.praetor.model.connect.CaErrors;
 import dev.praetor.model.connect.IndexedCARoots;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.ConnectCaMethods;
 import dev.praetor.protocol.Nothing;
@@ -77,7 +78,7 @@ public final class CaModule implements ServerModule {
                     // A snapshot without a CA was restored during the query. The retry creates a new one.
                     if (response.value().trustDomain().isEmpty()
                             && !response.value().meta().notModified()) {
-                        throw new TryAgainException(CaErrors.NOT_INITIALIZED);
+                        throw new TryAgainException(ErrorCode.CA_NOT_INITIALIZED, CaErrors.NOT_INITIALIZED);
                     }
                     return response;
                 });
@@ -99,7 +100,7 @@ public final class CaModule implements ServerModule {
     private static CAConfiguration storedConfiguration(StateSnapshot state) {
         CAConfiguration config = CaTables.config(state);
         if (config == null) {
-            throw new TryAgainException(CaErrors.NOT_INITIALIZED);
+            throw new TryAgainException(ErrorCode.CA_NOT_INITIALIZED, CaErrors.NOT_INITIALIZED);
         }
         return config;
     }

@@ -6,6 +6,7 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.RegisterRequest;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
@@ -43,7 +44,7 @@ final class CatalogPermissions {
             if (replaced != null
                     && !permissions.allows(
                             Resource.SERVICE, Access.WRITE, replaced.service().service())) {
-                throw new RpcException("Permission denied");
+                throw new RpcException(ErrorCode.PERMISSION_DENIED, "Permission denied");
             }
             // Consul's agents repeat the service with every check update. Denying code that is already stored would
             // freeze the health of a proxy that was registered before the permission was required.

@@ -7,6 +7,7 @@ import dev.praetor.model.central.ProxyCode;
 import dev.praetor.model.config.EntryKind;
 import dev.praetor.model.config.ServiceLinks;
 import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.protocol.auth.ProxyCodePermission;
@@ -94,7 +95,7 @@ public final class EntryPermissions {
     static void requireDelete(Permissions permissions, ConfigEntry entry) {
         EntryKind kind = EntryKind.of(entry);
         if (kind == EntryKind.BOUND_API_GATEWAY) {
-            throw new RpcException("Permission denied: only writeable by controller");
+            throw new RpcException(ErrorCode.PERMISSION_DENIED, "Permission denied: only writeable by controller");
         }
         Resource resource = writeResource(kind);
         permissions.require(resource, Access.WRITE, resource == Resource.MESH ? "" : entry.name());

@@ -141,7 +141,7 @@ final class Follow implements ServiceMethod<FollowRequest, FollowResponse> {
                         ? read(request.target(), past, permissions)
                                 .map(rows -> response(FollowResponse.ROWS, rows, permissions))
                         : withoutRows(FollowResponse.UNKNOWN, request, permissions))
-                .otherwise(cause -> HistoryException.parse(String.valueOf(cause.getMessage())) == null
+                .otherwise(cause -> HistoryException.of(cause) == null
                         ? Reply.failed(cause)
                         : withoutRows(FollowResponse.UNKNOWN, request, permissions));
     }

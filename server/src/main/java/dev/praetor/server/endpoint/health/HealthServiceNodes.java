@@ -6,6 +6,7 @@ import dev.praetor.model.catalog.CheckServiceNodeSelectors;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.catalog.InstanceSet;
 import dev.praetor.model.central.CentralMerge;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.ServiceSpecificRequest;
@@ -53,7 +54,7 @@ public final class HealthServiceNodes implements ServiceMethod<ServiceSpecificRe
         }
         if ((request.connect() || request.ingress())
                 && !AclFilters.canReadService(permissions.authorizer(), request.peerName(), request.serviceName())) {
-            return Reply.failed(new RpcException("Permission denied"));
+            return Reply.failed(new RpcException(ErrorCode.PERMISSION_DENIED, "Permission denied"));
         }
         Matching matching = Matching.of(request);
         Scope scope = Scope.ofPeer(request.peerName());

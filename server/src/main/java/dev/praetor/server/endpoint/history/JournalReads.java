@@ -17,7 +17,7 @@ public record JournalReads(Journal journal, Consensus consensus, Watches watches
      * Applies a function to a view that includes every write in this server's published state.
      *
      * @param consistent whether to confirm leadership first
-     * @return fails with an {@link RpcException} that {@link HistoryException#parse} recognizes if the function throws
+     * @return fails with an {@link RpcException} that {@link HistoryException#of} recognizes if the function throws
      *     a {@link HistoryException}
      */
     public <R> Reply<R> read(boolean consistent, Function<JournalView, R> function) {
@@ -38,6 +38,6 @@ public record JournalReads(Journal journal, Consensus consensus, Watches watches
     }
 
     static RpcException toRpcError(HistoryException rejected) {
-        return new RpcException(String.valueOf(rejected.getMessage()));
+        return RpcException.from(rejected);
     }
 }

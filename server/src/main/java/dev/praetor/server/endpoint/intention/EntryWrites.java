@@ -8,6 +8,7 @@ import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
 import dev.praetor.model.config.rule.EntryException;
 import dev.praetor.model.config.rule.EntryRules;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.endpoint.Proposals;
@@ -66,7 +67,7 @@ final class EntryWrites {
         StateSnapshot state = proposals.state();
         ServiceIntentionsConfigEntry current = FindIntentions.entry(state, destination);
         if (!StoredNames.mayWrite(permissions, Resource.INTENTION, destination, current, state)) {
-            throw new RpcException(IntentionPermissions.DENIED);
+            throw new RpcException(ErrorCode.PERMISSION_DENIED, IntentionPermissions.DENIED);
         }
         ServiceIntentionsConfigEntry next = change.of(current);
         if (next == null) {

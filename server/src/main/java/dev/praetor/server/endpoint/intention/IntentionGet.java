@@ -1,6 +1,7 @@
 package dev.praetor.server.endpoint.intention;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.intention.IndexedIntentions;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionQueryExact;
@@ -64,11 +65,11 @@ public final class IntentionGet implements ServiceMethod<IntentionQueryRequest, 
 
     private static IndexedIntentions requireVisible(IndexedIntentions found, Permissions permissions) {
         if (found.intentions() == null) {
-            throw new RpcException(NOT_FOUND);
+            throw new RpcException(ErrorCode.INTENTION_NOT_FOUND, NOT_FOUND);
         }
         if (!IntentionPermissions.mayRead(
                 permissions.authorizer(), found.intentions().getFirst())) {
-            throw new RpcException(IntentionPermissions.DENIED);
+            throw new RpcException(ErrorCode.PERMISSION_DENIED, IntentionPermissions.DENIED);
         }
         return found;
     }

@@ -1,6 +1,7 @@
 package dev.praetor.server.endpoint.intention;
 
 import dev.praetor.base.go.GoErrors;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionQueryExact;
 import dev.praetor.protocol.RpcException;
@@ -26,7 +27,9 @@ final class IntentionLookup {
     static @Nullable Intention byId(StateReader state, String id) {
         String error = TableIds.validationError(id);
         if (error != null) {
-            throw new RpcException("failed config entry lookup: " + error);
+            // Consul responds with status 500 to this one error.
+            ErrorCode code = error.equals(TableIds.ODD_LENGTH) ? ErrorCode.OTHER : ErrorCode.INVALID_INTENTION_ID;
+            throw new RpcException(code, "failed config entry lookup: " + error);
         }
         return FindIntentions.byId(state, id);
     }

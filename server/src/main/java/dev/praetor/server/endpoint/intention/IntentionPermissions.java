@@ -3,6 +3,7 @@ package dev.praetor.server.endpoint.intention;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.Intentions;
 import dev.praetor.protocol.RpcException;
@@ -61,7 +62,7 @@ public final class IntentionPermissions {
      */
     static void requireWrite(Permissions permissions, String destination) {
         if (destination.isEmpty() || !permissions.allows(Resource.INTENTION, Access.WRITE, destination)) {
-            throw new RpcException(DENIED);
+            throw new RpcException(ErrorCode.PERMISSION_DENIED, DENIED);
         }
     }
 }

@@ -8,6 +8,7 @@ import dev.praetor.model.config.intention.SourceIntention;
 import dev.praetor.model.config.intention.SourceIntentionBuilder;
 import dev.praetor.model.config.rule.EntryException;
 import dev.praetor.model.config.rule.SingleIntentionRules;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionBuilder;
 import dev.praetor.model.intention.IntentionEntryEdits;
@@ -157,8 +158,11 @@ final class WritesById {
                 && current.sources() != null
                 && current.sources().stream()
                         .anyMatch(source -> source.legacyId().isEmpty())) {
-            throw new RpcException("cannot use legacy intention API to edit intentions with a destination of "
-                    + GoQuote.quote(current.name()) + " after editing them via a service-intentions config entry");
+            throw new RpcException(
+                    ErrorCode.LEGACY_INTENTION_API,
+                    "cannot use legacy intention API to edit intentions with a destination of "
+                            + GoQuote.quote(current.name())
+                            + " after editing them via a service-intentions config entry");
         }
         return current;
     }

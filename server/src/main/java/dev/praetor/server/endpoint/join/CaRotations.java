@@ -2,6 +2,7 @@ package dev.praetor.server.endpoint.join;
 
 import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.join.CaRotation;
 import dev.praetor.model.join.CaRotationCommand;
 import dev.praetor.model.join.CaRotationOptions;
@@ -73,10 +74,11 @@ record CaRotations(ServerContext context, Enrollments nodes) {
         EnrolledNode node = nodes.authenticate(state, ClusterCaMethods.CONFIRM.name(), proof);
         CaRotation rotation = RotationTables.rotation(state);
         if (rotation == null || rotation.isDone() || !rotation.trust().step().equals(proof.csr())) {
-            throw new RpcException(JoinErrors.OTHER_PHASE);
+            throw new RpcException(ErrorCode.CONFLICT, JoinErrors.OTHER_PHASE);
         }
         if (rotation.trust().requiresReissue(Certificate.parse(proof.certificate()))) {
-            throw new RpcException(JoinErrors.CONFLICT + "the node's certificate is still from the old CA");
+            throw new RpcException(
+                    ErrorCode.CONFLICT, JoinErrors.CONFLICT + "the node's certificate is still from the old CA");
         }
         return node;
     }

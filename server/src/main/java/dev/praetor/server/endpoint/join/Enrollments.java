@@ -12,6 +12,7 @@ import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.agentless.Agentless;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.join.EnrolledNode;
 import dev.praetor.model.join.EnrollmentCommand;
 import dev.praetor.model.join.GossipAccess;
@@ -61,7 +62,7 @@ record Enrollments(ServerContext context) {
                         token.hash().getBytes(UTF_8),
                         JoinToken.hash(request.secret()).getBytes(UTF_8))
                 || !token.isUsable(now())) {
-            throw new RpcException(JoinErrors.BAD_TOKEN);
+            throw new RpcException(ErrorCode.PERMISSION_DENIED, JoinErrors.BAD_TOKEN);
         }
         validate(request, token.server());
         String id = EnrolledNode.newId(request.node(), UUID.randomUUID());
@@ -81,13 +82,14 @@ record Enrollments(ServerContext context) {
     private void validate(JoinRequest request, boolean server) {
         String nameError = EnrolledNode.nameError(request.node());
         if (nameError != null) {
-            throw new RpcException(JoinErrors.INVALID + nameError);
+            throw new RpcException(ErrorCode.INVALID_REQUEST, JoinErrors.INVALID + nameError);
         }
         if (Agentless.isNode(request.node()) && context.agentlessReserved().getAsBoolean()) {
-            throw new RpcException(JoinErrors.INVALID + Agentless.RESERVED_NAME);
+            throw new RpcException(ErrorCode.INVALID_REQUEST, JoinErrors.INVALID + Agentless.RESERVED_NAME);
         }
         if (server && (request.httpsPort() < 1 || request.httpsPort() > MAX_PORT)) {
             throw new RpcException(
+                    ErrorCode.INVALID_REQUEST,
                     JoinErrors.INVALID + "HTTPSPort is " + request.httpsPort() + "; it must be 1 to " + MAX_PORT);
         }
         requireRevocable(request.node(), "choose another with -node");
@@ -109,13 +111,15 @@ record Enrollments(ServerContext context) {
     private void requireRevocable(String name, String adviceIfAlive) {
         for (Member member : context.pools().lan().members()) {
             if (member.status() == MemberStatus.ALIVE && Names.same(member.name(), name)) {
-                throw new RpcException(JoinErrors.CONFLICT + "node name " + GoQuote.quote(name)
-                        + " belongs to a live member; " + adviceIfAlive);
+                throw new RpcException(
+                        ErrorCode.CONFLICT,
+                        JoinErrors.CONFLICT + "node name " + GoQuote.quote(name) + " belongs to a live member; "
+                                + adviceIfAlive);
             }
         }
         String objection = new QuorumGuard(context).objection(name);
         if (objection != null) {
-            throw new RpcException(JoinErrors.CONFLICT + objection);
+            throw new RpcException(ErrorCode.CONFLICT, JoinErrors.CONFLICT + objection);
         }
     }
 
@@ -163,7 +167,7 @@ record Enrollments(ServerContext context) {
         try {
             return Reply.by(context.tools().readExecutor(), task);
         } catch (RejectedExecutionException full) {
-            throw new RpcException("Rate limit reached, try again later");
+            throw new RpcException(ErrorCode.RATE_LIMITED, "Rate limit reached, try again later");
         }
     }
 
@@ -180,12 +184,14 @@ record Enrollments(ServerContext context) {
             request = SigningRequest.parse(csr);
             request.verify();
         } catch (PkiException e) {
-            throw new RpcException(JoinErrors.INVALID + "CSR: " + e.getMessage());
+            throw new RpcException(ErrorCode.INVALID_REQUEST, JoinErrors.INVALID + "CSR: " + e.getMessage());
         }
         List<InetAddress> addresses = request.names().addresses();
         if (addresses.size() > NodeCertificates.MAX_ADDRESSES) {
-            throw new RpcException(JoinErrors.INVALID + "the CSR has " + addresses.size()
-                    + " IP addresses; the limit is " + NodeCertificates.MAX_ADDRESSES);
+            throw new RpcException(
+                    ErrorCode.INVALID_REQUEST,
+                    JoinErrors.INVALID + "the CSR has " + addresses.size() + " IP addresses; the limit is "
+                            + NodeCertificates.MAX_ADDRESSES);
         }
         return request;
     }
@@ -201,7 +207,9 @@ record Enrollments(ServerContext context) {
 
     private static void requireLength(String field, String pem) {
         if (pem.length() > MAX_PEM_LENGTH) {
-            throw new RpcException(JoinErrors.INVALID + field + " is longer than " + MAX_PEM_LENGTH + " characters");
+            throw new RpcException(
+                    ErrorCode.INVALID_REQUEST,
+                    JoinErrors.INVALID + field + " is longer than " + MAX_PEM_LENGTH + " characters");
         }
     }
 

@@ -8,6 +8,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.join.ClusterAuthority;
 import dev.praetor.model.join.EnrolledNode;
 import dev.praetor.model.join.JoinErrors;
@@ -40,20 +41,25 @@ record JoinTokens(ServerContext context) {
 
     Reply<JoinTokenInfo> create(JoinTokenRequest request) {
         if (!request.ttl().isPositive() || request.ttl().compareTo(MAX_TTL) > 0) {
-            throw new RpcException(JoinErrors.INVALID + "TTL is " + GoDuration.format(request.ttl())
-                    + "; it must be positive and at most " + GoDuration.format(MAX_TTL));
+            throw new RpcException(
+                    ErrorCode.INVALID_REQUEST,
+                    JoinErrors.INVALID + "TTL is " + GoDuration.format(request.ttl())
+                            + "; it must be positive and at most " + GoDuration.format(MAX_TTL));
         }
         if (request.uses() < 1) {
-            throw new RpcException(JoinErrors.INVALID + "Uses is " + request.uses() + "; it must be at least 1");
+            throw new RpcException(
+                    ErrorCode.INVALID_REQUEST,
+                    JoinErrors.INVALID + "Uses is " + request.uses() + "; it must be at least 1");
         }
         StateSnapshot state = context.proposals().state();
         if (JoinTables.authority(state) == null && mayBeFirstStart()) {
-            throw new TryAgainException(JoinErrors.NO_AUTHORITY);
+            throw new TryAgainException(ErrorCode.CONFLICT, JoinErrors.NO_AUTHORITY);
         }
         ClusterAuthority authority = NodeCertificates.authority(state);
         List<String> addresses = httpsAddresses(state);
         if (addresses.isEmpty()) {
-            throw new RpcException(JoinErrors.CONFLICT + "no server that was set up with init or join is alive");
+            throw new RpcException(
+                    ErrorCode.CONFLICT, JoinErrors.CONFLICT + "no server that was set up with init or join is alive");
         }
         byte[] random = new byte[JoinToken.SECRET_BYTES];
         new SecureRandom().nextBytes(random);

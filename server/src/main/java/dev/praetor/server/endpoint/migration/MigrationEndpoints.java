@@ -1,6 +1,7 @@
 package dev.praetor.server.endpoint.migration;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.migration.MigrationRequest;
 import dev.praetor.model.migration.MigrationStatus;
 import dev.praetor.protocol.MigrationMethods;
@@ -43,12 +44,15 @@ public final class MigrationEndpoints implements ServerModule {
 
     private MigrationControl controlFor(MigrationRequest request) {
         if (request.maxPauseMs() < 0 || request.maxPauseMs() > MigrationRequest.LONGEST_PAUSE_MS) {
-            throw new RpcException(MigrationStatus.CONFLICT + "MaxPause must be between 0 and "
-                    + MigrationRequest.LONGEST_PAUSE_MS + " ms, but is " + request.maxPauseMs() + " ms");
+            throw new RpcException(
+                    ErrorCode.CONFLICT,
+                    MigrationStatus.CONFLICT + "MaxPause must be between 0 and " + MigrationRequest.LONGEST_PAUSE_MS
+                            + " ms, but is " + request.maxPauseMs() + " ms");
         }
         MigrationControl current = control;
         if (current == null) {
             throw new RpcException(
+                    ErrorCode.CONFLICT,
                     MigrationStatus.CONFLICT + "the leader was not started with migration { from_consul = true }");
         }
         return current;

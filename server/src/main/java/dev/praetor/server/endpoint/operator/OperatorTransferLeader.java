@@ -35,10 +35,8 @@ public final class OperatorTransferLeader implements ServiceMethod<LeaderTransfe
         }
         return consensus
                 .transferLeadership(id)
-                .otherwise(cause -> Reply.failed(
-                        cause instanceof NotLeaderException
-                                ? cause
-                                : new RpcException(String.valueOf(cause.getMessage()))))
+                .otherwise(
+                        cause -> Reply.failed(cause instanceof NotLeaderException ? cause : RpcException.from(cause)))
                 .map(done -> Responses.unshared(true));
     }
 

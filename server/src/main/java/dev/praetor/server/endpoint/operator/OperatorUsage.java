@@ -83,7 +83,7 @@ public final class OperatorUsage implements ServiceMethod<OperatorUsageRequest, 
     /** Keeps the request from being forwarded to the leader. */
     private static <T> Outcome<T> withoutRetry(Outcome<T> outcome) {
         return outcome instanceof Outcome.Failure<T>(NotLeaderException cause)
-                ? new Outcome.Failure<>(new RpcException(String.valueOf(cause.getMessage())))
+                ? new Outcome.Failure<>(RpcException.from(cause))
                 : outcome;
     }
 }

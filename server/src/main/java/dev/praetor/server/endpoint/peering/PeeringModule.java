@@ -1,5 +1,6 @@
 package dev.praetor.server.endpoint.peering;
 
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.peering.PeeringErrors;
 import dev.praetor.protocol.PeeringMethods;
 import dev.praetor.protocol.RpcException;
@@ -70,7 +71,7 @@ public final class PeeringModule implements ServerModule {
 
     private void requireEnabled() {
         if (!enabled) {
-            throw new RpcException(PeeringErrors.DISABLED);
+            throw new RpcException(ErrorCode.PEERING_DISABLED, PeeringErrors.DISABLED);
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.connect.CARoot;
 import dev.praetor.model.connect.IndexedCARoots;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.peering.Peering;
 import dev.praetor.model.peering.PeeringBuilder;
 import dev.praetor.model.peering.PeeringCertificate;
@@ -135,7 +136,7 @@ record PeeringWrites(ServerContext context, PeeringLeader leader) {
     Reply<RpcResponse<String>> exchangeSecret(SecretExchange request) {
         PeeringSecrets secrets = PeeringTables.secrets(context.proposals().state(), request.peerId());
         if (!PeeringSecrets.matches(secrets.establishment(), request.establishmentSecret())) {
-            throw new RpcException(PeeringErrors.BAD_ESTABLISHMENT_SECRET);
+            throw new RpcException(ErrorCode.PEERING_SECRET_INVALID, PeeringErrors.BAD_ESTABLISHMENT_SECRET);
         }
         String issued = UUID.randomUUID().toString();
         return context.proposals()

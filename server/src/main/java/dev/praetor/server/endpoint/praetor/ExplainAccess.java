@@ -6,6 +6,7 @@ import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.rule.ACLAuthorizationRequest;
 import dev.praetor.model.acl.rule.AccessCheck;
 import dev.praetor.model.acl.rule.AccessExplainer;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.explain.ExplainAccessRequest;
 import dev.praetor.model.explain.ExplainLimits;
 import dev.praetor.model.explain.ExplainedAccess;
@@ -103,7 +104,7 @@ public final class ExplainAccess implements ServiceMethod<ExplainAccessRequest, 
     private Function<AccessCheck, AccessReason> forOtherToken(ExplainAccessRequest request, StateSnapshot state) {
         ACLToken token = state.table(AclTables.TOKENS).rows().get(AclTables.key(request.accessorId()));
         if (token == null) {
-            throw new RpcException("Requested token does not exist: ACL not found");
+            throw new RpcException(ErrorCode.ACL_OBJECT_NOT_FOUND, "Requested token does not exist: ACL not found");
         }
         if (PermissionsFactory.isExpired(token, Instant.ofEpochMilli(clock.wallMillis()))) {
             return _ -> AccessReason.fixed(false, "The token has expired.");

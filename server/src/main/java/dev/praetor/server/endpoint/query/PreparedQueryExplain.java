@@ -2,6 +2,7 @@ package dev.praetor.server.endpoint.query;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.query.PreparedQuery;
 import dev.praetor.model.query.PreparedQueryExecuteRequest;
 import dev.praetor.model.query.PreparedQueryExplainResponse;
@@ -38,7 +39,7 @@ public final class PreparedQueryExplain
                 consensus.snapshot(), request.queryIdOrName(), request.agent().segment());
         QueryAclFilter aclFilter = new QueryAclFilter(permissions.authorizer());
         if (!aclFilter.mayRead(query)) {
-            throw new RpcException("Permission denied");
+            throw new RpcException(ErrorCode.PERMISSION_DENIED, "Permission denied");
         }
         return new PreparedQueryExplainResponse(aclFilter.withoutToken(query), meta.meta(1));
     }

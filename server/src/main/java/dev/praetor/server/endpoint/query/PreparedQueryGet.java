@@ -1,6 +1,7 @@
 package dev.praetor.server.endpoint.query;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.query.IndexedPreparedQueries;
 import dev.praetor.model.query.PreparedQuery;
 import dev.praetor.model.query.PreparedQuerySpecificRequest;
@@ -48,12 +49,12 @@ public final class PreparedQueryGet implements ServiceMethod<PreparedQuerySpecif
 
     private static IndexedPreparedQueries requireVisible(IndexedPreparedQueries found, Permissions permissions) {
         if (found.queries() == null) {
-            throw new RpcException(QueryResolver.NOT_FOUND);
+            throw new RpcException(ErrorCode.QUERY_NOT_FOUND, QueryResolver.NOT_FOUND);
         }
         PreparedQuery query = found.queries().getFirst();
         QueryAclFilter aclFilter = new QueryAclFilter(permissions.authorizer());
         if (query.isNamed() && !aclFilter.mayRead(query)) {
-            throw new RpcException("Permission denied");
+            throw new RpcException(ErrorCode.PERMISSION_DENIED, "Permission denied");
         }
         return new IndexedPreparedQueries(List.of(aclFilter.withoutToken(query)), found.meta());
     }

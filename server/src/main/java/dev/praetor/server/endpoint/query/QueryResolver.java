@@ -1,5 +1,6 @@
 package dev.praetor.server.endpoint.query;
 
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.query.PreparedQuery;
 import dev.praetor.model.query.template.QueryTemplate;
 import dev.praetor.model.query.template.TemplateException;
@@ -37,7 +38,7 @@ public final class QueryResolver {
         }
         query = FindPreparedQuery.byName(state, idOrName);
         if (query == null) {
-            throw new RpcException(NOT_FOUND);
+            throw new RpcException(ErrorCode.QUERY_NOT_FOUND, NOT_FOUND);
         }
         if (!query.isTemplate()) {
             return query;

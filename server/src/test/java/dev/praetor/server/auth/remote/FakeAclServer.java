@@ -78,17 +78,17 @@ final class FakeAclServer implements Router {
 
     private Reply<RpcResponse<Object>> response(Object request) {
         if (failure != null) {
-            return Reply.failed(new RpcException(failure));
+            return Reply.failed(RpcException.received(failure));
         }
         return switch (request) {
             case ACLTokenGetRequest read -> token(read);
             case ACLPolicyBatchGetRequest read -> {
                 ACLToken token = tokens.get(read.options().token());
                 if (token == null) {
-                    yield Reply.failed(new RpcException("rpc error making call: ACL not found"));
+                    yield Reply.failed(RpcException.received("rpc error making call: ACL not found"));
                 }
                 if (!policyIdsOf(token).containsAll(Objects.requireNonNull(read.policyIds()))) {
-                    yield Reply.failed(new RpcException("rpc error making call: Permission denied"));
+                    yield Reply.failed(RpcException.received("rpc error making call: Permission denied"));
                 }
                 yield success(new ACLPolicyBatchResponse(lookUp(read.policyIds(), policies), QueryMetaCodec.ZERO));
             }
@@ -113,7 +113,7 @@ final class FakeAclServer implements Router {
     private Reply<RpcResponse<Object>> token(ACLTokenGetRequest read) {
         ACLToken token = tokens.get(read.tokenId());
         return token == null
-                ? Reply.failed(new RpcException("rpc error making call: token does not exist: ACL not found"))
+                ? Reply.failed(RpcException.received("rpc error making call: token does not exist: ACL not found"))
                 : success(new ACLTokenResponse(token, false, "dc1", ExpandedTokenInfoCodec.ZERO, QueryMetaCodec.ZERO));
     }
 

@@ -15,6 +15,7 @@ import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.model.catalog.ServicePort;
 import dev.praetor.model.catalog.Weights;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.query.PreparedQueryExecuteRequest;
 import dev.praetor.model.query.PreparedQueryExecuteResponse;
 import dev.praetor.model.query.PreparedQueryExecuteResponseBuilder;
@@ -135,13 +136,13 @@ final class FixedCatalog implements Router {
     @Override
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         if (failing) {
-            return Reply.failed(new RpcException("No cluster leader"));
+            return Reply.failed(new RpcException(ErrorCode.NO_LEADER, "No cluster leader"));
         }
         if (!List.of("", "dc1").contains(method.routing().datacenter().apply(request))) {
-            return Reply.failed(new RpcException("No path to datacenter"));
+            return Reply.failed(new RpcException(ErrorCode.NO_PATH_TO_DATACENTER, "No path to datacenter"));
         }
         if (request instanceof PreparedQueryExecuteRequest execute && !queries.containsKey(execute.queryIdOrName())) {
-            return Reply.failed(new RpcException("Query not found"));
+            return Reply.failed(new RpcException(ErrorCode.QUERY_NOT_FOUND, "Query not found"));
         }
         Reply<RpcResponse<R>> reply = Reply.of(answer(method, request));
         synchronized (this) {

@@ -93,7 +93,7 @@ public final class EventStreams {
 
     /** The server knows the header's value as {@code since}. */
     private static Throwable blameLastEventId(Throwable cause) {
-        HistoryException rejected = HistoryException.parse(String.valueOf(cause.getMessage()));
+        HistoryException rejected = HistoryException.of(cause);
         return rejected != null && rejected.reason().startsWith("Invalid since ")
                 ? new HttpError(400, rejected.reason().replaceFirst("since", LAST_EVENT_ID))
                 : cause;

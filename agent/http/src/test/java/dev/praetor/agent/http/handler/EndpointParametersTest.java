@@ -16,6 +16,7 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.build.SeedSource;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
@@ -52,7 +53,7 @@ class EndpointParametersTest {
     private record NoPath() implements Router {
         @Override
         public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-            return Reply.failed(new RpcException(ROUTER_ERROR));
+            return Reply.failed(new RpcException(ErrorCode.NO_PATH_TO_DATACENTER, ROUTER_ERROR));
         }
     }
 

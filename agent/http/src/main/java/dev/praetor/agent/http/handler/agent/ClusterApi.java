@@ -114,7 +114,7 @@ public record ClusterApi(Api api, BooleanSupplier enabled, Executor executor) {
     private static Throwable asAgentError(Throwable cause) {
         ErrorCode code = ErrorCode.of(cause);
         return code.isDenial() || code == ErrorCode.CHECK_WITHOUT_TTL
-                ? new RpcException(ErrorMessages.original(cause))
+                ? new RpcException(code, ErrorMessages.original(cause))
                 : cause;
     }
 

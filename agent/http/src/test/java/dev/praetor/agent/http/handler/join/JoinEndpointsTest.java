@@ -13,6 +13,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.join.JoinErrors;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
@@ -103,12 +104,12 @@ class JoinEndpointsTest {
         assertThat(post("join", "{}").join()).isEqualTo(429);
         assertThat(waiting).noneMatch(CompletableFuture::isDone);
 
-        firstCall.fail(new RpcException(JoinErrors.BAD_TOKEN));
+        firstCall.fail(new RpcException(ErrorCode.PERMISSION_DENIED, JoinErrors.BAD_TOKEN));
         assertThat(first.join()).isEqualTo(403);
         CompletableFuture<Integer> next = post("join", "{}");
         servers.calls
                 .take()
-                .fail(new RpcException("rpc error making call: " + JoinErrors.CONFLICT + "the name is taken"));
+                .fail(RpcException.received("rpc error making call: " + JoinErrors.CONFLICT + "the name is taken"));
         assertThat(next.join()).isEqualTo(409);
     }
 }
