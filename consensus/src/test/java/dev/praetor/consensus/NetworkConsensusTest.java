@@ -3,6 +3,12 @@ package dev.praetor.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.alipay.sofa.jraft.Node;
+import com.alipay.sofa.jraft.NodeManager;
+import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
+import com.alipay.sofa.jraft.util.Utils;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.consensus.jraft.AddressBook;
 import dev.praetor.consensus.jraft.InternalStateFile;
@@ -10,10 +16,15 @@ import dev.praetor.consensus.jraft.JRaftConsensus;
 import dev.praetor.consensus.jraft.JRaftSettings;
 import dev.praetor.consensus.jraft.net.LoopbackNetwork;
 import dev.praetor.consensus.jraft.net.NetworkTransport;
+import dev.praetor.consensus.jraft.rpc.Peers;
+import dev.praetor.consensus.jraft.rpc.RaftMessage;
+import dev.praetor.consensus.jraft.rpc.RaftTransport;
 import dev.praetor.state.machine.StateMachine;
+import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +95,83 @@ class NetworkConsensusTest extends DurableContract {
             } finally {
                 resumed.complete(true);
             }
+        }
+    }
+
+    /**
+     * JRaft's lease lapses for a moment when one follower falls silent. The test expires it directly, and the election
+     * timeout of one minute keeps JRaft from renewing it.
+     */
+    @Test
+    void aLeaderGrantsNoPreVote() throws Exception {
+        NetworkTestCluster cluster = new NetworkTestCluster(List.of("leader"), directory, 200);
+        try (cluster) {
+            TestCluster.TestNode leader = cluster.start("leader");
+            addFollowers(cluster, leader);
+            long term = leader.consensus().leadership().term();
+            Node node = NodeManager.getInstance().getAllNodes().stream()
+                    .filter(each -> each.getNodeId().getPeerId().equals(Peers.peer("leader")))
+                    .findFirst()
+                    .orElseThrow();
+            Field lease = NodeImpl.class.getDeclaredField("lastLeaderTimestamp");
+            lease.setAccessible(true);
+            lease.setLong(node, Utils.monotonicMs() - Duration.ofHours(1).toMillis());
+
+            byte[] response = cluster.send(
+                    "b",
+                    "leader",
+                    RaftMessage.VOTE,
+                    RequestVoteRequest.newBuilder()
+                            .setPreVote(true)
+                            .setGroupId(node.getGroupId())
+                            .setServerId(Peers.peer("b").toString())
+                            .setPeerId(Peers.peer("leader").toString())
+                            .setTerm(term + 1)
+                            .setLastLogTerm(term)
+                            .setLastLogIndex(Integer.MAX_VALUE)
+                            .build()
+                            .toByteArray());
+
+            RequestVoteResponse vote = RequestVoteResponse.parseFrom(Arrays.copyOfRange(response, 1, response.length));
+            assertThat(vote.getGranted()).isFalse();
+            assertThat(vote.getTerm()).isEqualTo(term);
+        }
+    }
+
+    /** To the first voter in ID order, this looks as if the leader's process had exited. No timeout expires. */
+    @Test
+    void aFollowerWhoseConnectionsAreRejectedStartsNoElection() {
+        NetworkTestCluster cluster = new NetworkTestCluster(List.of("a"), directory, 200);
+        try (cluster) {
+            TestCluster.TestNode leader = cluster.start("a");
+            List<TestCluster.TestNode> followers = addFollowers(cluster, leader);
+            awaitSameLog(leader, followers);
+            await().until(() -> followers.stream()
+                    .allMatch(follower ->
+                            follower.consensus().leadership().leaderId().equals("a")));
+            Leadership before = leader.consensus().leadership();
+
+            cluster.network.reject("b", "a");
+            cluster.network.reject("a", "b");
+
+            await().during(Duration.ofSeconds(1))
+                    .until(() -> leader.consensus().leadership().equals(before));
+            Commands.awaitApplied(leader.consensus().apply(Commands.set("a", "1"), before.term()));
+            assertThat(followers.getFirst().consensus().leadership().term()).isEqualTo(before.term());
+        }
+    }
+
+    /** The leader's own connections keep working, so no follower misses a heartbeat. */
+    @Test
+    void aLeaderThatNoFollowerCanReachHandsOver() {
+        NetworkTestCluster cluster = new NetworkTestCluster(List.of("a"), directory, 3);
+        try (cluster) {
+            List<TestCluster.TestNode> followers = addFollowers(cluster, cluster.start("a"));
+
+            cluster.network.reject("b", "a");
+            cluster.network.reject("c", "a");
+
+            Commands.awaitApplied(awaitLeader(followers).consensus().apply(Commands.set("a", "1"), Consensus.ANY_TERM));
         }
     }
 
@@ -227,6 +315,25 @@ class NetworkConsensusTest extends DurableContract {
         public TestNode startEmpty(String id) {
             FileUtils.deleteQuietly(directory.resolve(id).toFile());
             return start(id, List.of());
+        }
+
+        /** Sends a Raft request in a member's name, and returns the response. */
+        byte[] send(String from, String to, RaftMessage kind, byte[] request) {
+            CompletableFuture<byte[]> result = new CompletableFuture<>();
+            transports
+                    .get(from)
+                    .send(from, to, kind, request, Duration.ofMinutes(1), new RaftTransport.ResponseCallback() {
+                        @Override
+                        public void received(byte[] response) {
+                            result.complete(response);
+                        }
+
+                        @Override
+                        public void failed(String reason, boolean timedOut) {
+                            result.completeExceptionally(new AssertionError(reason));
+                        }
+                    });
+            return result.join();
         }
 
         /** Simulates a killed process: its connections close and its port refuses new ones. */

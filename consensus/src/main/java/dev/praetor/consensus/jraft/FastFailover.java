@@ -6,9 +6,11 @@ import com.alipay.sofa.jraft.rpc.Connection;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
+import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.Member;
+import dev.praetor.consensus.jraft.rpc.LeaderReachability;
 import dev.praetor.consensus.jraft.rpc.Peers;
 import dev.praetor.consensus.jraft.rpc.RaftMessage;
 import dev.praetor.consensus.jraft.rpc.RaftTransport;
@@ -21,9 +23,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts an election before the timeout when the leader's process has certainly exited: its connection closed and its
+ * Starts an election before the timeout when the leader's process has exited: its connection closed and its
  * port refuses new ones. Voters take turns in ID order to avoid a split vote. A leader that is slow or silently
  * partitioned gets the usual election timeout.
+ *
+ * <p>This election has no pre-vote, so it deposes any leader. A firewall that rejects one follower's connections looks
+ * like an exit to that follower. A voter therefore campaigns only if a quorum confirms that it cannot reach the leader.
  *
  * <p>A new leader accepts no write until it has applied its whole log. A voter with a large backlog, as after a restart,
  * therefore swaps turns with the next one. Thread-safe.
@@ -40,6 +45,7 @@ final class FastFailover {
     private final MetaFile meta;
     private final Membership membership;
     private final RaftTransport transport;
+    private final LeaderReachability reachability;
     private final Timers timers;
     private final String selfId;
     private final Supplier<Duration> electionTimeout;
@@ -50,6 +56,7 @@ final class FastFailover {
             MetaFile meta,
             Membership membership,
             RaftTransport transport,
+            LeaderReachability reachability,
             Timers timers,
             String selfId,
             Supplier<Duration> electionTimeout) {
@@ -58,6 +65,7 @@ final class FastFailover {
         this.meta = meta;
         this.membership = membership;
         this.transport = transport;
+        this.reachability = reachability;
         this.timers = timers;
         this.selfId = selfId;
         this.electionTimeout = electionTimeout;
@@ -86,8 +94,17 @@ final class FastFailover {
         }
     }
 
+    /** Runs the action after some turns, if a quorum then cannot reach the leader. */
     private void afterTurns(int turns, Runnable action) {
-        timers.schedule(turnLength().multipliedBy(turns), () -> Thread.startVirtualThread(action));
+        timers.schedule(turnLength().multipliedBy(turns), () -> Thread.startVirtualThread(() -> ifConfirmed(action)));
+    }
+
+    private void ifConfirmed(Runnable action) {
+        reachability.cutOffQuorum(true).whenDone(outcome -> {
+            if (outcome instanceof Outcome.Success<List<String>>(List<String> voters) && !voters.isEmpty()) {
+                Thread.startVirtualThread(action);
+            }
+        });
     }
 
     private Duration turnLength() {

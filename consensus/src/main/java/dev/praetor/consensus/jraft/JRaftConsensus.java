@@ -26,6 +26,7 @@ import dev.praetor.consensus.RaftStats;
 import dev.praetor.consensus.Submission;
 import dev.praetor.consensus.jraft.rpc.ClusterIdentity;
 import dev.praetor.consensus.jraft.rpc.FilteredTransport;
+import dev.praetor.consensus.jraft.rpc.LeaderReachability;
 import dev.praetor.consensus.jraft.rpc.LeadershipCheck;
 import dev.praetor.consensus.jraft.rpc.Peers;
 import dev.praetor.consensus.jraft.rpc.RaftTransport;
@@ -83,6 +84,7 @@ public final class JRaftConsensus implements Consensus {
     private final LeaderContact contact;
     private final StartupBacklog backlog = new StartupBacklog();
     private final LeadershipTransfer transfer;
+    private final LeaderHandover handover;
     private final CatchUp catchUp;
     private final ConfirmedReads reads;
     private final RaftTransport.Registration registration;
@@ -157,12 +159,15 @@ public final class JRaftConsensus implements Consensus {
         membership = new Membership(node, settings.self(), addresses);
         transfer = new LeadershipTransfer(node, feed, timers, () -> electionTimeout);
         catchUp = new CatchUp(node, timers, settings.electionTimeout());
-        LeadershipCheck check =
-                new LeadershipCheck(node, self, transport, () -> electionTimeout.plusMillis(stalls.allowanceMillis()));
+        Supplier<Duration> extendedTimeout = () -> electionTimeout.plusMillis(stalls.allowanceMillis());
+        LeadershipCheck check = new LeadershipCheck(node, self, transport, extendedTimeout);
         reads = new ConfirmedReads(feed, meta, membership, check, observer);
+        LeaderReachability reachability = new LeaderReachability(
+                new RequestDispatcher(meta::getTerm, backlog), node, self, transport, extendedTimeout);
+        handover = new LeaderHandover(feed, reachability, transfer, timers, extendedTimeout);
         FastFailover failover = new FastFailover(
-                node, self, meta, membership, transport, timers, settings.self().id(), () -> electionTimeout);
-        contact = new LeaderContact(new RequestDispatcher(meta::getTerm, backlog), feed, failover::leaderClosed);
+                node, self, meta, membership, transport, reachability, timers, id, () -> electionTimeout);
+        contact = new LeaderContact(reachability, feed, failover::leaderClosed);
         cluster.connect(this::bootstrapVoters, voters -> events.execute(() -> applyBootstrap(voters)));
         registration = transport.serve(id, cluster, contact);
         proposer = new Proposer(node, registration.dataExecutor(), options.followers());
@@ -196,6 +201,7 @@ public final class JRaftConsensus implements Consensus {
                 new LoggedState(log, directory, state.schema(), machine));
         recovery.start();
         stalls.start();
+        handover.start();
     }
 
     /**
@@ -534,6 +540,7 @@ public final class JRaftConsensus implements Consensus {
         }
         closed = true;
         stalls.stop();
+        handover.stop();
         proposer.close();
         registration.close();
         node.shutdown();

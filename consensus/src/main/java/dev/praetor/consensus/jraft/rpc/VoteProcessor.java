@@ -2,6 +2,7 @@ package dev.praetor.consensus.jraft.rpc;
 
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.rpc.RaftServerService;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
@@ -11,8 +12,16 @@ import com.alipay.sofa.jraft.rpc.impl.core.RequestVoteRequestProcessor;
 import com.google.protobuf.Message;
 
 /**
- * Rejects vote requests from non-voters. JRaft denies them only the pre-vote; a real vote request would raise the term
- * and depose a healthy leader (Raft dissertation, section 4.2.3).
+ * Denies the votes with which JRaft would let one server depose a healthy leader (Raft dissertation, sections 4.2.3 and
+ * 9.6).
+ *
+ * <ul>
+ *   <li>A leader grants no pre-vote. JRaft's leader does once its lease has expired, but it dates the lease from the
+ *       slowest follower that it still counts as alive. When one follower falls silent, the lease therefore lapses
+ *       briefly although a quorum is responding, just as that follower starts its campaign. A leader that has really
+ *       lost its quorum steps down, and then votes like any follower.
+ *   <li>A non-voter gets no vote. JRaft denies it only the pre-vote, and a real vote request would raise the term.
+ * </ul>
  */
 final class VoteProcessor extends RequestVoteRequestProcessor {
 
@@ -22,13 +31,25 @@ final class VoteProcessor extends RequestVoteRequestProcessor {
 
     @Override
     public Message processRequest0(RaftServerService service, RequestVoteRequest request, RpcRequestClosure done) {
-        if (request.getPreVote() || isEligible(service, request.getServerId())) {
+        if (request.getPreVote()) {
+            // JRaft still processes the request, because the candidate needs this member's term.
+            Message response = super.processRequest0(service, request, done);
+            return response instanceof RequestVoteResponse vote && isLeader(service)
+                    ? vote.toBuilder().setGranted(false).build()
+                    : response;
+        }
+        if (isEligible(service, request.getServerId())) {
             return super.processRequest0(service, request, done);
         }
         return RequestVoteResponse.newBuilder()
                 .setTerm(request.getTerm())
                 .setGranted(false)
                 .build();
+    }
+
+    private static boolean isLeader(RaftServerService service) {
+        State state = service instanceof NodeImpl node ? node.getNodeState() : State.STATE_FOLLOWER;
+        return state == State.STATE_LEADER || state == State.STATE_TRANSFERRING;
     }
 
     /** A member without a configuration accepts any candidate. */

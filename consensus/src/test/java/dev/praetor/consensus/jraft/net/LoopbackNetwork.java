@@ -22,6 +22,7 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,7 @@ public final class LoopbackNetwork implements AutoCloseable {
     private final Map<String, String> addresses = new ConcurrentHashMap<>();
     private final Map<String, Channel> listeners = new ConcurrentHashMap<>();
     private final Set<String> isolated = ConcurrentHashMap.newKeySet();
+    private final Set<List<String>> rejected = ConcurrentHashMap.newKeySet();
     private final Set<PartitionHandler> partitionHandlers = ConcurrentHashMap.newKeySet();
 
     /** Returns a member's address, or an empty string if it has never listened. */
@@ -119,6 +121,9 @@ public final class LoopbackNetwork implements AutoCloseable {
             // The connection attempt never completes.
             return result;
         }
+        if (rejected.contains(List.of(from, to))) {
+            return result.setFailure(new ConnectException("Connection refused"));
+        }
         int colon = address.lastIndexOf(':');
         ChannelFuture connecting = new Bootstrap()
                 .group(loop)
@@ -145,8 +150,17 @@ public final class LoopbackNetwork implements AutoCloseable {
         isolated.add(memberId);
     }
 
-    /** Undoes every {@link #isolate}. */
+    /** Acts as a firewall that resets the connections that one member opens to another, but not the reverse. */
+    public void reject(String from, String to) {
+        rejected.add(List.of(from, to));
+        partitionHandlers.stream()
+                .filter(handler -> handler.from.equals(from) && handler.to.equals(to))
+                .forEach(handler -> handler.context.close());
+    }
+
+    /** Undoes every {@link #isolate} and {@link #reject}. */
     public void heal() {
+        rejected.clear();
         isolated.clear();
         partitionHandlers.forEach(PartitionHandler::release);
     }
