@@ -17,6 +17,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) {
+        JdkNetworking.configure();
         Terminal terminal = new Terminal(
                 System.in,
                 stream(FileDescriptor.out, 8192, Tty.isStdoutTty()),
