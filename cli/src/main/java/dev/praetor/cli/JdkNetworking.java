@@ -24,7 +24,8 @@ final class JdkNetworking {
     static void configure() {
         // A cached address would outlive a failover, and a cached failure would outlive a new record.
         Security.setProperty("networkaddress.cache.ttl", System.getProperty("sun.net.inetaddr.ttl", "0"));
-        Security.setProperty("networkaddress.cache.negative.ttl", System.getProperty("sun.net.inetaddr.negative.ttl", "0"));
+        Security.setProperty(
+                "networkaddress.cache.negative.ttl", System.getProperty("sun.net.inetaddr.negative.ttl", "0"));
         // A class literal would load the TLS classes for every command.
         Security.setProperty("ssl.SocketFactory.provider", "dev.praetor.base.tls.SystemSocketFactory");
         Properties system = System.getProperties();

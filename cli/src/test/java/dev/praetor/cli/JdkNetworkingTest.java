@@ -35,13 +35,15 @@ final class JdkNetworkingTest {
     void cachesNoAddressAndAcceptsALargeChainFromASystemCa(@TempDir Path directory) throws Exception {
         EphemeralCa ca = new EphemeralCa("system");
         Stream<String> names = IntStream.range(0, 2000).mapToObj(number -> "host-" + number + ".example");
-        Identity leaf = ca.issue("web", Stream.concat(Stream.of("web.test"), names).toArray(String[]::new));
+        Identity leaf =
+                ca.issue("web", Stream.concat(Stream.of("web.test"), names).toArray(String[]::new));
         List<X509Certificate> chain = new ArrayList<>(leaf.chain());
         chain.addAll(Collections.nCopies(12, ca.certificate()));
-        HttpsServer server = HttpsServer.create(new InetSocketAddress(GoAddress.of("127.0.0.1"), 0), 0, "/", exchange -> {
-            exchange.sendResponseHeaders(200, -1);
-            exchange.close();
-        });
+        HttpsServer server =
+                HttpsServer.create(new InetSocketAddress(GoAddress.of("127.0.0.1"), 0), 0, "/", exchange -> {
+                    exchange.sendResponseHeaders(200, -1);
+                    exchange.close();
+                });
         server.setHttpsConfigurator(new HttpsConfigurator(TlsContexts.of(new Identity(chain, leaf.key()), List.of())));
         server.start();
         try {

@@ -32,7 +32,7 @@ public record PemBlock(String type, boolean encrypted, byte[] bytes) {
 
     /**
      * Returns all complete blocks in order, skipping malformed blocks and surrounding text. Allows a byte order mark,
-     * and a block that starts on the line where another ends.
+     * spaces within lines, and a block that starts on the line where another ends.
      */
     public static List<PemBlock> all(byte[] file) {
         List<PemBlock> blocks = new ArrayList<>();
@@ -54,7 +54,7 @@ public record PemBlock(String type, boolean encrypted, byte[] bytes) {
             } else if (line.indexOf(':') >= 0) {
                 encrypted |= line.startsWith("Proc-Type:") && line.endsWith("ENCRYPTED");
             } else {
-                content.append(line);
+                content.append(line.replace(" ", "").replace("\t", ""));
             }
         }
         return blocks;
@@ -93,8 +93,12 @@ public record PemBlock(String type, boolean encrypted, byte[] bytes) {
 
     /** Parses the content for use with the JDK's TLS. */
     public X509Certificate certificate() throws CertificateException {
-        return (X509Certificate)
-                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(bytes));
+        CertificateFactory factory = CertificateFactory.getInstance("X.509");
+        try {
+            return (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(bytes));
+        } catch (CertificateException rejection) {
+            return NamelessCertificate.recover(bytes, factory, rejection);
+        }
     }
 
     public boolean isCertificate() {

@@ -64,11 +64,6 @@ public final class CertificateRules {
         return "certificate has expired or is not yet valid: current time " + local + " is " + relation + " " + bound;
     }
 
-    /** Returns the certificate's DNS names. */
-    static List<String> hostNames(X509Certificate certificate) {
-        return names(certificate, DNS_NAME);
-    }
-
     private static String unbracketed(String host) {
         return host.startsWith("[") && host.endsWith("]") && host.length() > 2
                 ? host.substring(1, host.length() - 1)
@@ -77,7 +72,7 @@ public final class CertificateRules {
 
     private static @Nullable String mismatch(X509Certificate certificate, String host) {
         InetAddress address = GoAddress.parse(host);
-        List<String> valid = address == null ? hostNames(certificate) : addresses(certificate);
+        List<String> valid = address == null ? names(certificate, DNS_NAME) : addresses(certificate);
         String expected = address == null ? host : GoAddress.text(address);
         if (valid.stream().anyMatch(each -> address == null ? matches(each, host) : each.equals(expected))) {
             return null;
@@ -128,7 +123,8 @@ public final class CertificateRules {
         }
     }
 
-    private static List<String> names(X509Certificate certificate, int kind) {
+    /** Returns the subject alternative names of one type. */
+    static List<String> names(X509Certificate certificate, int kind) {
         List<String> names = new ArrayList<>();
         try {
             Collection<List<?>> all = certificate.getSubjectAlternativeNames();

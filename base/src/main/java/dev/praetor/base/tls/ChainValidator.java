@@ -1,31 +1,48 @@
 package dev.praetor.base.tls;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.pki.NamelessCertificate;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAPublicKey;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies a certificate chain as Go does, trying every path from the leaf to a trusted CA. Each certificate with the
  * issuer's name is a candidate, trusted ones first. The JDK verifies the chain too. It tries fewer paths and checks
  * more, such as revoked keys and weak algorithms, but ignores a trusted certificate's own validity period, name
- * constraints and usages. Single use; not thread-safe.
+ * constraints and usages.
+ *
+ * <p>The JDK cannot verify a {@link NamelessCertificate}, so for such a leaf this class also rejects weak algorithms and
+ * unknown critical extensions. Single use; not thread-safe.
  */
 final class ChainValidator {
 
-    private static final String UNKNOWN_AUTHORITY = "certificate signed by unknown authority";
+    static final String UNKNOWN_AUTHORITY = "certificate signed by unknown authority";
 
     /** The most signatures to check before rejecting a chain, however many paths it has. */
     private static final int MAX_SIGNATURES = 100;
 
     private static final String ANY_USAGE = "2.5.29.37.0";
+
+    /** Spelled out, so that BouncyCastle is loaded only for CAs that have the extension. */
+    private static final String NAME_CONSTRAINTS = "2.5.29.30";
+
+    /** Key usage, subject alternative names, basic constraints, name constraints, policies and extended key usage. */
+    private static final Set<String> HANDLED_EXTENSIONS =
+            Set.of("2.5.29.15", "2.5.29.17", "2.5.29.19", NAME_CONSTRAINTS, "2.5.29.32", "2.5.29.37");
+
+    private static final String STRONG_SIGNATURES = "SHA(256|384|512)with(RSA|ECDSA)|Ed25519";
+    private static final int MIN_RSA_BITS = 1024;
 
     /** Go's names for public key types. */
     private static final Map<String, String> KEY_TYPES = Map.of(
@@ -70,7 +87,7 @@ final class ChainValidator {
         if (validityError != null) {
             return validityError;
         }
-        return trusted.contains(leaf) ? usageError(List.of(leaf)) : extendPath(new ArrayList<>(List.of(leaf)));
+        return trusted.contains(leaf) ? pathError(List.of(leaf)) : extendPath(new ArrayList<>(List.of(leaf)));
     }
 
     /** Returns why a path cannot be extended to a trusted CA, or {@code null} if it can. */
@@ -93,7 +110,7 @@ final class ChainValidator {
             String error = issuerError(candidate, path);
             if (error == null) {
                 path.add(candidate);
-                error = trusted.contains(candidate) ? usageError(path) : extendPath(path);
+                error = trusted.contains(candidate) ? pathError(path) : extendPath(path);
                 path.removeLast();
             }
             if (error == null) {
@@ -125,7 +142,9 @@ final class ChainValidator {
     /** Returns why a candidate is not the certificate's signer, or {@code null} if it is. */
     private static @Nullable String signatureError(X509Certificate certificate, X509Certificate candidate) {
         boolean[] keyUsage = candidate.getKeyUsage();
-        if (candidate.getBasicConstraints() < 0 || keyUsage != null && !keyUsage[5]) {
+        // Only version 3 has extensions that can mark a certificate as a CA.
+        boolean notCa = candidate.getVersion() >= 3 && candidate.getBasicConstraints() < 0;
+        if (notCa || keyUsage != null && !keyUsage[5]) {
             return "x509: invalid signature: parent certificate cannot sign this kind of certificate";
         }
         try {
@@ -155,22 +174,50 @@ final class ChainValidator {
         if (validityError != null) {
             return validityError;
         }
-        String name;
-        try {
-            name = DnsConstraints.of(authority).rejection(CertificateRules.hostNames(chain.getFirst()));
-        } catch (IllegalArgumentException malformed) {
-            return "invalid NameConstraints extension";
+        byte[] constraints = authority.getExtensionValue(NAME_CONSTRAINTS);
+        String nameError = constraints == null
+                ? null
+                : CaConstraints.rejection(
+                        constraints, criticalExtensions(authority).contains(NAME_CONSTRAINTS), path);
+        if (nameError != null) {
+            return nameError;
         }
-        if (name != null) {
-            return "a root or intermediate certificate is not authorized to sign for this name: " + name;
+        if (authority.getBasicConstraints() < 0) {
+            // An old certificate may be a root, because the operator chose it. Any leaf could pose as an intermediate.
+            return trusted.contains(authority) ? null : "certificate is not authorized to sign other certificates";
         }
         return path.size() - 1 > authority.getBasicConstraints()
                 ? "too many intermediates for path length constraint"
                 : null;
     }
 
-    private @Nullable String usageError(List<X509Certificate> path) {
-        return path.stream().allMatch(this::isPermitted) ? null : "certificate specifies an incompatible key usage";
+    private static Set<String> criticalExtensions(X509Certificate certificate) {
+        return Objects.requireNonNullElse(certificate.getCriticalExtensionOIDs(), Set.of());
+    }
+
+    /** Returns why a path from the leaf to a trusted CA is invalid, or {@code null} if it is valid. */
+    private @Nullable String pathError(List<X509Certificate> path) {
+        if (!path.stream().allMatch(this::isPermitted)) {
+            return "certificate specifies an incompatible key usage";
+        }
+        return path.getFirst() instanceof NamelessCertificate ? weakness(path) : null;
+    }
+
+    private static @Nullable String weakness(List<X509Certificate> path) {
+        for (X509Certificate certificate : path) {
+            if (!HANDLED_EXTENSIONS.containsAll(criticalExtensions(certificate))) {
+                return "unhandled critical extension";
+            }
+            if (certificate.getPublicKey() instanceof RSAPublicKey key
+                    && key.getModulus().bitLength() < MIN_RSA_BITS) {
+                return "insecure RSA key of " + key.getModulus().bitLength() + " bits";
+            }
+            if (!certificate.equals(path.getLast())
+                    && !certificate.getSigAlgName().matches(STRONG_SIGNATURES)) {
+                return "cannot verify signature: insecure algorithm " + certificate.getSigAlgName();
+            }
+        }
+        return null;
     }
 
     private boolean isPermitted(X509Certificate certificate) {

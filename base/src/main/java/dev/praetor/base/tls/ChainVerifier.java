@@ -1,5 +1,6 @@
 package dev.praetor.base.tls;
 
+import dev.praetor.base.pki.NamelessCertificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -7,7 +8,10 @@ import java.util.List;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Verifies certificate chains with both Go's rules and the JDK. A chain must pass both. Immutable. */
+/**
+ * Verifies certificate chains with both Go's rules and the JDK. A chain must pass both, unless its leaf is a
+ * {@link NamelessCertificate}, which the JDK cannot read. Immutable.
+ */
 final class ChainVerifier {
 
     /** The prefix of Go's certificate verification errors. */
@@ -15,7 +19,9 @@ final class ChainVerifier {
 
     private static final X509Certificate[] NO_ISSUERS = {};
 
-    /** {@code null} if no CA is trusted. */
+    private final X509Certificate[] trusted;
+
+    /** {@code null} if the JDK can read no trusted CA. */
     private final @Nullable X509ExtendedTrustManager platform;
 
     private final CertificateUsage usage;
@@ -27,12 +33,16 @@ final class ChainVerifier {
     }
 
     /**
-     * @param trusted the trusted CAs; {@code null} for the JDK's, empty to trust none
+     * @param trusted the trusted CAs; empty to trust none
      * @param usage the required key usage
      * @param prefix the prefix of error messages
      */
-    ChainVerifier(@Nullable List<X509Certificate> trusted, CertificateUsage usage, String prefix) throws TlsException {
-        this.platform = trusted != null && trusted.isEmpty() ? null : TlsContexts.trust(trusted);
+    ChainVerifier(List<X509Certificate> trusted, CertificateUsage usage, String prefix) throws TlsException {
+        this.trusted = trusted.toArray(NO_ISSUERS);
+        List<X509Certificate> readable = trusted.stream()
+                .filter(each -> !(each instanceof NamelessCertificate))
+                .toList();
+        this.platform = readable.isEmpty() ? null : TlsContexts.trust(readable);
         this.usage = usage;
         this.prefix = prefix;
     }
@@ -45,9 +55,12 @@ final class ChainVerifier {
      * @param check runs the JDK's verification after Go's rules have passed
      */
     void verifyChain(X509Certificate[] chain, Platform check) throws CertificateRejectedException {
-        String rejection = ChainValidator.of(chain, issuers(), usage, Instant.now());
+        String rejection = ChainValidator.of(chain, trusted, usage, Instant.now());
+        if (rejection == null && chain[0] instanceof NamelessCertificate) {
+            return;
+        }
         if (rejection != null || platform == null) {
-            throw rejected(String.valueOf(rejection), null);
+            throw rejected(rejection == null ? ChainValidator.UNKNOWN_AUTHORITY : rejection, null);
         }
         try {
             check.check(platform);

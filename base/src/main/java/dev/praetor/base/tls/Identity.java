@@ -2,6 +2,7 @@ package dev.praetor.base.tls;
 
 import dev.praetor.base.pki.Der;
 import dev.praetor.base.pki.PemBlock;
+import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -11,6 +12,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -22,6 +24,9 @@ import java.util.List;
  * @param chain leaf first
  */
 public record Identity(List<X509Certificate> chain, PrivateKey key) {
+
+    private static final byte INTEGER = 2;
+    private static final byte OCTET_STRING = 4;
 
     public Identity {
         chain = List.copyOf(chain);
@@ -100,21 +105,31 @@ public record Identity(List<X509Certificate> chain, PrivateKey key) {
                 + blocks.stream().map(PemBlock::type).toList());
     }
 
+    /** Like Go, ignores the block's label and any bytes after the key. */
     static PrivateKey parse(PemBlock block, PublicKey expected) throws TlsException {
-        if (block.encrypted() || block.type().equals("ENCRYPTED PRIVATE KEY")) {
+        byte[] bytes = block.bytes();
+        // Every encoding is a sequence that starts with a one-byte version. The type of the next field tells them
+        // apart.
+        int lengthBytes = bytes.length > 1 && bytes[1] < 0 ? bytes[1] & 0x7f : 0;
+        int start = 2 + lengthBytes;
+        if (block.encrypted() || lengthBytes > 2 || bytes.length < start + 4 || bytes[start] != INTEGER) {
             throw new TlsException("tls: failed to parse private key");
         }
-        switch (block.type()) {
-            case "RSA PRIVATE KEY", "EC PRIVATE KEY" -> {
-                if (!block.type().startsWith(expected.getAlgorithm() + " ")) {
-                    throw new TlsException("tls: private key type does not match public key type");
-                }
-                return decode(expected.getAlgorithm(), Der.pkcs8(expected, block.bytes()));
-            }
-            default -> {
-                return pkcs8(block.bytes(), expected.getAlgorithm());
-            }
+        int length = lengthBytes == 0 ? bytes[1] : new BigInteger(1, bytes, 2, lengthBytes).intValue();
+        byte[] key = Arrays.copyOf(bytes, Math.min(bytes.length, start + length));
+        return switch (bytes[start + 3]) {
+            case INTEGER -> bare("RSA", key, expected);
+            case OCTET_STRING -> bare("EC", key, expected);
+            default -> pkcs8(key, expected.getAlgorithm());
+        };
+    }
+
+    /** Decodes a PKCS #1 or SEC 1 key, which does not declare its algorithm. */
+    private static PrivateKey bare(String algorithm, byte[] key, PublicKey expected) throws TlsException {
+        if (!algorithm.equals(expected.getAlgorithm())) {
+            throw new TlsException("tls: private key type does not match public key type");
         }
+        return decode(algorithm, Der.pkcs8(expected, key));
     }
 
     /** A PKCS #8 key declares its own algorithm; the certificate's algorithm is only tried first. */

@@ -15,13 +15,24 @@ public final class ServerName {
     private ServerName() {}
 
     /**
-     * Sets the SNI name and optionally enables the JDK's hostname verification.
+     * Sets the SNI name and optionally enables the JDK's hostname verification. As in Go, a name with underscores is
+     * sent too, because it may select a route or certificate.
      *
      * @param parameters modified in place
      * @param name the name or address that the connection was created for
      * @param verify whether the certificate must match the name
      */
     public static void configure(SSLParameters parameters, String name, boolean verify) {
+        configureIfValid(parameters, name, verify);
+        if (!CertificateRules.isAddress(name) && !name.isEmpty() && !name.equals(".") && !isValidSni(name)) {
+            byte[] encoded =
+                    (name.endsWith(".") ? name.substring(0, name.length() - 1) : name).getBytes(StandardCharsets.UTF_8);
+            parameters.setServerNames(List.of(new SNIServerName(StandardConstants.SNI_HOST_NAME, encoded) {}));
+        }
+    }
+
+    /** Like {@link #configure}, but omits a name that the JDK's servers reject. For servers that ignore the name. */
+    static void configureIfValid(SSLParameters parameters, String name, boolean verify) {
         boolean address = CertificateRules.isAddress(name);
         boolean sendSni = !address && isValidSni(name);
         if (sendSni) {
@@ -30,18 +41,6 @@ public final class ServerName {
         if (verify && (address || sendSni)) {
             // The JDK cannot verify other names, such as those with underscores, so only ServerTrust checks them.
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        }
-    }
-
-    /**
-     * Sends a name that selects a route or certificate. Unlike {@link #configure}, it also sends a name with
-     * underscores, which node and datacenter names may contain and the JDK's servers reject.
-     */
-    static void require(SSLParameters parameters, String name) {
-        if (!CertificateRules.isAddress(name) && !name.isEmpty() && !isValidSni(name)) {
-            byte[] encoded =
-                    (name.endsWith(".") ? name.substring(0, name.length() - 1) : name).getBytes(StandardCharsets.UTF_8);
-            parameters.setServerNames(List.of(new SNIServerName(StandardConstants.SNI_HOST_NAME, encoded) {}));
         }
     }
 

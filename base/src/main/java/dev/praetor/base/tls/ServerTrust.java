@@ -33,9 +33,9 @@ public final class ServerTrust extends X509ExtendedTrustManager {
     /**
      * Verifies the chain and the host name.
      *
-     * @param trusted the trusted CAs; {@code null} for the JDK's, empty to trust none
+     * @param trusted the trusted CAs; empty to trust none
      */
-    public static ServerTrust of(@Nullable List<X509Certificate> trusted) throws TlsException {
+    public static ServerTrust of(List<X509Certificate> trusted) throws TlsException {
         return new ServerTrust(new ChainVerifier(trusted, CertificateUsage.SERVER, ChainVerifier.ERROR_PREFIX), true);
     }
 

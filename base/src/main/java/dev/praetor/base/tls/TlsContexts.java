@@ -18,31 +18,29 @@ import org.jspecify.annotations.Nullable;
 /** Creates JDK TLS contexts from identities and CAs. Stateless. */
 public final class TlsContexts {
 
+    static {
+        CertificateProvider.install();
+    }
+
     private TlsContexts() {}
 
     /**
      * Creates a server or client context.
      *
      * @param identity the identity to present; {@code null} for none
-     * @param trusted the trusted CAs; {@code null} for the JDK's
+     * @param trusted the trusted CAs
      */
-    public static SSLContext of(@Nullable Identity identity, @Nullable List<X509Certificate> trusted)
-            throws TlsException {
-        return with(identity, trusted == null ? null : trust(trusted));
+    public static SSLContext of(@Nullable Identity identity, List<X509Certificate> trusted) throws TlsException {
+        return with(identity, trust(trusted));
     }
 
-    /**
-     * Creates a context with a custom trust manager.
-     *
-     * @param trust {@code null} for the JDK's
-     */
-    public static SSLContext with(@Nullable Identity identity, @Nullable X509ExtendedTrustManager trust)
-            throws TlsException {
+    /** Creates a context with a custom trust manager. */
+    public static SSLContext with(@Nullable Identity identity, X509ExtendedTrustManager trust) throws TlsException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(
                     identity == null ? null : new KeyManager[] {new SingleIdentityKeyManager(identity)},
-                    trust == null ? null : new TrustManager[] {trust},
+                    new TrustManager[] {trust},
                     null);
             return context;
         } catch (GeneralSecurityException e) {
@@ -53,9 +51,9 @@ public final class TlsContexts {
     /**
      * Creates a trust manager for the given CAs.
      *
-     * @param trusted {@code null} for the JDK's
+     * @param trusted {@code null} for the JDK's, which only {@link SystemCas} may use
      */
-    public static X509ExtendedTrustManager trust(@Nullable List<X509Certificate> trusted) throws TlsException {
+    static X509ExtendedTrustManager trust(@Nullable List<X509Certificate> trusted) throws TlsException {
         try {
             TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             factory.init(trusted == null ? null : store(trusted));

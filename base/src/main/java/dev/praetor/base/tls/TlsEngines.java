@@ -96,7 +96,7 @@ public final class TlsEngines {
         SSLEngine engine = restrict(context().createSSLEngine(name, port));
         engine.setUseClientMode(true);
         SSLParameters parameters = engine.getSSLParameters();
-        ServerName.configure(parameters, name, verify);
+        ServerName.configureIfValid(parameters, name, verify);
         engine.setSSLParameters(parameters);
         return engine;
     }
@@ -105,7 +105,7 @@ public final class TlsEngines {
     public SSLEngine routedClient(String name, int port) {
         SSLEngine engine = client(name, port, true);
         SSLParameters parameters = engine.getSSLParameters();
-        ServerName.require(parameters, name);
+        ServerName.configure(parameters, name, true);
         engine.setSSLParameters(parameters);
         return engine;
     }

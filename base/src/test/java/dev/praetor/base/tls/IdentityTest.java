@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.base.pki.PemBlock;
 import dev.praetor.build.Seed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
@@ -212,6 +214,23 @@ final class IdentityTest {
             Identity.of(certificate, key);
         } catch (TlsException rejected) {
             assertThat(rejected.getMessage()).isNotEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RSA", "EC"})
+    void readsEveryEncodingUnderAnyLabel(String algorithm) throws Exception {
+        KeyPair keys = TestPem.keys(algorithm);
+        byte[] certificate = certificate(keys);
+        for (byte[] pem : List.of(pkcs8(keys), TestPem.pem(keys.getPrivate()))) {
+            byte[] der = PemBlock.all(pem).getFirst().bytes();
+            for (String label : List.of("PRIVATE KEY", "EC PRIVATE KEY", "RSA PRIVATE KEY", "ECDSA PRIVATE KEY")) {
+                String trailingBytes = PemBlock.encode(label, Arrays.copyOf(der, der.length + 2));
+                String spaced = trailingBytes.replaceAll("(?m)^(\\w{2})", "$1 \t");
+                assertThat(Identity.isKeyPair(
+                                Identity.of(certificate, ascii(spaced)).key(), keys.getPublic()))
+                        .isTrue();
+            }
         }
     }
 }

@@ -161,7 +161,7 @@ class ServerTrustTest {
                             context.getSocketFactory().createSocket(plain, name, listener.getLocalPort(), true)) {
                 SSLParameters parameters = socket.getSSLParameters();
                 if (jdkVerifiesName) {
-                    ServerName.configure(parameters, name, true);
+                    ServerName.configureIfValid(parameters, name, true);
                 }
                 socket.setSSLParameters(parameters);
                 socket.startHandshake();
@@ -189,7 +189,7 @@ class ServerTrustTest {
         assertThat(handshake(server, ServerTrust.of(List.of()), "other", false)).isEqualTo(wrongName);
         assertThat(handshake(server, ServerTrust.of(List.of()), "localhost", false))
                 .isEqualTo(failed + "certificate signed by unknown authority");
-        assertThat(handshake(server, ServerTrust.of(null), "localhost", true))
+        assertThat(handshake(server, ServerTrust.of(List.of(root("other").certificate())), "localhost", true))
                 .isEqualTo(failed + "certificate signed by unknown authority");
         Party expired = issue(
                 root, content("old", Duration.ofDays(-9), Duration.ofDays(-1)).hosts("localhost"));

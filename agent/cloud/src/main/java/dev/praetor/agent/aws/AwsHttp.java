@@ -3,6 +3,7 @@ package dev.praetor.agent.aws;
 import dev.praetor.base.go.GoHosts;
 import dev.praetor.base.proxy.ProxyAddress;
 import dev.praetor.base.proxy.ProxySettings;
+import dev.praetor.base.tls.ServerTrust;
 import dev.praetor.base.tls.SystemCas;
 import dev.praetor.base.tls.TlsContexts;
 import dev.praetor.base.tls.TlsException;
@@ -53,8 +54,7 @@ public final class AwsHttp implements SdkHttpService, SdkHttpClient.Builder<AwsH
         SSLSocketFactory tls;
         try {
             tls = TlsContexts.with(
-                            null,
-                            TlsContexts.trust(SystemCas.of(System.getenv()).load()))
+                            null, ServerTrust.of(SystemCas.of(System.getenv()).load()))
                     .getSocketFactory();
         } catch (TlsException unusable) {
             throw new IOException(unusable.getMessage(), unusable);

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  */
 final class PemKey {
 
-    private static final Pattern KEY = Pattern.compile("-----BEGIN ((?:RSA |EC )?)PRIVATE KEY-----([^-]+)-----END");
+    private static final Pattern KEY = Pattern.compile("-----BEGIN (?:RSA |EC )?PRIVATE KEY-----([^-]+)-----END");
 
     /** The DER-encoded algorithm identifiers for RSA and EC keys. */
     private static final byte[] RSA = HexFormat.of().parseHex("06092a864886f70d0101010500");
@@ -30,6 +30,7 @@ final class PemKey {
     private static final byte[] EC = HexFormat.of().parseHex("06072a8648ce3d0201");
 
     private static final int SEQUENCE = 0x30;
+    private static final int INTEGER = 0x02;
     private static final int OCTETS = 0x04;
     private static final int CURVE = 0xa0;
 
@@ -43,13 +44,19 @@ final class PemKey {
         if (!pem.find()) {
             throw new IllegalArgumentException(file + " contains no unencrypted private key.");
         }
-        byte[] key = Base64.getMimeDecoder().decode(pem.group(2));
-        byte[] pkcs8 = switch (pem.group(1)) {
-            case "RSA " -> wrapInPkcs8(RSA, key);
-            case "EC " -> wrapInPkcs8(join(EC, curve(key)), key);
+        byte[] key = Base64.getMimeDecoder().decode(pem.group(1));
+        // Like Go, ignore the label. The type of the field after the one-byte version tells the formats apart.
+        int second = key.length < 2 ? 0 : afterVersion(key);
+        byte[] pkcs8 = switch (second < key.length ? key[second] : SEQUENCE) {
+            case INTEGER -> wrapInPkcs8(RSA, key);
+            case OCTETS -> wrapInPkcs8(join(EC, curve(key)), key);
             default -> key;
         };
         return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
+    }
+
+    private static int afterVersion(byte[] key) {
+        return (key[1] < 0 ? 2 + (key[1] & 0x7f) : 2) + 3;
     }
 
     private static byte[] wrapInPkcs8(byte[] algorithm, byte[] key) {
@@ -63,8 +70,7 @@ final class PemKey {
      */
     private static byte[] curve(byte[] key) throws GeneralSecurityException {
         try {
-            int at = key[1] < 0 ? 2 + (key[1] & 0x7f) : 2;
-            at += 3;
+            int at = afterVersion(key);
             at += 2 + key[at + 1];
             if ((key[at] & 0xff) != CURVE || key[at + 1] < 0) {
                 throw new GeneralSecurityException("the key does not name its curve");

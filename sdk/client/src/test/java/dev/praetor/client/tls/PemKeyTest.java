@@ -50,6 +50,16 @@ final class PemKeyTest {
         assertThat(PemKey.read(file, "RSA").getEncoded()).isEqualTo(key);
     }
 
+    @Test
+    void ignoresTheLabel() throws IOException, GeneralSecurityException {
+        byte[] key = KeyPairGenerator.getInstance("EC")
+                .generateKeyPair()
+                .getPrivate()
+                .getEncoded();
+        write("EC PRIVATE KEY", key);
+        assertThat(PemKey.read(file, "EC").getEncoded()).isEqualTo(key);
+    }
+
     @ParameterizedTest
     @CsvSource({"127, 047f", "128, 048180", "255, 0481ff", "256, 04820100"})
     void writesTheShortestLength(int length, String header) {
